@@ -20,9 +20,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/**
- * An engine with events of equal size, to which benchmarks apply commands.
- */
+/** An engine with events of equal size, to which benchmarks apply commands. */
 final class BenchmarkEngine {
   static final String WORKSPACE = "shop";
   private static final int ROW_SEATS = 50;

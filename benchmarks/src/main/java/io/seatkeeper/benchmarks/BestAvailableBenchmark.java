@@ -22,8 +22,8 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * Measures the time to hold and release the two best available seats in a half-sold venue of
- * 60,000 seats.
+ * Measures the time to hold and release the two best available seats in a half-sold venue of 60,000
+ * seats.
  */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)

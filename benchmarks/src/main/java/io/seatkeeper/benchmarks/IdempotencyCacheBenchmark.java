@@ -17,9 +17,8 @@ import java.util.SplittableRandom;
  * slowest command while the cache fills and for a quarter as long again, and the time to take a
  * snapshot image.
  *
- *
- * <p>The run is repeated and each command's fastest time is used, because machine and GC pauses
- * hit a different command each time. Argument: the number of outcomes.
+ * <p>The run is repeated and each command's fastest time is used, because machine and GC pauses hit
+ * a different command each time. Argument: the number of outcomes.
  */
 public final class IdempotencyCacheBenchmark {
   private static final int TIMES = 4;

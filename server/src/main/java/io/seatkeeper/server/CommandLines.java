@@ -28,9 +28,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/**
- * Builds the program's command line and handles its errors.
- */
+/** Builds the program's command line and handles its errors. */
 public final class CommandLines {
   private CommandLines() {}
 

@@ -1,6 +1,4 @@
-/**
- * The {@code seatkeeper} program: its commands and its entry point.
- */
+/** The {@code seatkeeper} program: its commands and its entry point. */
 @NullMarked
 package io.seatkeeper.server;
 

@@ -105,11 +105,11 @@ class DocumentsTest {
   }
 
   private static List<Path> targets(Path document) throws IOException {
-    return LINK.matcher(Files.readString(document, UTF_8)).results()
+    return LINK.matcher(Files.readString(document, UTF_8))
+        .results()
         .map(link -> document.resolveSibling(link.group(1).replaceFirst("#.*", "")).normalize())
         .toList();
   }
-
 
   private static boolean leadsSomewhere(Path document, String link) throws IOException {
     int hash = link.indexOf('#');

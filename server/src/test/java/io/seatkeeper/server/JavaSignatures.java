@@ -35,7 +35,8 @@ final class JavaSignatures {
       """;
 
   /** Its other methods serve the command line. */
-  private static final Set<String> SERVER_METHODS = Set.of("start", "port", "freshKeys", "keysTold", "close");
+  private static final Set<String> SERVER_METHODS =
+      Set.of("start", "port", "freshKeys", "keysTold", "close");
 
   private static final Set<String> GENERATED =
       Set.of("equals", "hashCode", "toString", "values", "valueOf");

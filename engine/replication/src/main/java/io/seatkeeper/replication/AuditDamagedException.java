@@ -1,8 +1,6 @@
 package io.seatkeeper.replication;
 
-/**
- * Thrown for a corrupt audit segment; the message names the file and the offset.
- */
+/** Thrown for a corrupt audit segment; the message names the file and the offset. */
 public final class AuditDamagedException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

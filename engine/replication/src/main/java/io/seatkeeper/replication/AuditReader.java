@@ -9,7 +9,6 @@ import java.util.List;
 /**
  * Reads and verifies the hash-chained audit logs. A deleted event's audit log is kept.
  *
- *
  * <p>Reads files, so do not call it on an event loop. Sees at least everything applied before the
  * call.
  */
@@ -83,7 +82,8 @@ public interface AuditReader {
 
     public AuditQuery {
       if (limit < 1 || limit > LARGEST_LIMIT || from < 0 || afterIndex < 0) {
-        throw new IllegalArgumentException("limit " + limit + ", from " + from + " is out of range");
+        throw new IllegalArgumentException(
+            "limit " + limit + ", from " + from + " is out of range");
       }
     }
 

@@ -52,7 +52,8 @@ public record CausalToken(long incarnation, String group, long epoch, long index
       long readerIncarnation, String readerGroup, long readerEpoch, long readerIndex) {
     if (incarnation != readerIncarnation) {
       throw new CausalTokenException(
-          "The token belongs to another history of this node (it was restored or set up again). Discard the token and read again.");
+          "The token belongs to another history of this node (it was restored or set up again)."
+              + " Discard the token and read again.");
     }
     if (!group.equals(readerGroup)) {
       throw new CausalTokenException(

@@ -3,9 +3,7 @@ package io.seatkeeper.replication;
 import io.seatkeeper.core.outcome.Change;
 import java.util.List;
 
-/**
- * Receives every log entry once, in order, on the apply thread.
- */
+/** Receives every log entry once, in order, on the apply thread. */
 @FunctionalInterface
 public interface ChangeListener {
   /**

@@ -5,7 +5,6 @@ import io.seatkeeper.replication.time.TimeSource;
 /**
  * A listener that traces one command through the log, step by step.
  *
- *
  * <p>It accompanies the command from thread to thread, and is sent to the leader as text. It is
  * never part of a log entry, which is the same with or without tracing. Times come from {@link
  * TimeSource#nanos}. The shard's own threads call it, so it must be fast and must not throw.

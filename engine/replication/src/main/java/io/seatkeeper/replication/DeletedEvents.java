@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
  * Reads the final state of deleted events and their orders. This data is copied with the audit
  * logs, to joining nodes and into backups.
  *
- *
  * <p>Reads files, so do not call it on an event loop. Sees at least everything applied before the
  * call.
  */

@@ -1,8 +1,6 @@
 package io.seatkeeper.replication;
 
-/**
- * The request failed its {@link CancellationCheck} when it was dequeued; nothing was executed.
- */
+/** The request failed its {@link CancellationCheck} when it was dequeued; nothing was executed. */
 public final class LapsedException extends ShardException {
   private static final long serialVersionUID = 1L;
 

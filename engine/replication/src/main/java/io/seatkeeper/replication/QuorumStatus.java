@@ -4,8 +4,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The voters and followers of a log according to its leader, and which of them are reachable.
- * Every node can report this for every log, from the last status it received.
+ * The voters and followers of a log according to its leader, and which of them are reachable. Every
+ * node can report this for every log, from the last status it received.
  *
  * @param shard the log's name
  * @param led whether this node leads the log or hears who does; otherwise the members are those

@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * A partition of the events, with its own replicated log and its own engine.
  *
- *
  * <p>Safe for concurrent use.
  */
 public interface Shard {

@@ -1,8 +1,6 @@
 package io.seatkeeper.replication;
 
-/**
- * Too many requests are already queued for the log; nothing was executed.
- */
+/** Too many requests are already queued for the log; nothing was executed. */
 public final class ShardOverloadedException extends ShardException {
   private static final long serialVersionUID = 1L;
 

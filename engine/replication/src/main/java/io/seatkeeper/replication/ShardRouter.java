@@ -7,8 +7,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's shards. The first stores the catalogue. If it is the only one it also stores the
- * events; otherwise the others do.
+ * A node's shards. The first stores the catalogue. If it is the only one it also stores the events;
+ * otherwise the others do.
  *
  * @param shards every log of the node, the catalogue's first
  */

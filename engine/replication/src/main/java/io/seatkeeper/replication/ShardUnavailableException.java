@@ -1,8 +1,6 @@
 package io.seatkeeper.replication;
 
-/**
- * The shard cannot accept the request or serve reads now; nothing was executed.
- */
+/** The shard cannot accept the request or serve reads now; nothing was executed. */
 public final class ShardUnavailableException extends ShardException {
   private static final long serialVersionUID = 1L;
 

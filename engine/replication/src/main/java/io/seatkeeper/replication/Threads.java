@@ -3,9 +3,7 @@ package io.seatkeeper.replication;
 import io.seatkeeper.replication.time.TimeSource;
 import java.time.Duration;
 
-/**
- * Helpers that wait for threads to end.
- */
+/** Helpers that wait for threads to end. */
 public final class Threads {
   private static final Duration LONGEST = Duration.ofSeconds(30);
 

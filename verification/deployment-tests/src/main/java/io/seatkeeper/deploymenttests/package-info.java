@@ -1,6 +1,4 @@
-/**
- * Tests of the deployment artefacts: units, image, chart and job.
- */
+/** Tests of the deployment artefacts: units, image, chart and job. */
 @NullMarked
 package io.seatkeeper.deploymenttests;
 

@@ -1,6 +1,4 @@
-/**
- * Deterministic, seeded simulation testing of the engine.
- */
+/** Deterministic, seeded simulation testing of the engine. */
 @NullMarked
 package io.seatkeeper.simulation;
 

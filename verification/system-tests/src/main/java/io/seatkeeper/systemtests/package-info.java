@@ -1,6 +1,4 @@
-/**
- * End-to-end tests with real nodes, real faults and a real browser.
- */
+/** End-to-end tests with real nodes, real faults and a real browser. */
 @NullMarked
 package io.seatkeeper.systemtests;
 

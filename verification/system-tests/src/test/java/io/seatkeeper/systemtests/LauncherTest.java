@@ -131,9 +131,6 @@ class LauncherTest {
     assertThat(launch("jdk", "demo").out()).doesNotContain("AOTCache");
   }
 
-
-
-
   @Test
   void shouldHaveTheJdkKeepTheClassesOfEachBuild() throws Exception {
     launch("jdk", "serve");

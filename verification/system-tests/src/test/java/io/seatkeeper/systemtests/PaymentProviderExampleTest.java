@@ -33,9 +33,17 @@ class PaymentProviderExampleTest {
             Repository.path("server/target/seatkeeper-server.jar").toString(),
             Repository.path("examples/PaymentProviderExample.java").toString());
 
-    try (Program example = Program.run(command, folder, folder.resolve("data").toString(), String.valueOf(port))) {
+    try (Program example =
+        Program.run(command, folder, folder.resolve("data").toString(), String.valueOf(port))) {
       example.awaitOutput("the node listens", output -> output.contains("Listening on port"));
-      String key = example.output().lines().filter(line -> line.startsWith(KEY_LINE)).findFirst().orElseThrow().substring(KEY_LINE.length());
+      String key =
+          example
+              .output()
+              .lines()
+              .filter(line -> line.startsWith(KEY_LINE))
+              .findFirst()
+              .orElseThrow()
+              .substring(KEY_LINE.length());
       try (ApiClient client = new ApiClient(URI.create("http://127.0.0.1:" + port), key)) {
         assertThat(buy(client)).contains("\"captured\"", "example_");
       }
@@ -47,10 +55,14 @@ class PaymentProviderExampleTest {
     client.putOnSale("gala", "Gala", TestVenue.DRAWING.getBytes(UTF_8), "");
     client.put("/v1/events/gala/prices", TestShop.PRICES);
     JsonObject token = JsonObject.of("holdToken", client.token(600_000));
-    client.post("/v1/events/gala/holds", token.copy().put("objects", List.of("Stalls-A-1")).encode());
+    client.post(
+        "/v1/events/gala/holds", token.copy().put("objects", List.of("Stalls-A-1")).encode());
     JsonObject order = new JsonObject(client.post("/v1/events/gala/orders", token.encode()));
     String path = "/v1/events/gala/orders/" + order.getString("order");
-    client.post(path + "/payment", JsonObject.of("key", order.getString("key"), "card", JsonObject.of("number", "1")).encode());
+    client.post(
+        path + "/payment",
+        JsonObject.of("key", order.getString("key"), "card", JsonObject.of("number", "1"))
+            .encode());
     return client.get(path);
   }
 }

@@ -8,9 +8,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 
-/**
- * Checks a page's accessibility with axe-core.
- */
+/** Checks a page's accessibility with axe-core. */
 public final class Accessibility {
   private static final String AXE = read();
 

@@ -8,9 +8,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * Locates files in the checkout from the tests of any module.
- */
+/** Locates files in the checkout from the tests of any module. */
 public final class Repository {
   private static final Pattern MODULE = Pattern.compile("<module>(.+?)</module>");
 

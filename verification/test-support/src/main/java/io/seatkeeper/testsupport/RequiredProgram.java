@@ -12,7 +12,6 @@ import org.opentest4j.TestAbortedException;
 /**
  * An external program that a test needs, such as a browser.
  *
- *
  * <p>If it is missing, the test is skipped with the reason. If {@value #REQUIRE} is {@code true},
  * as in {@code .ci/run}, the test fails instead.
  */

@@ -4,9 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/**
- * Waits for a condition that another thread makes true.
- */
+/** Waits for a condition that another thread makes true. */
 public final class Until {
   private static final Duration POLL = Duration.ofMillis(5);
 

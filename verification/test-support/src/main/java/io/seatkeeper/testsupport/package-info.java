@@ -1,6 +1,4 @@
-/**
- * Test utilities shared by several modules.
- */
+/** Test utilities shared by several modules. */
 @NullMarked
 package io.seatkeeper.testsupport;
 

@@ -1,6 +1,4 @@
-/**
- * Bundles the pages' JavaScript modules into a few files.
- */
+/** Bundles the pages' JavaScript modules into a few files. */
 @NullMarked
 package io.seatkeeper.bundles;
 

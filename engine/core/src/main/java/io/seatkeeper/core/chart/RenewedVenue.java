@@ -11,9 +11,8 @@ import org.jspecify.annotations.Nullable;
  * A newer version of a venue in which every object keeps its index, so that an event can switch to
  * it while commands, holds and orders still use the old indexes.
  *
- *
- * <p>Objects match by label and kind. The remaining ones match by kind and position in the chart
- * if that is unique on both sides, which counts as a corrected label. New objects get new indexes.
+ * <p>Objects match by label and kind. The remaining ones match by kind and position in the chart if
+ * that is unique on both sides, which counts as a corrected label. New objects get new indexes.
  * Indexes of removed objects are never reused.
  */
 public final class RenewedVenue {

@@ -4,9 +4,8 @@ import java.util.Arrays;
 import org.agrona.collections.IntArrayList;
 
 /**
- * Precomputed index for best available: seats by distance, and stretches of adjacent seats by
- * their nearest seat. Seats are identified by their spots.
- *
+ * Precomputed index for best available: seats by distance, and stretches of adjacent seats by their
+ * nearest seat. Seats are identified by their spots.
  *
  * <p>Immutable and derived from the venue alone, so events of the same chart version may share it.
  */

@@ -9,9 +9,7 @@ import io.seatkeeper.core.codec.wire.OrderChangedMessage;
 import io.seatkeeper.core.outcome.Change;
 import java.util.List;
 
-/**
- * Encodes changes for audit segments: a format byte, then a {@code ChangeMessage}.
- */
+/** Encodes changes for audit segments: a format byte, then a {@code ChangeMessage}. */
 public final class ChangeCodec {
   private static final int FORMAT = 1;
   private static final List<String> KNOWN_STATUSES = List.of("free", "held", "booked");

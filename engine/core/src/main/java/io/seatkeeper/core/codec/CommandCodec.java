@@ -8,9 +8,7 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import java.io.IOException;
 
-/**
- * Encodes requests for the log: a format byte, then a {@code RequestMessage}.
- */
+/** Encodes requests for the log: a format byte, then a {@code RequestMessage}. */
 public final class CommandCodec {
   private static final int FORMAT = 1;
 

@@ -39,9 +39,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Converts protobuf messages to commands.
- */
+/** Converts protobuf messages to commands. */
 final class CommandReader {
   private CommandReader() {}
 

@@ -46,9 +46,7 @@ import io.seatkeeper.core.command.SettingsChange;
 import io.seatkeeper.core.command.TokenLease;
 import java.util.List;
 
-/**
- * Converts commands to protobuf messages.
- */
+/** Converts commands to protobuf messages. */
 final class CommandWriter {
   private CommandWriter() {}
 

@@ -16,9 +16,7 @@ import io.seatkeeper.core.state.OrderCorrections.FurtherPayment;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Converts order corrections to and from protobuf messages.
- */
+/** Converts order corrections to and from protobuf messages. */
 final class CorrectionWire {
   private CorrectionWire() {}
 

@@ -5,9 +5,7 @@ import java.util.zip.DataFormatException;
 import java.util.zip.Deflater;
 import java.util.zip.Inflater;
 
-/**
- * Deflate compression that bounds the output size before decompressing.
- */
+/** Deflate compression that bounds the output size before decompressing. */
 final class Deflate {
   /** No byte inflates to more than this. */
   private static final int HIGHEST_RATIO = 1032;

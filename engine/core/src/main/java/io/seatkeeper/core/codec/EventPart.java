@@ -25,7 +25,6 @@ import java.util.List;
 /**
  * Converts a snapshot's events to and from protobuf messages.
  *
- *
  * <p>Only objects that have changed since the event was created are written. Initially an object's
  * properties hold only its kind.
  */

@@ -19,8 +19,8 @@ import java.util.Map;
 import java.util.zip.CRC32C;
 
 /**
- * Decodes an exported placement group: a format byte, a {@code GroupExportMessage}, and a
- * four-byte big-endian CRC32C of both.
+ * Decodes an exported placement group: a format byte, a {@code GroupExportMessage}, and a four-byte
+ * big-endian CRC32C of both.
  */
 public final class ExportedGroup {
   private static final int FORMAT = 1;

@@ -2,9 +2,7 @@ package io.seatkeeper.core.codec;
 
 import java.io.IOException;
 
-/**
- * Receives a snapshot's frames, in order.
- */
+/** Receives a snapshot's frames, in order. */
 @FunctionalInterface
 public interface FrameSink {
   /** Takes the next frame, of at most {@link Frames#LARGEST_BYTES}; it is the sink's. */

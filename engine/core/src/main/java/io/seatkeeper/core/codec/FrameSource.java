@@ -3,9 +3,7 @@ package io.seatkeeper.core.codec;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Supplies a snapshot's frames, in order.
- */
+/** Supplies a snapshot's frames, in order. */
 @FunctionalInterface
 public interface FrameSource {
   /** The next frame, or null when there is none. */

@@ -19,9 +19,7 @@ import io.seatkeeper.core.state.TokenLifecycle;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Converts placements, groups and groups in transit to and from snapshot parts.
- */
+/** Converts placements, groups and groups in transit to and from snapshot parts. */
 final class GroupParts {
   private GroupParts() {}
 

@@ -14,9 +14,7 @@ import io.seatkeeper.core.state.WorkspaceKey;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Converts workspace keys and their commands to and from protobuf messages.
- */
+/** Converts workspace keys and their commands to and from protobuf messages. */
 final class KeyWire {
   private KeyWire() {}
 

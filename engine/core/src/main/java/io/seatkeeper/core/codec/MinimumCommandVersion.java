@@ -74,9 +74,7 @@ import io.seatkeeper.core.command.WaitingRoomSettings;
  * Determines the lowest feature version whose builds can fully read a command. Older builds stop
  * when they reach it in their log.
  *
- *
- * <p>Every record is deconstructed, so a command or field cannot be added without handling it
- * here.
+ * <p>Every record is deconstructed, so a command or field cannot be added without handling it here.
  */
 public final class MinimumCommandVersion {
   private static final int FIRST = 1;

@@ -5,9 +5,7 @@ import io.seatkeeper.core.codec.wire.GroupPlacedMessage;
 import io.seatkeeper.core.codec.wire.MoveBegunMessage;
 import io.seatkeeper.core.outcome.Outcome;
 
-/**
- * Converts placement group outcomes to and from protobuf messages.
- */
+/** Converts placement group outcomes to and from protobuf messages. */
 final class MoveOutcomes {
   private MoveOutcomes() {}
 

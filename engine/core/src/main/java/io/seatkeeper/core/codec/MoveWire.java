@@ -11,9 +11,7 @@ import io.seatkeeper.core.codec.wire.PlaceGroupMessage;
 import io.seatkeeper.core.codec.wire.RequestMessage;
 import io.seatkeeper.core.command.Command;
 
-/**
- * Converts placement group commands to and from protobuf messages.
- */
+/** Converts placement group commands to and from protobuf messages. */
 final class MoveWire {
   private MoveWire() {}
 

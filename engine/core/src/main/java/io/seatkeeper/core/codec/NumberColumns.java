@@ -2,9 +2,7 @@ package io.seatkeeper.core.codec;
 
 import java.util.List;
 
-/**
- * Reads columns of numbers from protobuf messages.
- */
+/** Reads columns of numbers from protobuf messages. */
 final class NumberColumns {
   private NumberColumns() {}
 

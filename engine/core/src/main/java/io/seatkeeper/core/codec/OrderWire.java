@@ -25,9 +25,7 @@ import io.seatkeeper.core.state.OrderView;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Converts orders and their commands to and from protobuf messages.
- */
+/** Converts orders and their commands to and from protobuf messages. */
 final class OrderWire {
   private OrderWire() {}
 

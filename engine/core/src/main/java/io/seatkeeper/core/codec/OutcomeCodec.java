@@ -17,9 +17,7 @@ import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Rejection;
 
-/**
- * Encodes outcomes: a format byte, then an {@code OutcomeMessage}.
- */
+/** Encodes outcomes: a format byte, then an {@code OutcomeMessage}. */
 public final class OutcomeCodec {
   private static final int FORMAT = 1;
 

@@ -9,9 +9,7 @@ import io.seatkeeper.core.state.VenueSummary;
 import java.lang.ref.WeakReference;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A venue encoded by {@link VenueCodec}.
- */
+/** A venue encoded by {@link VenueCodec}. */
 public final class PackedVenue implements StoredVenue {
   private final Bytes bytes;
   private final VenueSummary summary;

@@ -6,9 +6,7 @@ import io.seatkeeper.core.codec.wire.RequestMessage;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.state.StoredDocument;
 
-/**
- * Converts stored documents and their commands to and from protobuf messages.
- */
+/** Converts stored documents and their commands to and from protobuf messages. */
 final class PaperWire {
   private PaperWire() {}
 

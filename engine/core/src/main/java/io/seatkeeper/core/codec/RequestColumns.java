@@ -8,9 +8,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/**
- * Collects the idempotency cache entries of a snapshot or export, part by part.
- */
+/** Collects the idempotency cache entries of a snapshot or export, part by part. */
 final class RequestColumns {
   /** Identity and digest. */
   private static final int NUMBERS_A_KEY = 4;

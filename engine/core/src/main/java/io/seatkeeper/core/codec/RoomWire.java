@@ -25,9 +25,7 @@ import io.seatkeeper.core.command.TokenLease;
 import io.seatkeeper.core.command.WaitingRoomSettings;
 import io.seatkeeper.core.outcome.Outcome;
 
-/**
- * Converts waiting room commands and their outcomes to and from protobuf messages.
- */
+/** Converts waiting room commands and their outcomes to and from protobuf messages. */
 final class RoomWire {
   private RoomWire() {}
 

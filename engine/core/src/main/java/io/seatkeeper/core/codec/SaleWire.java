@@ -35,9 +35,7 @@ import io.seatkeeper.core.state.EventSale;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Converts settings, prices, sale states and callers to and from protobuf messages.
- */
+/** Converts settings, prices, sale states and callers to and from protobuf messages. */
 final class SaleWire {
   private SaleWire() {}
 

@@ -14,9 +14,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/**
- * Converts selections and object status steps to and from protobuf messages.
- */
+/** Converts selections and object status steps to and from protobuf messages. */
 final class SelectionWire {
   private SelectionWire() {}
 

@@ -4,8 +4,7 @@ import io.seatkeeper.core.state.ShardImage;
 import java.io.IOException;
 
 /**
- * A copy of an engine's state at one position, which can be written while the engine keeps
- * running.
+ * A copy of an engine's state at one position, which can be written while the engine keeps running.
  */
 public final class Snapshot {
   private final ShardImage image;

@@ -9,9 +9,7 @@ import java.util.List;
 import org.agrona.collections.IntArrayList;
 import org.agrona.collections.LongArrayList;
 
-/**
- * Collects the hold tokens of a snapshot, part by part.
- */
+/** Collects the hold tokens of a snapshot, part by part. */
 final class TokenColumns {
   /** Event, object and people. */
   static final int NUMBERS_A_HOLDING = 3;

@@ -3,7 +3,6 @@ package io.seatkeeper.core.codec;
 /**
  * Thrown for data written by a newer build: a format, kind or field that this build does not know.
  *
- *
  * <p>Skipping the data would let replicas diverge, so the replica must stop and be upgraded.
  */
 public final class UnknownFormatException extends UnreadableException {

@@ -2,9 +2,7 @@ package io.seatkeeper.core.codec;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * Thrown for data that is corrupt, truncated or invalid.
- */
+/** Thrown for data that is corrupt, truncated or invalid. */
 public sealed class UnreadableException extends RuntimeException permits UnknownFormatException {
   private static final long serialVersionUID = 1L;
 

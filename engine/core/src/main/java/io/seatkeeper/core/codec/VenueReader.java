@@ -22,9 +22,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/**
- * Converts protobuf messages to venues.
- */
+/** Converts protobuf messages to venues. */
 final class VenueReader {
   private VenueReader() {}
 

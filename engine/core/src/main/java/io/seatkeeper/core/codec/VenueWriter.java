@@ -19,9 +19,7 @@ import io.seatkeeper.core.codec.wire.ZoneMessage;
 import java.util.function.Predicate;
 import org.agrona.collections.IntArrayList;
 
-/**
- * Converts venues to protobuf messages.
- */
+/** Converts venues to protobuf messages. */
 final class VenueWriter {
   /** The bit of an object's kind byte that says it is accessible. */
   static final int ACCESSIBLE = 0x80;

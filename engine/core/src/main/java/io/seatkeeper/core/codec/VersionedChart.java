@@ -4,9 +4,7 @@ import io.seatkeeper.core.state.ChartView;
 import io.seatkeeper.core.state.EventImage;
 import io.seatkeeper.core.state.StoredChart;
 
-/**
- * The chart and version that an event is pinned to.
- */
+/** The chart and version that an event is pinned to. */
 record VersionedChart(String workspace, String chart, int version) {
   static VersionedChart of(EventImage event) {
     return new VersionedChart(event.origin().workspace(), event.chart(), event.chartVersion());

@@ -8,8 +8,7 @@ import java.io.IOException;
 import java.util.Objects;
 
 /**
- * The encoding shared by all codecs: a format byte, then a protobuf message with no unknown
- * fields.
+ * The encoding shared by all codecs: a format byte, then a protobuf message with no unknown fields.
  */
 final class Wire {
   private Wire() {}

@@ -1,6 +1,4 @@
-/**
- * Versioned binary encodings of commands, outcomes, changes, venues and snapshots.
- */
+/** Versioned binary encodings of commands, outcomes, changes, venues and snapshots. */
 @NullMarked
 package io.seatkeeper.core.codec;
 

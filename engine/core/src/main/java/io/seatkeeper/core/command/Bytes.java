@@ -3,9 +3,7 @@ package io.seatkeeper.core.command;
 import java.util.Arrays;
 import java.util.HexFormat;
 
-/**
- * An immutable byte sequence with value equality.
- */
+/** An immutable byte sequence with value equality. */
 public final class Bytes {
   /** No bytes. */
   public static final Bytes EMPTY = new Bytes(new byte[0]);

@@ -1,8 +1,6 @@
 package io.seatkeeper.core.command;
 
-/**
- * The party on whose behalf seats or standing places are taken.
- */
+/** The party on whose behalf seats or standing places are taken. */
 public sealed interface Caller {
   /** The organiser, whom nothing but a stop of the sale stops. */
   Organiser ORGANISER = new Organiser();

@@ -3,9 +3,7 @@ package io.seatkeeper.core.command;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An operation that a caller requests of a shard; applied by {@code SeatEngine} in log order.
- */
+/** An operation that a caller requests of a shard; applied by {@code SeatEngine} in log order. */
 public sealed interface Command
     permits Command.CatalogueCommand,
         Command.EventCommand,

@@ -1,8 +1,6 @@
 package io.seatkeeper.core.command;
 
-/**
- * The state of a placement group on a shard.
- */
+/** The state of a placement group on a shard. */
 public enum GroupState {
   /** The shard sells the group's events; so does every shard that never heard of the group. */
   ACTIVE,

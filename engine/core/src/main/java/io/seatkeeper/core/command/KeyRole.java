@@ -1,8 +1,6 @@
 package io.seatkeeper.core.command;
 
-/**
- * The role of a secret key. The engine stores it; the API enforces it.
- */
+/** The role of a secret key. The engine stores it; the API enforces it. */
 public enum KeyRole {
   /** Everything. */
   OWNER,

@@ -2,9 +2,7 @@ package io.seatkeeper.core.command;
 
 import java.util.List;
 
-/**
- * Idempotent commands about one order. {@code docs/adr/0014} describes the order states.
- */
+/** Idempotent commands about one order. {@code docs/adr/0014} describes the order states. */
 public sealed interface OrderCommand extends Command {
   /** The number of an event that the order has something of: it says where the order is. */
   int event();

@@ -4,7 +4,6 @@ package io.seatkeeper.core.command;
  * Commands about an event's waiting room. Those that add time or visitors need an idempotency key;
  * the others are naturally idempotent.
  *
- *
  * <p>A visitor who joins is identified by a hashed queue entry (a slip), the hash of a secret; see
  * {@code core.waitingroom}.
  */

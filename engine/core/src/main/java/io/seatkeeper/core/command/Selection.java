@@ -5,7 +5,6 @@ import java.util.Arrays;
 /**
  * Objects of one event, in the caller's order, each with a quantity (1 for everything but areas).
  *
- *
  * <p>Objects are identified by their index in the venue that the event is pinned to, which never
  * changes for an event. The API layer maps labels to indexes.
  */

@@ -1,6 +1,4 @@
-/**
- * The commands that callers send to a shard: one record each, named in the imperative.
- */
+/** The commands that callers send to a shard: one record each, named in the imperative. */
 @NullMarked
 package io.seatkeeper.core.command;
 

@@ -12,9 +12,7 @@ import io.seatkeeper.core.state.OrderLine;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Prices a ticket that is added to an order: at the event's price, or at the given one.
- */
+/** Prices a ticket that is added to an order: at the event's price, or at the given one. */
 final class AddedSeatPricer {
   private final SelectionCheck selectionCheck;
   private final String currency;

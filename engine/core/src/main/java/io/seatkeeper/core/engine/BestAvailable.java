@@ -11,11 +11,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds the best available seats or standing places for a party, by rules that anyone can verify.
  *
- * <p><b>Candidates.</b> A seat is <em>open</em> when it is available, for sale and not blocked;
- * for a presale buyer it must also belong to a channel. It is <em>eligible</em> when it is
- * open, its channel may be taken, it lies in the requested section and zone (a seat's zone is its
- * section's), and it is accessible exactly when accessible seats are requested. Tables and booths are
- * never chosen, nor is a companion seat that is not accessible itself.
+ * <p><b>Candidates.</b> A seat is <em>open</em> when it is available, for sale and not blocked; for
+ * a presale buyer it must also belong to a channel. It is <em>eligible</em> when it is open, its
+ * channel may be taken, it lies in the requested section and zone (a seat's zone is its section's),
+ * and it is accessible exactly when accessible seats are requested. Tables and booths are never
+ * chosen, nor is a companion seat that is not accessible itself.
  *
  * <p><b>Preferences.</b> Each requested category is a preference, in the order given; without any
  * there is one preference that takes every category. Each of the following steps is tried for all
@@ -31,12 +31,15 @@ import org.jspecify.annotations.Nullable;
  *       ties: the lower section index.
  *   <li><b>Across sections</b>, when allowed: the {@code count} nearest eligible seats of the
  *       preference (ties: lower spot).
- *   <li><b>Area</b>, when allowed: the lowest-indexed area of the preference in the requested section and zone, accessible exactly when requested, for sale, not blocked, with room for {@code
- *       count} people in the allotments that may be taken.
+ *   <li><b>Area</b>, when allowed: the lowest-indexed area of the preference in the requested
+ *       section and zone, accessible exactly when requested, for sale, not blocked, with room for
+ *       {@code count} people in the allotments that may be taken.
  * </ol>
  *
  * <p>An <em>orphan</em> is a single open seat left beside the choice: the seat next to it in the
- * run is open, and the one after that is not open or lies beyond the run's end. The orphan check counts all open seats, whatever their channel, category, section or accessibility. Chosen seats are returned in index order.
+ * run is open, and the one after that is not open or lies beyond the run's end. The orphan check
+ * counts all open seats, whatever their channel, category, section or accessibility. Chosen seats
+ * are returned in index order.
  */
 final class BestAvailable {
   private static final long NONE = Long.MAX_VALUE;

@@ -10,9 +10,7 @@ import io.seatkeeper.core.state.EventState;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Holds the best available seats or standing places for a token.
- */
+/** Holds the best available seats or standing places for a token. */
 final class BestAvailableHandler implements Handler<HoldBestAvailable> {
   private final SelectionCheck selectionCheck;
   private final LeaseCheck leaseCheck;

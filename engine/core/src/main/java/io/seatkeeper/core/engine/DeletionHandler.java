@@ -28,7 +28,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * Deletes, restores and purges events.
  *
- *
  * <p>A deleted event sells nothing and has no key, but keeps everything else: payments and refunds
  * of its orders continue. Before {@link VersionedFeature#KEEPING} an event was purged immediately.
  */

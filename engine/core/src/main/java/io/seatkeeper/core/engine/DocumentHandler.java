@@ -15,9 +15,7 @@ import io.seatkeeper.core.state.StoredDocument;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Stores organisers' documents, with revision checks that prevent lost updates.
- */
+/** Stores organisers' documents, with revision checks that prevent lost updates. */
 final class DocumentHandler implements Handler<PaperCommand> {
   private static final Pattern NAME =
       Pattern.compile("[a-z]{1,32}/[A-Za-z0-9][A-Za-z0-9._-]{0,159}");

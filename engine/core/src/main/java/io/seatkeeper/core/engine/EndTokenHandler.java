@@ -10,8 +10,8 @@ import io.seatkeeper.core.state.TokenTable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends a token: releases its holds and records it as ended until its deadline, after which no
- * shard accepts it anyway.
+ * Ends a token: releases its holds and records it as ended until its deadline, after which no shard
+ * accepts it anyway.
  */
 final class EndTokenHandler implements Handler<EndToken> {
   private final LeaseCheck leaseCheck;

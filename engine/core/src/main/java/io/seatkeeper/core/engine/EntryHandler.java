@@ -24,9 +24,7 @@ import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Admits visitors from waiting rooms, and extends their time.
- */
+/** Admits visitors from waiting rooms, and extends their time. */
 final class EntryHandler {
   /** The position of a slip that is not in line. */
   private static final long NOWHERE = -1;

@@ -12,7 +12,6 @@ import io.seatkeeper.core.command.OrderCommand;
  * Identifies requests that cannot sell anything twice if they are retried after their cached
  * outcome was evicted.
  *
- *
  * <p>A hold token's effects end with the token at the latest. An order only moves forward through
  * its states and lives as long as its events, so each step, including opening, detects that it was
  * already taken. Bookings do not qualify: their seats may have been released since.

@@ -5,9 +5,7 @@ import io.seatkeeper.core.outcome.Rejection;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Validates the names of placement groups and shards; each check returns null on success.
- */
+/** Validates the names of placement groups and shards; each check returns null on success. */
 final class GroupNames {
   private static final Pattern GROUP = Pattern.compile("[a-z0-9][a-z0-9_-]{0,63}");
   private static final Pattern SHARD = Pattern.compile("[a-z0-9][a-z0-9-]{0,31}");

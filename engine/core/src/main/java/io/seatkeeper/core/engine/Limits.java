@@ -1,8 +1,6 @@
 package io.seatkeeper.core.engine;
 
-/**
- * The engine's size and count limits.
- */
+/** The engine's size and count limits. */
 public final class Limits {
   /** Objects in one command. */
   public static final int OBJECTS_PER_COMMAND = 100;

@@ -35,7 +35,6 @@ import org.jspecify.annotations.Nullable;
  * Moves orders from one state to the next. A repeated step returns its earlier outcome unless it
  * has been undone since.
  *
- *
  * <p>A fenced event sells nothing, so its orders are neither opened nor confirmed. Payments and
  * refunds are still recorded, and the event's objects stay unchanged. They are also recorded for
  * deleted events, which have no open orders.

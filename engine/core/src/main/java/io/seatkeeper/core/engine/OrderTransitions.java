@@ -11,9 +11,7 @@ import io.seatkeeper.core.state.TokenTable;
 import java.util.List;
 import java.util.Objects;
 
-/**
- * Transfers an order's objects and determines its resulting state. Callers must validate first.
- */
+/** Transfers an order's objects and determines its resulting state. Callers must validate first. */
 final class OrderTransitions {
   private final ShardState state;
   private final TokenTable tokens;

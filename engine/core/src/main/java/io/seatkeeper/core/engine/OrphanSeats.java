@@ -7,8 +7,8 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * Finds single available seats that a selection leaves between taken ones, where shifting it by
- * one seat would leave none. The page points them out before it sends the request ({@code
+ * Finds single available seats that a selection leaves between taken ones, where shifting it by one
+ * seat would leave none. The page points them out before it sends the request ({@code
  * lone-seats.js}). Seats are identified by their spots.
  */
 final class OrphanSeats {

@@ -17,9 +17,7 @@ import io.seatkeeper.core.state.PlacementView;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Records which shard owns each placement group, and assigns epochs to moves.
- */
+/** Records which shard owns each placement group, and assigns epochs to moves. */
 final class PlacementHandler implements Handler<PlacementCommand> {
   private final PlacementTable placements;
 

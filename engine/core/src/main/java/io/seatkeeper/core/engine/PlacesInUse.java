@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Finds the seats and standing places that block an event's switch to a newer venue: those that
- * are taken and would not exist there.
+ * Finds the seats and standing places that block an event's switch to a newer venue: those that are
+ * taken and would not exist there.
  */
 public final class PlacesInUse {
   private PlacesInUse() {}

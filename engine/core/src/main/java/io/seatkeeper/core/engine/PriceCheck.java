@@ -9,9 +9,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Validates ticket prices.
- */
+/** Validates ticket prices. */
 final class PriceCheck {
   private static final Pattern CURRENCY = Pattern.compile("[A-Z]{3}");
   private static final Pattern KEY = Pattern.compile("[A-Za-z0-9_-]{1,64}");

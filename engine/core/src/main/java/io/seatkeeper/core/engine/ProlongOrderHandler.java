@@ -11,9 +11,7 @@ import io.seatkeeper.core.state.ShardState;
 import io.seatkeeper.core.state.TokenTable;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Extends the deadline of an open order, once per order, and that of its token.
- */
+/** Extends the deadline of an open order, once per order, and that of its token. */
 final class ProlongOrderHandler {
   private final ShardState state;
   private final SelectionCheck selectionCheck;

@@ -12,9 +12,7 @@ import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.TokenTable;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Releases selected objects from a token, an order, or any owner.
- */
+/** Releases selected objects from a token, an order, or any owner. */
 final class ReleaseHandler implements Handler<ReleaseObjects> {
   private final SelectionCheck selectionCheck;
   private final TokenTable tokens;

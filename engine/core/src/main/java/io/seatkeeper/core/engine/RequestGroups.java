@@ -10,9 +10,7 @@ import io.seatkeeper.core.state.EventState;
 import io.seatkeeper.core.state.ShardState;
 import io.seatkeeper.core.state.TokenTable;
 
-/**
- * Determines a command's placement group, so that its cached outcome can move with the group.
- */
+/** Determines a command's placement group, so that its cached outcome can move with the group. */
 final class RequestGroups {
   private final ShardState state;
 

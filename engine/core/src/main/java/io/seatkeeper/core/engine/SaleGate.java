@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * Lets buyers take what is on sale to them, and the organiser anything unless the sale is stopped.
  *
- *
  * <p>Before the general sale a presale code unlocks only its window's channel; afterwards it
  * unlocks that channel in addition to what is on general sale.
  */

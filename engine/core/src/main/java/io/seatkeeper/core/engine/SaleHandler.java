@@ -19,9 +19,7 @@ import io.seatkeeper.core.state.ShardState;
 import io.seatkeeper.core.state.WaitingRoomState;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Sets an event's ticket prices and when it is on sale.
- */
+/** Sets an event's ticket prices and when it is on sale. */
 final class SaleHandler {
   private final ShardState state;
   private final ChangeLog changes;

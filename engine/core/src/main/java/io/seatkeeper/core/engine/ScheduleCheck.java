@@ -5,9 +5,7 @@ import io.seatkeeper.core.command.SaleSchedule.PresaleWindow;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Validates sale schedules.
- */
+/** Validates sale schedules. */
 final class ScheduleCheck {
   private static final Pattern CHANNEL = Pattern.compile("[A-Za-z0-9_-]{0,64}");
   private static final Pattern TIME_ZONE = Pattern.compile("[A-Za-z0-9_+/-]{0,64}");

@@ -10,9 +10,7 @@ import io.seatkeeper.core.state.ShardState;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The initial checks of every command about selected objects; each returns null on success.
- */
+/** The initial checks of every command about selected objects; each returns null on success. */
 final class SelectionCheck {
   private final ShardState state;
 

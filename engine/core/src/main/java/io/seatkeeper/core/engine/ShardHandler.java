@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * Applies the node's internal commands. Time has already advanced when a tick gets here.
  *
- *
  * <p>A checkpoint is compared if its position is among the latest {@link RecentStateHashes#REACH}
  * that this engine applied itself. Older ones, and those from before a restore, are skipped.
  */

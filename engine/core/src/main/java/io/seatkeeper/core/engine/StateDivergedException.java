@@ -1,8 +1,6 @@
 package io.seatkeeper.core.engine;
 
-/**
- * Thrown when this replica's state can no longer be trusted and the replica must stop.
- */
+/** Thrown when this replica's state can no longer be trusted and the replica must stop. */
 public class StateDivergedException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -11,9 +11,7 @@ import io.seatkeeper.core.state.EventState;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Sets selected objects to available or to a custom status, regardless of their owner.
- */
+/** Sets selected objects to available or to a custom status, regardless of their owner. */
 final class StatusHandler implements Handler<ChangeObjectStatus> {
   private static final Pattern CUSTOM = Pattern.compile("[A-Za-z0-9_-]{1,32}");
 

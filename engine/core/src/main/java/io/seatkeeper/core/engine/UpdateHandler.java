@@ -18,8 +18,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Updates the object properties that an organiser controls: for sale, blocked, channel, extra
- * data.
+ * Updates the object properties that an organiser controls: for sale, blocked, channel, extra data.
  */
 final class UpdateHandler implements Handler<UpdateObjects> {
   private static final Pattern CHANNEL = Pattern.compile("[A-Za-z0-9_-]{1,64}");

@@ -1,8 +1,6 @@
 package io.seatkeeper.core.engine;
 
-/**
- * Thrown when the log or a state requires a newer build; this build must stop.
- */
+/** Thrown when the log or a state requires a newer build; this build must stop. */
 public final class UpgradeNeededException extends StateDivergedException {
   private static final long serialVersionUID = 1L;
 

@@ -28,9 +28,7 @@ import io.seatkeeper.core.waitingroom.DrawHashes;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Runs events' waiting rooms: settings, joins, the draw and admission.
- */
+/** Runs events' waiting rooms: settings, joins, the draw and admission. */
 final class WaitingRoomHandler implements Handler<RoomCommand> {
   private final ShardState state;
   private final ChangeLog changes;

@@ -10,9 +10,7 @@ import io.seatkeeper.core.state.WorkspaceView;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Creates workspaces.
- */
+/** Creates workspaces. */
 final class WorkspaceHandler implements Handler<CreateWorkspace> {
   /** The name of a workspace, or of a key. */
   static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9-]{0,31}");

@@ -1,8 +1,6 @@
 package io.seatkeeper.core.outcome;
 
-/**
- * A fact about one event, in log order.
- */
+/** A fact about one event, in log order. */
 public sealed interface Change {
 
   /** The number of the event. */

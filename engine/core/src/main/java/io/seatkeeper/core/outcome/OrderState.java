@@ -1,8 +1,6 @@
 package io.seatkeeper.core.outcome;
 
-/**
- * The state of an order. The ordinals are written to logs.
- */
+/** The state of an order. The ordinals are written to logs. */
 public enum OrderState {
   /** Its token holds the places until the order's deadline. */
   OPEN,

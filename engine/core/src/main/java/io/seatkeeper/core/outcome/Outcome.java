@@ -4,9 +4,7 @@ import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.command.Selection;
 import java.util.List;
 
-/**
- * The outcome of one command.
- */
+/** The outcome of one command. */
 public sealed interface Outcome {
 
   /**

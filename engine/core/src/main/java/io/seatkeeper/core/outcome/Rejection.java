@@ -4,7 +4,6 @@ package io.seatkeeper.core.outcome;
  * The reasons for rejecting a command. The numbers are written to logs and returned by the API, so
  * they are never reused or renumbered.
  *
- *
  * <p>Each message says what to do; {@code %s} stands for the object, event or value concerned.
  */
 public enum Rejection {
@@ -34,16 +33,22 @@ public enum Rejection {
   QUANTITY_INVALID(
       15,
       Kind.INVALID,
-      "The quantity for %s is invalid. Use 1 for seats, tables and booths, and at least 1 for areas."),
+      "The quantity for %s is invalid. Use 1 for seats, tables and booths, and at least 1 for"
+          + " areas."),
   OBJECT_NOT_FREE(16, Kind.CONFLICT, "%s is no longer available. Choose another."),
   OBJECT_NOT_FOR_SALE(17, Kind.CONFLICT, "%s is not for sale. Choose another."),
   OBJECT_BLOCKED(18, Kind.CONFLICT, "%s is blocked. Choose another."),
   CHANNEL_NOT_ALLOWED(
       19, Kind.FORBIDDEN, "%s belongs to a channel you did not name. Name it, or choose another."),
-  AREA_FULL(20, Kind.CONFLICT, "%s does not have enough capacity left. Request fewer places, or choose another area."),
+  AREA_FULL(
+      20,
+      Kind.CONFLICT,
+      "%s does not have enough capacity left. Request fewer places, or choose another area."),
   TOKEN_EXPIRED(21, Kind.GONE, "The hold token has expired. Get a new one and choose again%s."),
   TOKEN_OF_ANOTHER_WORKSPACE(
-      22, Kind.FORBIDDEN, "The hold token belongs to a different workspace than %s. Get a new one."),
+      22,
+      Kind.FORBIDDEN,
+      "The hold token belongs to a different workspace than %s. Get a new one."),
   TOKEN_LEASE_TOO_LONG(
       23, Kind.INVALID, "The hold token lasts longer than event %s allows. Request a shorter one."),
   TOKEN_HOLDS_TOO_MUCH(
@@ -87,7 +92,8 @@ public enum Rejection {
   REQUEST_LOG_FULL(
       38,
       Kind.UNAVAILABLE,
-      "The idempotency cache is full%s. Retry later with the same key; the operator can enlarge it."),
+      "The idempotency cache is full%s. Retry later with the same key; the operator can enlarge"
+          + " it."),
   UPDATE_NOT_POSSIBLE(
       39,
       Kind.INVALID,
@@ -101,8 +107,7 @@ public enum Rejection {
   TOO_MUCH_STATE(42, Kind.UNAVAILABLE, "The shard has reached its limit of %s. Tell the operator."),
   CHART_TOO_LARGE(
       43, Kind.INVALID, "A chart may have at most %s. Draw fewer, or split the venue into two."),
-  EVENT_NAMES_USED_UP(
-      44, Kind.CONFLICT, "This event cannot have more %s. Use an existing one."),
+  EVENT_NAMES_USED_UP(44, Kind.CONFLICT, "This event cannot have more %s. Use an existing one."),
   GROUP_UNKNOWN(
       45, Kind.NOT_FOUND, "There is no placement group %s in the catalogue. Place it first."),
   MOVE_UNDER_WAY(
@@ -124,15 +129,14 @@ public enum Rejection {
       Kind.UNAVAILABLE,
       "Group %s is moving to another shard. Retry shortly with the same key."),
   GROUP_MOVED(
-      51,
-      Kind.UNAVAILABLE,
-      "Group %s has moved to another shard. Retry there with the same key."),
+      51, Kind.UNAVAILABLE, "Group %s has moved to another shard. Retry there with the same key."),
   GROUP_NOT_FROZEN(
       52, Kind.CONFLICT, "Group %s is not frozen for this move. Freeze it with this epoch first."),
   GROUP_CHUNK_UNEXPECTED(
-      53, Kind.CONFLICT, "A chunk of group %s arrived out of order. Start again with the first one."),
-  GROUP_UNREADABLE(
-      54, Kind.INVALID, "The export of group %s cannot be read. Export it again."),
+      53,
+      Kind.CONFLICT,
+      "A chunk of group %s arrived out of order. Start again with the first one."),
+  GROUP_UNREADABLE(54, Kind.INVALID, "The export of group %s cannot be read. Export it again."),
   EVENT_NUMBER_TAKEN(
       55,
       Kind.CONFLICT,
@@ -153,16 +157,19 @@ public enum Rejection {
   PRESALE_CODE_NEEDED(
       60,
       Kind.FORBIDDEN,
-      "Event %s is in presale. Provide a current presale code, or come back when general sale starts."),
+      "Event %s is in presale. Provide a current presale code, or come back when general sale"
+          + " starts."),
   SALE_PAUSED(
       61,
       Kind.UNAVAILABLE,
-      "Sales for event %s are paused. Holds stay valid until they expire, and open orders can be paid. Try again shortly."),
+      "Sales for event %s are paused. Holds stay valid until they expire, and open orders can be"
+          + " paid. Try again shortly."),
   SALE_CLOSED(62, Kind.GONE, "Sales for event %s are closed. Contact the organiser for tickets."),
   SALE_STEP_NOT_POSSIBLE(
       63,
       Kind.CONFLICT,
-      "The sale of this event is %s, which does not allow this change. Read its state, and request a valid transition."),
+      "The sale of this event is %s, which does not allow this change. Read its state, and request"
+          + " a valid transition."),
   PRICES_NOT_POSSIBLE(
       64, Kind.INVALID, "The prices are invalid: %s. Correct them and send the whole list again."),
   SCHEDULE_NOT_POSSIBLE(
@@ -174,7 +181,8 @@ public enum Rejection {
   CURRENCIES_DIFFER(
       67,
       Kind.INVALID,
-      "Event %s uses a different currency from the rest of the order. Create one order per currency."),
+      "Event %s uses a different currency from the rest of the order. Create one order per"
+          + " currency."),
   ORDER_EXISTS(
       68,
       Kind.CONFLICT,
@@ -185,26 +193,32 @@ public enum Rejection {
       Kind.CONFLICT,
       "The hold token has the open order %s. Pay that order first, or cancel or fail it."),
   OBJECT_IN_ORDER(
-      71, Kind.CONFLICT, "%s belongs to an order. Cancel or fail the order, or wait until it expires."),
+      71,
+      Kind.CONFLICT,
+      "%s belongs to an order. Cancel or fail the order, or wait until it expires."),
   ORDER_ENDED(
       72,
       Kind.GONE,
-      "The order is %s. Create a new order; if a payment was captured for this one, record it so that it is refunded."),
+      "The order is %s. Create a new order; if a payment was captured for this one, record it so"
+          + " that it is refunded."),
   ORDER_NOT_CONFIRMED(
       73, Kind.CONFLICT, "Order %s is open. Confirm it first, or cancel or fail it."),
   PAYMENT_NEEDED(
-      74, Kind.INVALID, "Order %s requires payment. Authorise the payment, and send its reference."),
+      74,
+      Kind.INVALID,
+      "Order %s requires payment. Authorise the payment, and send its reference."),
   PAYMENT_NOT_NEEDED(75, Kind.INVALID, "Order %s is free. Confirm it without a payment."),
   PAYMENT_DIFFERS(
       76,
       Kind.CONFLICT,
-      "Order %s has a different payment or refund. Read the order, and refund any duplicate payment at the provider."),
-  REFUND_NOT_DUE(
-      77, Kind.CONFLICT, "Order %s has no refund due. To refund it, cancel it first."),
+      "Order %s has a different payment or refund. Read the order, and refund any duplicate payment"
+          + " at the provider."),
+  REFUND_NOT_DUE(77, Kind.CONFLICT, "Order %s has no refund due. To refund it, cancel it first."),
   ORDER_STEP_NOT_POSSIBLE(
       78,
       Kind.CONFLICT,
-      "The order is %s, which does not allow this step. Read the order; cancelling it reverses its booking and payment."),
+      "The order is %s, which does not allow this step. Read the order; cancelling it reverses its"
+          + " booking and payment."),
   ORDERS_UNSETTLED(
       79,
       Kind.CONFLICT,
@@ -212,11 +226,13 @@ public enum Rejection {
   TOKEN_EXTENSIONS_USED_UP(
       80,
       Kind.CONFLICT,
-      "A hold token can be extended %s times at most. Order its seats, or get a new token after it expires."),
+      "A hold token can be extended %s times at most. Order its seats, or get a new token after it"
+          + " expires."),
   TOKEN_LIFE_USED_UP(
       81,
       Kind.CONFLICT,
-      "A hold token can be extended by at most %s ms in total. Order its seats, or get a new token after it expires."),
+      "A hold token can be extended by at most %s ms in total. Order its seats, or get a new token"
+          + " after it expires."),
   TOKEN_ORDERS_USED_UP(
       82,
       Kind.CONFLICT,
@@ -224,7 +240,8 @@ public enum Rejection {
   KEY_NAME_NOT_POSSIBLE(
       83,
       Kind.INVALID,
-      "A key cannot be called %s. Use up to 32 lower-case letters, digits and hyphens, such as box-office."),
+      "A key cannot be called %s. Use up to 32 lower-case letters, digits and hyphens, such as"
+          + " box-office."),
   KEY_EXISTS(
       84,
       Kind.CONFLICT,
@@ -237,31 +254,40 @@ public enum Rejection {
   SALE_STOPPED(
       87,
       Kind.UNAVAILABLE,
-      "All sales for event %s are stopped, including shops and the box office. Holds stay valid, and open orders can be paid. Try again when sales resume."),
+      "All sales for event %s are stopped, including shops and the box office. Holds stay valid,"
+          + " and open orders can be paid. Try again when sales resume."),
   ORDERS_PAID(
       89,
       Kind.CONFLICT,
-      "Event %s has paid orders. Cancel and refund them, or state that the event is over: its orders and exports are then kept."),
+      "Event %s has paid orders. Cancel and refund them, or state that the event is over: its"
+          + " orders and exports are then kept."),
   REFUND_TOO_LARGE(
       90,
       Kind.INVALID,
-      "That is more than the refund due on order %s. The order shows how much is due on each payment."),
+      "That is more than the refund due on order %s. The order shows how much is due on each"
+          + " payment."),
   SEAT_LEFT_ALONE(
       91,
       Kind.CONFLICT,
-      "%s would be left as a single-seat gap, which this event does not allow. Shift the selection by one seat to include it."),
+      "%s would be left as a single-seat gap, which this event does not allow. Shift the selection"
+          + " by one seat to include it."),
   ROOM_FIRST(
       92,
       Kind.FORBIDDEN,
-      "Event %s has a waiting room. Join the queue, and use the hold token that you get when it is your turn."),
+      "Event %s has a waiting room. Join the queue, and use the hold token that you get when it is"
+          + " your turn."),
   ROOM_NOT_POSSIBLE(
-      93, Kind.INVALID, "The waiting room settings are invalid: %s. Correct them and send them again."),
+      93,
+      Kind.INVALID,
+      "The waiting room settings are invalid: %s. Correct them and send them again."),
   ROOM_NOT_OPEN(
       94,
       Kind.CONFLICT,
       "The waiting room of event %s is not open. Its queue status says when it opens."),
   NOT_YOUR_TURN(
-      95, Kind.CONFLICT, "It is not your turn yet. The queue has reached position %s; keep your place."),
+      95,
+      Kind.CONFLICT,
+      "It is not your turn yet. The queue has reached position %s; keep your place."),
   ROOM_FULL(
       96,
       Kind.UNAVAILABLE,
@@ -269,11 +295,13 @@ public enum Rejection {
   SLIP_UNKNOWN(
       97,
       Kind.INVALID,
-      "This entry is not in the queue of event %s. Send it exactly as you received it, or join again."),
+      "This entry is not in the queue of event %s. Send it exactly as you received it, or join"
+          + " again."),
   SLIP_USED(
       98,
       Kind.GONE,
-      "This queue entry was already admitted to event %s, and its time has expired. Join the queue again; signed or registered buyers have only one turn."),
+      "This queue entry was already admitted to event %s, and its time has expired. Join the queue"
+          + " again; signed or registered buyers have only one turn."),
   SEED_DIFFERS(
       99, Kind.CONFLICT, "The draw of event %s already has a different seed. Compare the nodes."),
   PAPER_CHANGED(110, Kind.CONFLICT, "Somebody else has saved %s since you read it. Read it again."),
@@ -281,11 +309,13 @@ public enum Rejection {
   PLACES_IN_USE(
       112,
       Kind.CONFLICT,
-      "This version of the chart lacks places that are sold or held: %s. Keep them in the drawing, or release them first."),
+      "This version of the chart lacks places that are sold or held: %s. Keep them in the drawing,"
+          + " or release them first."),
   CHART_NOT_CONTINUED(
       113,
       Kind.CONFLICT,
-      "This version of the chart numbers the places of event %s differently. Change the event's chart through the API, which stores a compatible version."),
+      "This version of the chart numbers the places of event %s differently. Change the event's"
+          + " chart through the API, which stores a compatible version."),
   ORDER_CORRECTED(
       120,
       Kind.CONFLICT,
@@ -293,11 +323,13 @@ public enum Rejection {
   CORRECTION_TOO_LARGE(
       121,
       Kind.INVALID,
-      "The amount is too large for order %s. Retain at most the price of the returned tickets, and refund at most the remaining total."),
+      "The amount is too large for order %s. Retain at most the price of the returned tickets, and"
+          + " refund at most the remaining total."),
   ORDER_WAS_FREE(
       122,
       Kind.CONFLICT,
-      "Nothing was paid for order %s. Exchange its places free of charge, or sell the new ones in a separate order."),
+      "Nothing was paid for order %s. Exchange its places free of charge, or sell the new ones in a"
+          + " separate order."),
   CODE_USED_UP(
       130,
       Kind.CONFLICT,
@@ -305,15 +337,18 @@ public enum Rejection {
   ORDER_PROLONGED(
       131,
       Kind.CONFLICT,
-      "Order %s has already been extended, which is allowed once. Confirm it before it expires, or choose seats again."),
+      "Order %s has already been extended, which is allowed once. Confirm it before it expires, or"
+          + " choose seats again."),
   EVENT_SELLS(
       140,
       Kind.CONFLICT,
-      "Event %s is on sale and has seats taken. Pause or close its sale first, or cancel the event if it will not go ahead."),
+      "Event %s is on sale and has seats taken. Pause or close its sale first, or cancel the event"
+          + " if it will not go ahead."),
   PLACES_HELD(
       141,
       Kind.CONFLICT,
-      "Buyers are holding seats for event %s. Pause its sale, and delete it when their holds have expired."),
+      "Buyers are holding seats for event %s. Pause its sale, and delete it when their holds have"
+          + " expired."),
   EVENT_NOT_DELETED(
       142, Kind.CONFLICT, "Event %s is not deleted. Only a deleted event can be restored."),
   EVENT_KEY_TAKEN(

@@ -1,6 +1,4 @@
-/**
- * The results of commands: outcomes, numbered rejections, and the changes made.
- */
+/** The results of commands: outcomes, numbered rejections, and the changes made. */
 @NullMarked
 package io.seatkeeper.core.outcome;
 

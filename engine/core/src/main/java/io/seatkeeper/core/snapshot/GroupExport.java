@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * A copy of a frozen placement group, which can be written while the engine keeps running.
  *
- *
  * <p>Two replicas that applied the same index export the same bytes.
  */
 public final class GroupExport {

@@ -15,7 +15,6 @@ import java.lang.ref.Reference;
 /**
  * Encodes engine snapshots as frames of bytes.
  *
- *
  * <p>Each frame has a number and a checksum. Together the frames hold a sequence of parts, from a
  * header with the state hash to a trailer with the number of parts.
  */

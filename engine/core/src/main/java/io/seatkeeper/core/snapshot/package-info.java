@@ -1,6 +1,4 @@
-/**
- * Serialises engines and frozen groups, and restores engines.
- */
+/** Serialises engines and frozen groups, and restores engines. */
 @NullMarked
 package io.seatkeeper.core.snapshot;
 

@@ -5,9 +5,7 @@ import java.util.List;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The number of standing places that each owner has in one area, either by token or by order.
- */
+/** The number of standing places that each owner has in one area, either by token or by order. */
 final class AreaShares {
   private final StateHash hash;
   private final long salt;

@@ -11,11 +11,10 @@ import java.util.List;
 /**
  * One general-admission area: its allotments and each owner's quantity in them.
  *
- *
  * <p>An allotment is a part of the capacity set aside for a channel. Its <em>place</em> is its
- * position in the area's list, which starts with the general allotment (no channel). Quantities
- * are released, and booked from a hold, from the first place to the last; where an order has
- * quantities for several buyers in one allotment, they are taken by buyer.
+ * position in the area's list, which starts with the general allotment (no channel). Quantities are
+ * released, and booked from a hold, from the first place to the last; where an order has quantities
+ * for several buyers in one allotment, they are taken by buyer.
  */
 public final class AreaState {
   /** The channel number of the general allotment. */

@@ -6,9 +6,7 @@ import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Workspaces, all versions of their charts, and incomplete chart uploads.
- */
+/** Workspaces, all versions of their charts, and incomplete chart uploads. */
 public final class CatalogueState {
   private final StateHash hash;
   private final TreeMap<String, WorkspaceView> workspaces = new TreeMap<>();

@@ -5,9 +5,7 @@ import java.util.TreeMap;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Promo code usage by event and code, updated whenever an order is added or removed.
- */
+/** Promo code usage by event and code, updated whenever an order is added or removed. */
 final class CodeTable {
   private final Int2ObjectHashMap<TreeMap<String, CodeUse>> events = new Int2ObjectHashMap<>();
 

@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
  * The final state of a deleted event and its orders. The engine drops them; the code that applies
  * the log stores them elsewhere.
  *
- *
  * <p>It is split into parts, each a shard with only the event and some of its orders, so that one
  * order can be found without reading a million.
  *

@@ -6,9 +6,7 @@ import io.seatkeeper.core.command.Prices;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A read-only view of an event that hides its mutators.
- */
+/** A read-only view of an event that hides its mutators. */
 final class EventReader implements EventView {
   private final EventState event;
   private final OrderTable orders;

@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  * The engine's mutable state of one event: its properties, objects and areas, and the counts per
  * order and buyer.
  *
- *
  * <p>Every mutator maintains the state hash and the event's counts. The engine increments the
  * version and publishes changes.
  */

@@ -7,8 +7,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A read-only view of an event's state, under the same rule as {@link ShardView}. Objects are
- * venue indexes.
+ * A read-only view of an event's state, under the same rule as {@link ShardView}. Objects are venue
+ * indexes.
  */
 public interface EventView {
   /** The status code of a free object. */

@@ -9,9 +9,7 @@ import java.util.TreeSet;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A shard's records of the placement groups that are moving, have left or have arrived.
- */
+/** A shard's records of the placement groups that are moving, have left or have arrived. */
 public final class GroupTable {
   private final StateHash hash;
   private final TreeMap<String, GroupImage> groups = new TreeMap<>();

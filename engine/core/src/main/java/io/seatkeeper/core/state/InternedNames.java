@@ -5,9 +5,7 @@ import java.util.List;
 import java.util.function.IntToLongFunction;
 import org.agrona.collections.Object2IntHashMap;
 
-/**
- * Names to which an event has permanently assigned numbers: its statuses or its channels.
- */
+/** Names to which an event has permanently assigned numbers: its statuses or its channels. */
 public final class InternedNames {
   private static final int ABSENT = -1;
 

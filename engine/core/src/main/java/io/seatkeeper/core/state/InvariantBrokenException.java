@@ -1,8 +1,6 @@
 package io.seatkeeper.core.state;
 
-/**
- * Thrown when an event's state is inconsistent; the engine then fences the event.
- */
+/** Thrown when an event's state is inconsistent; the engine then fences the event. */
 public final class InvariantBrokenException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

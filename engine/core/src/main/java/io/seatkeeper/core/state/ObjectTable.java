@@ -8,11 +8,10 @@ import java.util.Arrays;
  * The objects of one event. Each object's status, flags, channel and owner are stored together, so
  * that a random access costs one cache miss.
  *
- *
  * <p>An owner is a number: the token of a held object; order and buyer of a booked one (see {@link
  * #bookedBy}); 0 otherwise. Areas have an entry for their flags; their standing places are in
- * {@link AreaState}. An object removed from the venue keeps the free status permanently, but
- * cannot be taken.
+ * {@link AreaState}. An object removed from the venue keeps the free status permanently, but cannot
+ * be taken.
  */
 public final class ObjectTable {
   /** Free, for sale and not blocked: what the lowest eight bits of a word are then. */

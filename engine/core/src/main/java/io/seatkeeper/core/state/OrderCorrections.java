@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The changes to an order since it was confirmed: returned tickets, amounts retained or refunded
- * as goodwill, and additional payments.
+ * The changes to an order since it was confirmed: returned tickets, amounts retained or refunded as
+ * goodwill, and additional payments.
  *
  * @param count how often it was corrected
  * @param firstEvent the first of its events when it was paid, to which its fee belongs

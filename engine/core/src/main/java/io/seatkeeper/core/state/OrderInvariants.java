@@ -7,8 +7,8 @@ import java.util.TreeSet;
 import org.agrona.collections.Int2ObjectHashMap;
 
 /**
- * Checks orders against their objects and amounts: an open order's objects are held by its token,
- * a paid order's are booked under it, and every amount is matched by a ticket or a refund.
+ * Checks orders against their objects and amounts: an open order's objects are held by its token, a
+ * paid order's are booked under it, and every amount is matched by a ticket or a refund.
  */
 final class OrderInvariants {
   private final ShardState state;

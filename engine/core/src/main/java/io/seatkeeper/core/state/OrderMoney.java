@@ -7,9 +7,8 @@ import java.util.List;
 
 /**
  * The balance of a corrected order, derived from three sums: the amount captured, the amount
- * refunded, and the amount that the organiser may keep. A surplus is to be refunded; a shortfall
- * is still to be paid.
- *
+ * refunded, and the amount that the organiser may keep. A surplus is to be refunded; a shortfall is
+ * still to be paid.
  *
  * <p>Payments captured by mistake are not counted here: they are refunded in full.
  */

@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  * The orders opened on a shard, kept until their events are deleted. Indexed by group and
  * reference, and open orders also by token and deadline.
  *
- *
  * <p>Time is suspended for the orders of a frozen group: none is listed as open for a token, and
  * none expires.
  */

@@ -2,9 +2,7 @@ package io.seatkeeper.core.state;
 
 import java.util.Arrays;
 
-/**
- * A compact sequential encoding of numbers and strings; small values take one byte.
- */
+/** A compact sequential encoding of numbers and strings; small values take one byte. */
 final class PackedNumbers {
   private static final int LONGEST_NUMBER = 10;
 

@@ -4,9 +4,7 @@ import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The catalogue's record of which shard owns each placement group, and which groups are moving.
- */
+/** The catalogue's record of which shard owns each placement group, and which groups are moving. */
 public final class PlacementTable {
   private final StateHash hash;
   private final TreeMap<String, PlacementImage> placements = new TreeMap<>();

@@ -5,9 +5,8 @@ import org.agrona.collections.IntArrayList;
 import org.agrona.collections.Object2IntHashMap;
 
 /**
- * Reference-counted names: an event's orders, counted by their bookings, and its buyers, counted
- * by their tickets.
- *
+ * Reference-counted names: an event's orders, counted by their bookings, and its buyers, counted by
+ * their tickets.
  *
  * <p>Each name has a number while its count is above zero. The empty name always has the number 0
  * and is never counted. Numbers are table indexes, not state: the hash covers names and counts.

@@ -6,8 +6,8 @@ import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A time-ordered sequence of idempotency cache entries, appended at the end. Entries never move,
- * so the cost of growing or copying does not rise with their number.
+ * A time-ordered sequence of idempotency cache entries, appended at the end. Entries never move, so
+ * the cost of growing or copying does not rise with their number.
  */
 final class RequestRow {
   /** The bits of a position, which tell it from all others of one row. */

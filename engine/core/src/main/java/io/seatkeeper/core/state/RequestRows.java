@@ -3,9 +3,9 @@ package io.seatkeeper.core.state;
 import java.util.function.IntConsumer;
 
 /**
- * Idempotency cache entries by number: firm and light ones, each split into local entries and
- * those that arrived with a placement group. An arriving group therefore does not move the many
- * existing entries.
+ * Idempotency cache entries by number: firm and light ones, each split into local entries and those
+ * that arrived with a placement group. An arriving group therefore does not move the many existing
+ * entries.
  */
 final class RequestRows {
   /** The bits of a number: the row's place in {@code rows}, then the position in it. */

@@ -6,7 +6,6 @@ import java.util.List;
  * A copy of a shard's whole state, unaffected by later changes. Snapshots are written from it and
  * restored through it.
  *
- *
  * <p>Tables are copied as arrays; immutable data (venues, strings, outcomes) is shared. The parts
  * are exactly what the state hash covers; everything else is recomputed.
  *

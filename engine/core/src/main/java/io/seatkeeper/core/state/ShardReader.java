@@ -8,9 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A read-only view of a shard that hides its mutators.
- */
+/** A read-only view of a shard that hides its mutators. */
 final class ShardReader implements ShardView {
   private final ShardState state;
 

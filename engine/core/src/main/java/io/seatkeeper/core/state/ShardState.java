@@ -10,9 +10,7 @@ import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.Object2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The whole state of one shard. Only the engine may change it.
- */
+/** The whole state of one shard. Only the engine may change it. */
 public final class ShardState {
   /** The first event's number, unless the shard's numbers were given. */
   static final int FIRST_EVENT = 1;

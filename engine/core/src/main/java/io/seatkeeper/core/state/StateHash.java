@@ -3,7 +3,6 @@ package io.seatkeeper.core.state;
 /**
  * A 64-bit fingerprint of a shard's whole state, updated incrementally.
  *
- *
  * <p>It is the wrapping sum of one well-mixed term per element of the state, so it depends on
  * neither insertion order nor storage location. {@link StateHashTerms} defines the terms; {@link
  * FullStateHash} lists what is covered and recomputes the sum.

@@ -15,8 +15,8 @@ import io.seatkeeper.core.outcome.OrderState;
 import java.util.List;
 
 /**
- * The term that each element adds to the {@link StateHash}. An element that is absent, or
- * unchanged since its event was created, has the term 0.
+ * The term that each element adds to the {@link StateHash}. An element that is absent, or unchanged
+ * since its event was created, has the term 0.
  */
 final class StateHashTerms {
   /** Keeps neighbours so far apart that no properties can bridge the gap. */

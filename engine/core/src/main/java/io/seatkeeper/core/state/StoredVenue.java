@@ -2,9 +2,7 @@ package io.seatkeeper.core.state;
 
 import io.seatkeeper.core.command.Bytes;
 
-/**
- * A venue as the catalogue stores it: encoded, which takes a fraction of the decoded size.
- */
+/** A venue as the catalogue stores it: encoded, which takes a fraction of the decoded size. */
 public interface StoredVenue {
   Bytes bytes();
 

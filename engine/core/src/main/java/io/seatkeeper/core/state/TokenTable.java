@@ -10,7 +10,6 @@ import org.agrona.collections.Long2LongHashMap;
  * The unexpired hold tokens that a shard has seen, each with its holdings in the order they were
  * first held.
  *
- *
  * <p>A token is identified by its slot until it is removed. Slots are array indexes, not state.
  */
 public final class TokenTable {

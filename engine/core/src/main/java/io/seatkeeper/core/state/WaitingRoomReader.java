@@ -5,9 +5,7 @@ import io.seatkeeper.core.command.WaitingRoomSettings;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A read-only view of a waiting room that hides its mutators.
- */
+/** A read-only view of a waiting room that hides its mutators. */
 final class WaitingRoomReader implements WaitingRoomView {
   private final WaitingRoomState room;
 

@@ -5,9 +5,7 @@ import io.seatkeeper.core.command.WaitingRoomSettings;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A read-only view of an event's waiting room, under the same rule as {@link ShardView}.
- */
+/** A read-only view of an event's waiting room, under the same rule as {@link ShardView}. */
 public interface WaitingRoomView {
   WaitingRoomSettings plan();
 

@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
  * The seed of a draw: the hash of all queue entries, rehashed sequentially so many times that
  * nobody can try out other sets of entries before the hash is published.
  *
- *
  * <p>Intermediate milestones let anyone verify the segments in parallel, on any number of cores.
  */
 public final class DrawSeedChain {

@@ -1,6 +1,4 @@
-/**
- * The computation of a waiting room's draw, which anyone can reproduce.
- */
+/** The computation of a waiting room's draw, which anyone can reproduce. */
 @NullMarked
 package io.seatkeeper.core.waitingroom;
 

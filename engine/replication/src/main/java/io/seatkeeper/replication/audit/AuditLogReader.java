@@ -16,9 +16,7 @@ import java.util.List;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads pages of audit logs. Each page scans a bounded number of segments.
- */
+/** Reads pages of audit logs. Each page scans a bounded number of segments. */
 final class AuditLogReader implements AuditReader {
   private static final int MAX_SEGMENTS = 32;
   private static final long WAIT_NANOS = Duration.ofSeconds(5).toNanos();
@@ -45,7 +43,8 @@ final class AuditLogReader implements AuditReader {
           ? oldestFirst(query, head)
           : newestFirst(query, head);
     } catch (IOException e) {
-      throw new UncheckedIOException("the audit log of event " + query.event() + " cannot be read", e);
+      throw new UncheckedIOException(
+          "the audit log of event " + query.event() + " cannot be read", e);
     }
   }
 

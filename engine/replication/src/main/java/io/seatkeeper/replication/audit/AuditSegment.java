@@ -96,8 +96,7 @@ final class AuditSegment {
         || !written.equals(expected)
         || header.event() != event
         || header.segment() != segment) {
-      throw new AuditDamagedException(
-          file + " is damaged at byte 0: its header is corrupt.");
+      throw new AuditDamagedException(file + " is damaged at byte 0: its header is corrupt.");
     }
     return header;
   }

@@ -26,7 +26,6 @@ import org.slf4j.LoggerFactory;
  * Stores the final state of deleted events: one file per part, named {@code
  * workspace~key~number~part}.
  *
- *
  * <p>A file is durable before the next snapshot is. A node that stops before then reapplies the
  * deletion and writes the same file.
  */

@@ -6,9 +6,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.HexFormat;
 
-/**
- * A link of a hash chain: the SHA-256 of the previous link and the content.
- */
+/** A link of a hash chain: the SHA-256 of the previous link and the content. */
 final class HashChainLink {
   static final int BYTES = 32;
 

@@ -1,6 +1,4 @@
-/**
- * Hash-chained audit logs of every change to each event.
- */
+/** Hash-chained audit logs of every change to each event. */
 @NullMarked
 package io.seatkeeper.replication.audit;
 

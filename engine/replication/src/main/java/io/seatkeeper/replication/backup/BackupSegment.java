@@ -31,7 +31,8 @@ import org.jspecify.annotations.Nullable;
  *                 its bytes; none where it has no commands
  * </pre>
  *
- * <p>It ends with the last complete entry: a writer that could not finish an entry continues in a new file.
+ * <p>It ends with the last complete entry: a writer that could not finish an entry continues in a
+ * new file.
  */
 final class BackupSegment {
   private static final byte[] MAGIC = "SKCOPY01".getBytes(US_ASCII);
@@ -145,7 +146,8 @@ final class BackupSegment {
           && (!Arrays.equals(magic, MAGIC) || ByteBuffer.wrap(written).getLong() != incarnation)) {
         in.close();
         throw new StorageException(
-            file + " does not belong here: it is from another history, or is not part of a backup.");
+            file
+                + " does not belong here: it is from another history, or is not part of a backup.");
       }
     }
 

@@ -137,7 +137,8 @@ final class LogBackupWriter {
     if (own == null
         || own.getTerm() != last.place().term()
         || !Arrays.equals(commands(own), last.bytes())) {
-      throw new OtherHistoryException(folder.place() + " ends with an entry that is not in the log");
+      throw new OtherHistoryException(
+          folder.place() + " ends with an entry that is not in the log");
     }
   }
 

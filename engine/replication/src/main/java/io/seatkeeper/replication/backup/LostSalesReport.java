@@ -19,9 +19,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The backed-up sales after a restore point, which are lost by restoring to that point.
- */
+/** The backed-up sales after a restore point, which are lost by restoring to that point. */
 public final class LostSalesReport {
   private LostSalesReport() {}
 

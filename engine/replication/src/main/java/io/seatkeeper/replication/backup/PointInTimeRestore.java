@@ -21,7 +21,6 @@ import java.util.UUID;
 /**
  * Restores a cluster from its nodes' continuous backups to a point in time.
  *
- *
  * <p>Each sales log is restored to that time. Personal data is restored to its latest state, so
  * that data erased since then does not come back.
  */

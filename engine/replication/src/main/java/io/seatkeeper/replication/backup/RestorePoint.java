@@ -59,7 +59,8 @@ public record RestorePoint(
     throw new StorageException(
         (found.isEmpty()
                 ? folder + " does not cover this point in time: "
-                : "The backups of several clusters cover this point in time. Specify the folder of one: ")
+                : "The backups of several clusters cover this point in time. Specify the folder of"
+                      + " one: ")
             + String.join("; ", newest)
             + ".");
   }

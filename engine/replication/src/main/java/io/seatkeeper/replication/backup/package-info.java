@@ -1,6 +1,4 @@
-/**
- * Continuous backup of the logs, and bootstrapping a cluster from it.
- */
+/** Continuous backup of the logs, and bootstrapping a cluster from it. */
 @NullMarked
 package io.seatkeeper.replication.backup;
 

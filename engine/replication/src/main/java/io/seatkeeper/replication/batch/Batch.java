@@ -19,9 +19,7 @@ import java.util.concurrent.Executor;
 import org.agrona.collections.IntArrayList;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The commands of one log entry, with the callers that wait for their replies.
- */
+/** The commands of one log entry, with the callers that wait for their replies. */
 final class Batch {
   private final long callId;
   private final long submittedNanos;

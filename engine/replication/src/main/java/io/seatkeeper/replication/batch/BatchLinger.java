@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
  * Delays the next entry for clients that just got a response. Otherwise clients that send again
  * immediately split into two alternating halves, doubling the entries for the same requests.
  *
- *
  * <p>If clients do not come back, the window opens less and less often. One thread opens it and
  * waits; any thread may report a request.
  */

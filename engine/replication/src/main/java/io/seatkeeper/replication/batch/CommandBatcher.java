@@ -409,7 +409,8 @@ public final class CommandBatcher implements AutoCloseable {
         replyDispatcher.fail(
             batch,
             new OutcomeUnknownException(
-                "The log did not respond in time: the request may or may not have been executed. Retry with the same idempotency key."));
+                "The log did not respond in time: the request may or may not have been executed."
+                    + " Retry with the same idempotency key."));
       }
     }
     Waiting late;

@@ -19,9 +19,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/**
- * Encodes the commands forwarded to a leader, and its responses.
- */
+/** Encodes the commands forwarded to a leader, and its responses. */
 public final class ForwardMessage {
   private static final long REPLIED = 0;
   private static final long OVERLOADED = 1;
@@ -134,7 +132,8 @@ public final class ForwardMessage {
             new OutcomeUnknownException(
                 "The leader's response cannot be read ("
                     + why
-                    + "). The nodes' builds may be incompatible. Retry with the same idempotency key.")));
+                    + "). The nodes' builds may be incompatible. Retry with the same idempotency"
+                    + " key.")));
   }
 
   private static LeaderForwarder.Answer read(PeerReader reader) {

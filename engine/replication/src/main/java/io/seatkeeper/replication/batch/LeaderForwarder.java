@@ -158,7 +158,8 @@ public final class LeaderForwarder implements AutoCloseable {
           uncertain
               ? unknown()
               : new ShardOverloadedException(
-                  "Too many requests are waiting. Retry in a second with the same idempotency key.", 1000));
+                  "Too many requests are waiting. Retry in a second with the same idempotency key.",
+                  1000));
       return ask.caller;
     }
     line(ask);
@@ -376,12 +377,14 @@ public final class LeaderForwarder implements AutoCloseable {
 
   private static ShardUnavailableException nobodyLeads() {
     return new ShardUnavailableException(
-        "The shard has no leader; nothing was executed. Retry in a second with the same idempotency key.");
+        "The shard has no leader; nothing was executed. Retry in a second with the same idempotency"
+            + " key.");
   }
 
   private static OutcomeUnknownException unknown() {
     return new OutcomeUnknownException(
-        "The shard's leader was lost before it responded: the request may or may not have been executed. Retry with the same idempotency key.");
+        "The shard's leader was lost before it responded: the request may or may not have been"
+            + " executed. Retry with the same idempotency key.");
   }
 
   /** Answers everyone and ends. */

@@ -81,7 +81,8 @@ final class ReplyDispatcher implements AutoCloseable {
 
   static ShardUnavailableException unavailable() {
     return new ShardUnavailableException(
-        "The shard is not accepting requests; nothing was executed. Retry in a second with the same idempotency key.");
+        "The shard is not accepting requests; nothing was executed. Retry in a second with the same"
+            + " idempotency key.");
   }
 
   static OutcomeUnknownException unknown() {

@@ -1,6 +1,4 @@
-/**
- * A command's path into the log: queueing, batching, and forwarding to the leader.
- */
+/** A command's path into the log: queueing, batching, and forwarding to the leader. */
 @NullMarked
 package io.seatkeeper.replication.batch;
 

@@ -31,7 +31,6 @@ import java.util.function.Supplier;
 /**
  * Backs up a running cluster, and bootstraps a new cluster from such a backup.
  *
- *
  * <p>A backup has a fresh snapshot of each log, with the audit logs. Each snapshot shows its shard
  * at one entry. The catalogue's is taken last, so that it has a placement for every event in the
  * others. A backup during which a placement group moved is rejected, because it could have the
@@ -227,7 +226,9 @@ public final class ClusterBackup {
       byte[] head = reader.next();
       if (head == null || ByteBuffer.wrap(head).getLong() != manifest.incarnation()) {
         throw new StorageException(
-            from + " is from a different history than its manifest: the backup is mixed with another.");
+            from
+                + " is from a different history than its manifest: the backup is mixed with"
+                + " another.");
       }
       store.write(
           snapshot,

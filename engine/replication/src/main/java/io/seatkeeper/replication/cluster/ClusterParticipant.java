@@ -37,9 +37,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * A node's role in its cluster: responds to its peers and tracks their status.
- */
+/** A node's role in its cluster: responds to its peers and tracks their status. */
 public final class ClusterParticipant implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(ClusterParticipant.class);
   private static final long CLOCK_AGREES_MILLIS = 1_000;

@@ -56,8 +56,7 @@ public final class ClusterSetup implements AutoCloseable {
    */
   public ClusterSetup(NodeConfig config) {
     this.config = config;
-    this.cluster =
-        Objects.requireNonNull(config.cluster(), "a standalone node needs no setup");
+    this.cluster = Objects.requireNonNull(config.cluster(), "a standalone node needs no setup");
     this.tls = PeerTls.open(cluster);
     this.peers = new PeerChannels(tls == null ? null : tls.client());
     this.router =
@@ -142,11 +141,14 @@ public final class ClusterSetup implements AutoCloseable {
           && directory.stop().read().map(Stop::reason).orElse(null) != StopReason.ORDERLY) {
         throw new StorageException(
             place
-                + " is not from a node that shut down cleanly: it may lack acknowledged entries. Move the directory again after 'seatkeeper serve' has exited cleanly, or start with an empty one.");
+                + " is not from a node that shut down cleanly: it may lack acknowledged entries."
+                + " Move the directory again after 'seatkeeper serve' has exited cleanly, or start"
+                + " with an empty one.");
       }
       if (RestoredDiskHandler.isLed(this, directory.identity())) {
         throw new PeerRefusedException(
-            "The cluster is running without this node, so this copy is out of date. Start the node: it will join as a new node.");
+            "The cluster is running without this node, so this copy is out of date. Start the node:"
+                + " it will join as a new node.");
       }
       directory.outdateCopies();
       directory.knownAges().forget();
@@ -193,7 +195,8 @@ public final class ClusterSetup implements AutoCloseable {
               + String.join(", ", addresses)
               + ". Nothing was done. "
               + String.join("; ", reasons)
-              + ". Check that one of them is running and reachable. A starting node responds once it has read its data directory; its log shows the progress.",
+              + ". Check that one of them is running and reachable. A starting node responds once"
+              + " it has read its data directory; its log shows the progress.",
           unreachable == null ? new IllegalStateException("no addresses") : unreachable);
     }
     return answers;
@@ -346,7 +349,9 @@ public final class ClusterSetup implements AutoCloseable {
       }
     }
     throw new PeerRefusedException(
-        "There is no leader for a shard named " + shard + " now. Check 'admin shards' and try again.");
+        "There is no leader for a shard named "
+            + shard
+            + " now. Check 'admin shards' and try again.");
   }
 
   /** Which placement group is where, by the catalogue's leader. */

@@ -21,7 +21,6 @@ import org.slf4j.LoggerFactory;
  * which leaves no trace on the disk. Peers remember the data directory's age and report it in each
  * response. A node that is younger than that exits and rejoins as a new node.
  *
- *
  * <p>Until enough peers have responded to form a majority with it, the node grants no vote and
  * acknowledges no entry.
  */
@@ -116,13 +115,15 @@ public final class DiskRollbackDetector implements VoteSteps.Step {
     try {
       directory.disown();
     } catch (IOException e) {
-      LOGGER.warn("Could not retire the data directory; the next start will detect the rollback again", e);
+      LOGGER.warn(
+          "Could not retire the data directory; the next start will detect the rollback again", e);
     }
     health.breaks(
         StopReason.LOG,
         "This node's disk was rolled back to an earlier state: "
             + witness
-            + " has seen a later one. Entries that this node acknowledged since then are missing. Restart the node: it will rejoin its cluster as a new node.",
+            + " has seen a later one. Entries that this node acknowledged since then are missing."
+            + " Restart the node: it will rejoin its cluster as a new node.",
         null);
   }
 

@@ -16,7 +16,6 @@ import org.slf4j.LoggerFactory;
  * Keeps this node from standing for election in logs where it is no longer a voter and, while its
  * disk is not trusted, in logs that another node can lead.
  *
- *
  * <p>The Raft library does not notice at run time that it has lost its vote: it would start an
  * election when the leader is lost, find that it is not a voter, and close the log.
  */
@@ -36,7 +35,8 @@ public final class ElectionEligibility implements AutoCloseable {
   /** Why a node does not ask to be elected. */
   private enum Reason {
     /** Others have its vote. */
-    VOTE("this node is no longer a voter; it continues as a follower", "this node is a voter again"),
+    VOTE(
+        "this node is no longer a voter; it continues as a follower", "this node is a voter again"),
     /** Its disk is not trusted, and somebody leads. */
     DISK("this node leaves leadership to other nodes", "this node may lead again");
 

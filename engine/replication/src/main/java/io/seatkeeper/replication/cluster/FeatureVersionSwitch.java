@@ -23,8 +23,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Switches a shard that this node leads to a feature version, once every member has confirmed that
- * its build supports it. A replica without support would stop at that log entry, and again at
- * every later start.
+ * its build supports it. A replica without support would stop at that log entry, and again at every
+ * later start.
  */
 final class FeatureVersionSwitch {
   private static final Logger LOGGER = LoggerFactory.getLogger(FeatureVersionSwitch.class);
@@ -32,7 +32,8 @@ final class FeatureVersionSwitch {
   private static final long ANSWER_SECONDS = 10;
 
   private static final String WHAT_TO_DO =
-      "Start it with a build that supports the version, or let a repair replace it; then try again.";
+      "Start it with a build that supports the version, or let a repair replace it; then try"
+          + " again.";
 
   private final PeerChannels peers;
   private final Supplier<PeerStatus> own;

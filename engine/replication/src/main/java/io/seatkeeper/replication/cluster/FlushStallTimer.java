@@ -2,9 +2,7 @@ package io.seatkeeper.replication.cluster;
 
 import java.util.concurrent.TimeUnit;
 
-/**
- * Measures, from check to check, how long a log with pending writes has gone without a flush.
- */
+/** Measures, from check to check, how long a log with pending writes has gone without a flush. */
 final class FlushStallTimer {
   private long flushedIndex = Long.MIN_VALUE;
   private long sinceNanos;

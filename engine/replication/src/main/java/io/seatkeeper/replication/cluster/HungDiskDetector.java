@@ -23,10 +23,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Transfers a log's leadership when the leader's own disk hangs.
  *
- *
- * <p>The Raft library acknowledges nothing that is not on the leader's disk, even if a majority
- * has it, so one disk would stop all sales. If the other nodes' disks hang too, a transfer would
- * not help.
+ * <p>The Raft library acknowledges nothing that is not on the leader's disk, even if a majority has
+ * it, so one disk would stop all sales. If the other nodes' disks hang too, a transfer would not
+ * help.
  */
 final class HungDiskDetector implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(HungDiskDetector.class);
@@ -109,7 +108,8 @@ final class HungDiskDetector implements AutoCloseable {
           .atWarn()
           .addKeyValue("shard", group.group())
           .log(
-              "This node's disk has written nothing of {} for a second, unlike its peers'; transferring leadership to {}. Check the disk.",
+              "This node's disk has written nothing of {} for a second, unlike its peers';"
+                  + " transferring leadership to {}. Check the disk.",
               group.group(),
               next);
       group.transfer(next, TRANSFER_MILLIS).get(2 * TRANSFER_MILLIS, TimeUnit.MILLISECONDS);
@@ -119,7 +119,10 @@ final class HungDiskDetector implements AutoCloseable {
       LOGGER
           .atWarn()
           .addKeyValue("shard", group.group())
-          .log("Could not transfer the leadership of {} yet: {}", group.group(), NodeHealth.rootMessage(e));
+          .log(
+              "Could not transfer the leadership of {} yet: {}",
+              group.group(),
+              NodeHealth.rootMessage(e));
     } finally {
       handingOver.remove(group);
     }

@@ -107,7 +107,9 @@ final class LeaderRpcHandler {
     return failure instanceof ShardException known
         ? known
         : new OutcomeUnknownException(
-            "The request failed on the leader: " + failure + ". Retry with the same idempotency key.");
+            "The request failed on the leader: "
+                + failure
+                + ". Retry with the same idempotency key.");
   }
 
   /** How far the log is acknowledged by word of its leader, who makes sure to be it. */

@@ -27,7 +27,6 @@ import org.slf4j.LoggerFactory;
 /**
  * Transfers this node's leaderships, and balances them across the nodes.
  *
- *
  * <p>A log accepts nothing during a transfer. So a node that may be unresponsive gets none, and a
  * node that has just started gets them late and one at a time, as it is slow until it has warmed
  * up.
@@ -146,7 +145,10 @@ final class LeadershipBalancer {
       LOGGER
           .atWarn()
           .addKeyValue("shard", member.group())
-          .log("Could not transfer the leadership of {}; it stays here until the next election: {}", member.group(), e.getMessage());
+          .log(
+              "Could not transfer the leadership of {}; it stays here until the next election: {}",
+              member.group(),
+              e.getMessage());
     }
   }
 

@@ -8,9 +8,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The listeners that receive every log entry.
- */
+/** The listeners that receive every log entry. */
 final class ListenerSet {
   private static final Logger LOGGER = LoggerFactory.getLogger(ListenerSet.class);
 

@@ -412,6 +412,7 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
 
   private static ShardUnavailableException closedNow() {
     return new ShardUnavailableException(
-        "The node is stopping; nothing was executed. Retry with the same idempotency key when it is back.");
+        "The node is stopping; nothing was executed. Retry with the same idempotency key when it is"
+            + " back.");
   }
 }

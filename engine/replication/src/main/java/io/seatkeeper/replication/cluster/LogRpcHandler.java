@@ -15,9 +15,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.protocol.RaftPeer;
 
-/**
- * Handles peers' calls to this node's logs, mostly those that it leads.
- */
+/** Handles peers' calls to this node's logs, mostly those that it leads. */
 record LogRpcHandler(
     NodeIdentity identity,
     List<Replica> replicas,

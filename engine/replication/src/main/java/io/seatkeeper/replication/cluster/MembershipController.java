@@ -27,8 +27,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Changes the membership of the logs that this node leads: adds nodes, promotes a caught-up
- * follower when a voter is missing, and triggers leader balancing. Makes one change at a time,
- * each valid only for the membership it was decided on.
+ * follower when a voter is missing, and triggers leader balancing. Makes one change at a time, each
+ * valid only for the membership it was decided on.
  */
 final class MembershipController implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(MembershipController.class);

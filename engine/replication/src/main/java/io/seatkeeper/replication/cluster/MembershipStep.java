@@ -1,8 +1,6 @@
 package io.seatkeeper.replication.cluster;
 
-/**
- * The steps of a membership change; the log's leader may be lost after any of them.
- */
+/** The steps of a membership change; the log's leader may be lost after any of them. */
 public enum MembershipStep {
   /** The leader knows who is to be a member. */
   DECIDED,

@@ -19,9 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Ensures that this node is a member of every log, under its current address.
- */
+/** Ensures that this node is a member of every log, under its current address. */
 final class MembershipTask {
   private static final Logger LOGGER = LoggerFactory.getLogger(MembershipTask.class);
   private static final long ADMIT_MILLIS = 35_000;
@@ -186,6 +184,7 @@ final class MembershipTask {
     long own = heard.stream().filter(hello -> hello.isOf(identity)).count();
     return own > 0
         ? own + " other nodes respond"
-        : "the nodes that respond belong to another cluster. To join them, start this node with an empty data directory, after 'seatkeeper admin join'";
+        : "the nodes that respond belong to another cluster. To join them, start this node with an"
+              + " empty data directory, after 'seatkeeper admin join'";
   }
 }

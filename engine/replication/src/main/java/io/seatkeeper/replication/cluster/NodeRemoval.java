@@ -96,12 +96,16 @@ final class NodeRemoval {
     RaftPeer next = heir.isEmpty() ? null : named(members.all(), heir);
     if (!heir.isEmpty() && next == null) {
       throw new PeerRefusedException(
-          heir + " is not a member of " + member.group() + " yet. Join it, start it, and try again.");
+          heir
+              + " is not a member of "
+              + member.group()
+              + " yet. Join it, start it, and try again.");
     }
     requireMajority(member, members, leaving);
     if (!VersionedFeature.PAPERS.isIn(catalogue.shard().read(ShardView::behaviourVersion))) {
       throw new PeerRefusedException(
-          "The cluster's feature version is too old to record removed nodes. See 'admin behaviour'.");
+          "The cluster's feature version is too old to record removed nodes. See 'admin"
+              + " behaviour'.");
     }
     if (!onlyAsks) {
       if (member.isSelf(leaving)) {
@@ -170,7 +174,8 @@ final class NodeRemoval {
       Reply reply =
           catalogue.shard().submit(Request.unkeyed(paper)).get(ANSWER_SECONDS, TimeUnit.SECONDS);
       if (!(reply.outcome() instanceof PaperStored)) {
-        throw new PeerRefusedException("The catalogue did not record the removal: " + reply.outcome() + ".");
+        throw new PeerRefusedException(
+            "The catalogue did not record the removal: " + reply.outcome() + ".");
       }
       catalogue
           .shard()

@@ -50,7 +50,9 @@ record OperatorCommandRouter(Way way, TimeSource time) {
       }
     }
     throw new PeerRefusedException(
-        "There is no leader for a shard named " + shard + " now. Check 'admin shards' and try again.");
+        "There is no leader for a shard named "
+            + shard
+            + " now. Check 'admin shards' and try again.");
   }
 
   /**

@@ -19,9 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Monitors the other nodes by polling each one's status twice a second.
- */
+/** Monitors the other nodes by polling each one's status twice a second. */
 final class PeerMonitor implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(PeerMonitor.class);
   private static final Duration INTERVAL = Duration.ofMillis(500);

@@ -218,7 +218,8 @@ public record PeerStatus(
     Build build = new Build(reader.text(), (int) reader.number());
     List<Integer> behaviours = reader.list(from -> (int) from.number());
     if (behaviours.size() != groups.size()) {
-      throw new PeerRefusedException("The message cannot be read: it does not have one feature version per log.");
+      throw new PeerRefusedException(
+          "The message cannot be read: it does not have one feature version per log.");
     }
     List<Log> logs = new ArrayList<>();
     for (int at = 0; at < behaviours.size(); at++) {

@@ -17,9 +17,7 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Stops a node whose logs make no progress despite pending work.
- */
+/** Stops a node whose logs make no progress despite pending work. */
 public final class ProgressWatchdog implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(ProgressWatchdog.class);
   private static final long MAX_EVERY_MILLIS = 1_000;
@@ -135,7 +133,8 @@ public final class ProgressWatchdog implements AutoCloseable {
         health.breaks(
             StopReason.DISK,
             log
-                + " has no leader, and this node's own vote cannot be written. Free up disk space or replace the disk, then restart: no acknowledged data is lost.",
+                + " has no leader, and this node's own vote cannot be written. Free up disk space"
+                + " or replace the disk, then restart: no acknowledged data is lost.",
             null);
       }
     } catch (IOException | IllegalStateException e) {

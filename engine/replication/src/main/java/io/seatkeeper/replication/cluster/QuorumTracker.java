@@ -13,9 +13,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reports the voters of every log, from the status messages that the nodes exchange anyway.
- */
+/** Reports the voters of every log, from the status messages that the nodes exchange anyway. */
 final class QuorumTracker {
   private final NodeIdentity identity;
   private final ClusterConfig cluster;
@@ -121,7 +119,8 @@ final class QuorumTracker {
         : status.missing().getFirst().called()
             + ", a voter of "
             + log
-            + ", is not responding. This node takes over its vote if it stays unreachable, or immediately with 'seatkeeper admin replace'.";
+            + ", is not responding. This node takes over its vote if it stays unreachable, or"
+            + " immediately with 'seatkeeper admin replace'.";
   }
 
   private boolean isReplaced(Member missing) {

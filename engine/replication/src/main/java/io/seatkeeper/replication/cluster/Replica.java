@@ -400,7 +400,9 @@ public final class Replica implements ShardStateMachine.Restorer {
   private void batcherBroke(Throwable failure) {
     health.breaks(
         StopReason.LOG,
-        "The node cannot submit requests to the log: " + failure + ". Restart the node and report this.",
+        "The node cannot submit requests to the log: "
+            + failure
+            + ". Restart the node and report this.",
         failure);
   }
 
@@ -411,7 +413,8 @@ public final class Replica implements ShardStateMachine.Restorer {
             + directory.audit()
             + " cannot be written: "
             + NodeHealth.rootMessage(failure)
-            + ". Free up disk space or replace the disk, then restart: everything acknowledged is in the log.",
+            + ". Free up disk space or replace the disk, then restart: everything acknowledged is"
+            + " in the log.",
         failure);
   }
 

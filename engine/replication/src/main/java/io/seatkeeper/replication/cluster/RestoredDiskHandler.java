@@ -15,9 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Handles a node whose data directory was restored from a copy, or whose whole disk was rolled
- * back ({@link DiskRollbackDetector}).
- *
+ * Handles a node whose data directory was restored from a copy, or whose whole disk was rolled back
+ * ({@link DiskRollbackDetector}).
  *
  * <p>Such a node has lost the acknowledgements and votes that it gave since then. As a voter it
  * could form a majority with another such node and sell the same seats again. So it rejoins its
@@ -51,18 +50,23 @@ public final class RestoredDiskHandler {
     Path place = config.dataDirectory();
     if (config.cluster() == null) {
       LOGGER.warn(
-          "{} was restored from a copy. The node continues from that state: sales made after the copy was taken are missing.",
+          "{} was restored from a copy. The node continues from that state: sales made after the"
+              + " copy was taken are missing.",
           place);
       return directory;
     }
     LOGGER.warn(
-        "{} was restored from a copy or rolled back to an earlier state. Entries that this node acknowledged since then are missing, so it rejoins its cluster as a new node. If nobody copied it, its file system ({}) does not keep inode numbers across restarts: move this node to ext4, XFS or Btrfs before you restart another node.",
+        "{} was restored from a copy or rolled back to an earlier state. Entries that this node"
+            + " acknowledged since then are missing, so it rejoins its cluster as a new node. If"
+            + " nobody copied it, its file system ({}) does not keep inode numbers across restarts:"
+            + " move this node to ext4, XFS or Btrfs before you restart another node.",
         place,
         directory.fileSystem());
     awaitSale(config, directory.identity());
     DataDirectory anew = directory.beginAnew();
     LOGGER.warn(
-        "This is now node {}. The previous contents of {} are in its set-aside folder; delete that when it is no longer needed.",
+        "This is now node {}. The previous contents of {} are in its set-aside folder; delete that"
+            + " when it is no longer needed.",
         anew.identity().node(),
         place);
     return anew;
@@ -76,7 +80,10 @@ public final class RestoredDiskHandler {
         if (config.time().nanos() - nextWordNanos >= 0) {
           nextWordNanos = config.time().nanos() + WORD_NANOS;
           LOGGER.warn(
-              "Waiting for a majority of the other nodes; this node's log stays closed until then. If the whole cluster was shut down cleanly and moved, stop all nodes and run on each: seatkeeper admin moved. If all of its disks were rolled back to snapshots, run: seatkeeper admin moved --put-back.");
+              "Waiting for a majority of the other nodes; this node's log stays closed until then."
+                  + " If the whole cluster was shut down cleanly and moved, stop all nodes and run"
+                  + " on each: seatkeeper admin moved. If all of its disks were rolled back to"
+                  + " snapshots, run: seatkeeper admin moved --put-back.");
         }
         config.time().sleep(Duration.ofMillis(AGAIN_MILLIS));
       }

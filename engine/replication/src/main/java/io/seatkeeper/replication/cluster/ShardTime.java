@@ -8,8 +8,8 @@ import io.seatkeeper.replication.time.TimeSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A shard's elapsed time on this node: from its own clock if it leads, otherwise as reported by
- * the leader.
+ * A shard's elapsed time on this node: from its own clock if it leads, otherwise as reported by the
+ * leader.
  */
 final class ShardTime {
   private final LogClock clock;

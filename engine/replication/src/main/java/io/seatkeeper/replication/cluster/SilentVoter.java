@@ -7,8 +7,8 @@ import java.util.function.Predicate;
 import org.apache.ratis.protocol.RaftPeer;
 
 /**
- * The time for which a voter other than the leader has been silent, on both channels that it can
- * be heard on.
+ * The time for which a voter other than the leader has been silent, on both channels that it can be
+ * heard on.
  *
  * @param name what it was called when it was heard last; empty where nobody here knows
  * @param heardMillis since it last answered this node's question how it is

@@ -24,10 +24,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Replaces the states in a data directory with the leaders', before anything is loaded from them.
  *
- *
- * <p>The logs are kept: they hold this node's promises to its peers. A leader serves its state
- * only after committing a command through its log, so a majority agrees with that state: a leader
- * whose own state is wrong has lost its followers at the same checkpoint.
+ * <p>The logs are kept: they hold this node's promises to its peers. A leader serves its state only
+ * after committing a command through its log, so a majority agrees with that state: a leader whose
+ * own state is wrong has lost its followers at the same checkpoint.
  */
 public final class StateResync {
   private static final Logger LOGGER = LoggerFactory.getLogger(StateResync.class);
@@ -105,6 +104,8 @@ public final class StateResync {
       }
     }
     throw new PeerRefusedException(
-        "it has no leader. If a majority of the voters stopped on a state hash mismatch, an operator must decide: compare 'seatkeeper admin shards' and see docs/OPERATIONS.md.");
+        "it has no leader. If a majority of the voters stopped on a state hash mismatch, an"
+            + " operator must decide: compare 'seatkeeper admin shards' and see"
+            + " docs/OPERATIONS.md.");
   }
 }

@@ -22,8 +22,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects that a cluster was abandoned and replaced by another: its nodes would sell the same
- * seats again if a majority of them came back.
+ * Detects that a cluster was abandoned and replaced by another: its nodes would sell the same seats
+ * again if a majority of them came back.
  */
 public final class SupersededClusterCheck implements AutoCloseable {
   /** A process that has just begun is slow to ask, and so may others be to answer. */
@@ -93,7 +93,8 @@ public final class SupersededClusterCheck implements AutoCloseable {
               + cluster
               + ") was superseded: another cluster has taken over its sales, and the node at "
               + found
-              + " belongs to that one. Move this data directory away and keep it: it may have sales that the new cluster lacks. Then join the node with an empty directory.");
+              + " belongs to that one. Move this data directory away and keep it: it may have sales"
+              + " that the new cluster lacks. Then join the node with an empty directory.");
     }
   }
 

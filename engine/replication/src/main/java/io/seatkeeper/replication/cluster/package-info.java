@@ -1,6 +1,4 @@
-/**
- * This node's part in a cluster: its replicas, their membership, and operator commands.
- */
+/** This node's part in a cluster: its replicas, their membership, and operator commands. */
 @NullMarked
 package io.seatkeeper.replication.cluster;
 

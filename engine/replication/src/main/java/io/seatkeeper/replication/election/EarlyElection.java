@@ -25,7 +25,6 @@ import org.slf4j.LoggerFactory;
  * port refuses connections, or when the leader has been {@linkplain LeaderSilenceTimer silent} for
  * the election timeout.
  *
- *
  * <p>Either counts only if a majority of the voters finds the leader gone. Everything else is left
  * to the library. The election itself is an ordinary one.
  */

@@ -6,9 +6,7 @@ import io.seatkeeper.replication.peer.PeerUnreachableException;
 import java.util.concurrent.CompletionException;
 import org.apache.ratis.protocol.RaftPeer;
 
-/**
- * The result of probing a leader's port. Responding to the probe needs no log, lock or disk.
- */
+/** The result of probing a leader's port. Responding to the probe needs no log, lock or disk. */
 enum LeaderPortProbe {
   ANSWERS,
   REFUSES,

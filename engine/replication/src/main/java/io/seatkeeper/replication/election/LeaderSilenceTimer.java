@@ -10,9 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Measures one log's election timeout from its leader's last message. The Raft library sleeps for
- * a whole timeout and then checks whether all of it was silent, which takes up to twice as long.
- *
+ * Measures one log's election timeout from its leader's last message. The Raft library sleeps for a
+ * whole timeout and then checks whether all of it was silent, which takes up to twice as long.
  *
  * <p>Halfway through, the leader's port is probed. If this process or all processes were paused,
  * the leader responds and the silence is ignored.

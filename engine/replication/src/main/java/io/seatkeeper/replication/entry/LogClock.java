@@ -7,7 +7,6 @@ import org.slf4j.LoggerFactory;
 /**
  * The two timestamps that a leader puts on a log entry.
  *
- *
  * <p>Log time advances from the last applied entry with the monotonic clock: time without a leader
  * does not count, and no wall clock can move it. Wall time follows the median of the voters' wall
  * clocks but never decreases; a jump of this machine's wall clock against the monotonic clock is

@@ -7,7 +7,6 @@ import java.util.concurrent.TimeUnit;
 /**
  * The last reported wall clocks of a log's other voters.
  *
- *
  * <p>Each is extrapolated with this node's monotonic clock, so an unreachable voter still counts,
  * and a jump of this node's own wall clock does not affect it.
  *

@@ -10,9 +10,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
-/**
- * Updates the data directory's markers of how far its logs are durable.
- */
+/** Updates the data directory's markers of how far its logs are durable. */
 final class DurableMarkerTask implements AutoCloseable {
   private final List<Promise> promises;
   private final NodeHealth health;

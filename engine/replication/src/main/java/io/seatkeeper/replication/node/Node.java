@@ -54,9 +54,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * One process's part in the replicated log, stored in one data directory.
- */
+/** One process's part in the replicated log, stored in one data directory. */
 public final class Node implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(Node.class);
 
@@ -100,7 +98,8 @@ public final class Node implements AutoCloseable {
         cluster == null ? null : new PeerChannels(tls == null ? null : tls.client());
     if (cluster != null && tls == null) {
       LOGGER.warn(
-          "Nodes communicate in PLAIN TEXT: anyone who can reach {} can read and change everything. Give every node certificates (cluster.tls).",
+          "Nodes communicate in PLAIN TEXT: anyone who can reach {} can read and change everything."
+              + " Give every node certificates (cluster.tls).",
           cluster.address());
     }
     List<Replica> replicas = new ArrayList<>();

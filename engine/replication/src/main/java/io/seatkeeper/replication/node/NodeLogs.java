@@ -16,9 +16,7 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * A node's replicas of all logs, the catalogue's first.
- */
+/** A node's replicas of all logs, the catalogue's first. */
 record NodeLogs(List<Replica> all) {
   private static final Logger LOGGER = LoggerFactory.getLogger(NodeLogs.class);
 

@@ -27,7 +27,8 @@ record NodeRpcHandler(DataDirectory directory, NodeHealth health, TimeSource tim
           () ->
               health.breaks(
                   StopReason.ORDERLY,
-                  "This node was removed from its cluster. Its data directory is no longer needed. To rejoin, it must join with an empty one.",
+                  "This node was removed from its cluster. Its data directory is no longer needed."
+                      + " To rejoin, it must join with an empty one.",
                   null));
     }
     return CompletableFuture.completedFuture(NOTHING);

@@ -15,8 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The reason why the last process on a data directory ended, and its consequences for the next
- * one.
+ * The reason why the last process on a data directory ended, and its consequences for the next one.
  */
 final class PreviousShutdown {
   private static final Logger LOGGER = LoggerFactory.getLogger(PreviousShutdown.class);
@@ -44,7 +43,8 @@ final class PreviousShutdown {
             StopReason.HASH_MISMATCH,
             "The state in "
                 + config.dataDirectory()
-                + " cannot be trusted, and there is no other node to copy it from. Nothing was changed. See docs/OPERATIONS.md for the options. The last process ended with: "
+                + " cannot be trusted, and there is no other node to copy it from. Nothing was"
+                + " changed. See docs/OPERATIONS.md for the options. The last process ended with: "
                 + last.line());
       }
       try (ClusterSetup cluster = new ClusterSetup(config)) {

@@ -21,8 +21,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bootstraps a new cluster from the surviving data directories of one that has permanently lost
- * its majority. For each log it takes the most complete copy, up to its last entry.
+ * Bootstraps a new cluster from the surviving data directories of one that has permanently lost its
+ * majority. For each log it takes the most complete copy, up to its last entry.
  */
 public final class QuorumLossRecovery implements AutoCloseable {
   private final Path place;
@@ -120,7 +120,8 @@ public final class QuorumLossRecovery implements AutoCloseable {
             "Node %s of this cluster is running at %s. ".formatted(node.name(), node.address())
                 + (sells
                     ? "It has a leader, so nothing is lost: start this node and it will catch up."
-                    : "Stop it and specify its data directory too: it may have more entries than this one."));
+                    : "Stop it and specify its data directory too: it may have more entries than"
+                          + " this one."));
       }
     }
   }

@@ -9,9 +9,7 @@ import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Blocks a starting node until it may open.
- */
+/** Blocks a starting node until it may open. */
 record StartupGate(NodeLogs logs, NodeHealth health, TimeSource time) {
   private static final Logger LOGGER = LoggerFactory.getLogger(StartupGate.class);
   private static final long LOOK_MILLIS = 5;

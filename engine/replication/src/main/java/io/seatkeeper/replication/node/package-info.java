@@ -1,6 +1,4 @@
-/**
- * The node's lifecycle: startup, operation, and the reason for its last shutdown.
- */
+/** The node's lifecycle: startup, operation, and the reason for its last shutdown. */
 @NullMarked
 package io.seatkeeper.replication.node;
 

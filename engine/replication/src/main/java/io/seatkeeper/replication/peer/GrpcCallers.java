@@ -18,8 +18,8 @@ import org.apache.ratis.thirdparty.io.netty.util.ReferenceCountUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes connections from older builds to an in-process gRPC server, which starts on the first
- * such connection.
+ * Passes connections from older builds to an in-process gRPC server, which starts on the first such
+ * connection.
  */
 final class GrpcCallers implements AutoCloseable {
   private final PeerService service;

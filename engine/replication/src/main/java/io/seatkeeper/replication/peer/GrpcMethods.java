@@ -7,9 +7,7 @@ import java.io.UncheckedIOException;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor.MethodType;
 
-/**
- * The gRPC method names that older builds use. Their log messages are the Raft library's.
- */
+/** The gRPC method names that older builds use. Their log messages are the Raft library's. */
 final class GrpcMethods {
   private static final String OWN = "seatkeeper.Peers/";
   private static final String LIBRARY = "ratis.grpc.RaftServerProtocolService/";

@@ -15,9 +15,7 @@ import org.apache.ratis.thirdparty.io.netty.channel.EventLoop;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Sends calls to an older build, each as a gRPC call with one message.
- */
+/** Sends calls to an older build, each as a gRPC call with one message. */
 final class GrpcTransport implements PeerTransport {
   private final String address;
   private final @Nullable SslContext tls;

@@ -10,8 +10,7 @@ import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerContext;
 import org.apache.ratis.thirdparty.io.netty.handler.codec.ByteToMessageDecoder;
 
 /**
- * One message on a connection: payload length (four bytes), id (four), kind (one), and the
- * payload.
+ * One message on a connection: payload length (four bytes), id (four), kind (one), and the payload.
  *
  * @param id of the call; its answer has the same
  * @param kind of a call the number of its method, of an answer one of the constants

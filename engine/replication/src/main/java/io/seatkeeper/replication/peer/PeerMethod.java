@@ -5,9 +5,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The RPC methods between nodes.
- */
+/** The RPC methods between nodes. */
 public enum PeerMethod {
   /** Who are you, how are your logs, what time is it. */
   HELLO(1, Lane.SHORT),

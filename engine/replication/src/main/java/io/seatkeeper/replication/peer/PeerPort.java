@@ -24,9 +24,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The port on which a node listens for its peers.
- */
+/** The port on which a node listens for its peers. */
 public final class PeerPort implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(PeerPort.class);
   private static final long GREETING_SECONDS = 30;

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Reads a message between nodes. Every method throws {@link PeerRefusedException} if the message
- * is malformed.
+ * Reads a message between nodes. Every method throws {@link PeerRefusedException} if the message is
+ * malformed.
  */
 public final class PeerReader {
   private final ByteBuffer in;

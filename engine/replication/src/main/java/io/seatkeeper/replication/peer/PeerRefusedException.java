@@ -1,8 +1,6 @@
 package io.seatkeeper.replication.peer;
 
-/**
- * A peer's rejection of a call, with its reason; nothing was executed.
- */
+/** A peer's rejection of a call, with its reason; nothing was executed. */
 public final class PeerRefusedException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

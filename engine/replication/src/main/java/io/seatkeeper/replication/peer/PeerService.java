@@ -6,9 +6,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Dispatches peers' calls to this node's handlers; methods without a handler are rejected.
- */
+/** Dispatches peers' calls to this node's handlers; methods without a handler are rejected. */
 public final class PeerService {
   private final Map<PeerMethod, Handler> handlers = new ConcurrentHashMap<>();
   private volatile Runnable leaderLost = () -> {};

@@ -3,9 +3,7 @@ package io.seatkeeper.replication.peer;
 import java.net.ConnectException;
 import org.apache.ratis.thirdparty.io.netty.channel.ConnectTimeoutException;
 
-/**
- * Signals that a call got no response: it may or may not have been executed.
- */
+/** Signals that a call got no response: it may or may not have been executed. */
 public final class PeerUnreachableException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

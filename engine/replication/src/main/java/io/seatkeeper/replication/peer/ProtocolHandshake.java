@@ -10,7 +10,6 @@ import org.apache.ratis.thirdparty.io.netty.buffer.Unpooled;
 /**
  * The first bytes of a connection, with which both ends detect the other's protocol.
  *
- *
  * <p>Older builds speak gRPC on the same port. So the caller's greeting is an HTTP/2 preface with
  * one private setting: an older build ignores it and responds with its own settings.
  */

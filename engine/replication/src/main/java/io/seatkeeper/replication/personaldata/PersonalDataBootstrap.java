@@ -25,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * Bootstraps the personal data log on a node.
  *
- *
  * <p>Once the catalogue reaches the feature version that every build with this log supports, its
  * leader records the log's initial voters there. So all nodes start with the same members, even if
  * some fail meanwhile. Other nodes start empty and ask to be added.

@@ -87,7 +87,8 @@ sealed interface PersonalDataCommand {
       int format = from.readUnsignedByte();
       int type = from.readUnsignedByte();
       if (format != FORMAT || type < 1 || type > 3) {
-        throw new UnknownFormatException("a personal data command of format " + format + "." + type);
+        throw new UnknownFormatException(
+            "a personal data command of format " + format + "." + type);
       }
       return switch (type) {
         case 1 -> new Change(changes(from));

@@ -27,10 +27,9 @@ import org.slf4j.LoggerFactory;
 /**
  * This node's replica of the personal data log, and its erasure.
  *
- *
  * <p>Changed and expired records remain in the log and in older snapshots for a while. Every few
- * hours the leader pads the log until its segment is closed; then each node takes two snapshots
- * and deletes everything older. A node serves no personal data until its own disk has reached that
+ * hours the leader pads the log until its segment is closed; then each node takes two snapshots and
+ * deletes everything older. A node serves no personal data until its own disk has reached that
  * point.
  */
 public final class PersonalDataLog implements AutoCloseable {
@@ -130,7 +129,9 @@ public final class PersonalDataLog implements AutoCloseable {
 
   private static ShardUnavailableException notOpen() {
     return new ShardUnavailableException(
-        "This node does not serve personal data yet; nothing was executed. Try again in a few seconds. After an upgrade, the operator must first switch the cluster's feature version.");
+        "This node does not serve personal data yet; nothing was executed. Try again in a few"
+            + " seconds. After an upgrade, the operator must first switch the cluster's feature"
+            + " version.");
   }
 
   private void run() throws InterruptedException {

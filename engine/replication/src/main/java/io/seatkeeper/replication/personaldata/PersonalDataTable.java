@@ -9,9 +9,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/**
- * All personal data records, by name and by expiry time.
- */
+/** All personal data records, by name and by expiry time. */
 final class PersonalDataTable {
   private final TreeMap<Name, PersonalDataRecord> records = new TreeMap<>();
   private final TreeSet<PersonalDataRecord> ending =

@@ -4,9 +4,7 @@ import io.seatkeeper.core.log.LogView;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A read-only view of personal data, valid between two log entries.
- */
+/** A read-only view of personal data, valid between two log entries. */
 public final class PersonalDataView implements LogView {
   private final PersonalDataState state;
 

@@ -1,6 +1,4 @@
-/**
- * The personal data log: small records that can be erased from every disk.
- */
+/** The personal data log: small records that can be erased from every disk. */
 @NullMarked
 package io.seatkeeper.replication.personaldata;
 

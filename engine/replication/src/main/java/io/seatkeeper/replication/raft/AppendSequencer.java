@@ -17,10 +17,9 @@ import org.apache.ratis.server.protocol.TermIndex;
  * Passes a leader's append requests to the log one at a time, each after the previous one is on
  * disk.
  *
- *
  * <p>Requests left over from a lost connection can race with those of the next one. The Raft
- * library's own ordering cannot handle that: its log fails permanently when two arrive at once,
- * and a resent entry counts as written while its first copy is still being flushed.
+ * library's own ordering cannot handle that: its log fails permanently when two arrive at once, and
+ * a resent entry counts as written while its first copy is still being flushed.
  */
 final class AppendSequencer {
   private final RaftServer server;

@@ -10,7 +10,6 @@ import org.apache.ratis.server.raftlog.RaftLog;
  * A leader's requests in flight to one follower, and whether it may send more. Not safe for
  * concurrent use.
  *
- *
  * <p>Requests are pipelined only while the follower's log is known to match. When one is lost or
  * does not match, a new round starts after a backoff that grows with each such failure.
  */

@@ -16,7 +16,6 @@ import org.apache.ratis.util.SizeInBytes;
 /**
  * Prepares the directory of a new log with its initial voters.
  *
- *
  * <p>The library keeps them only in memory until a leader writes its first entry. A node that
  * stopped before then would be left with a log without members, which could never elect a leader.
  */

@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Binds addresses briefly to check that a server could listen on them: the real listeners give
- * less detail, or end the process. Addresses stay bound until this is closed, so that two settings
- * with the same port are detected too.
+ * Binds addresses briefly to check that a server could listen on them: the real listeners give less
+ * detail, or end the process. Addresses stay bound until this is closed, so that two settings with
+ * the same port are detected too.
  */
 public final class ListenCheck implements AutoCloseable {
   private static final int FIRST_FREE_FOR_ALL = 1024;

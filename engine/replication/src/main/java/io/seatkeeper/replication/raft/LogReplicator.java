@@ -31,7 +31,6 @@ import org.slf4j.LoggerFactory;
 /**
  * Sends a leader's entries and heartbeats to one follower.
  *
- *
  * <p>While the follower keeps up, the work is done inline: the thread that appends an entry sends
  * it, and the thread that reads a response processes it. The replicator's own thread does blocking
  * and timed work.

@@ -20,9 +20,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.Parser;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Sends a log's messages to its other members, by id. Safe for concurrent use.
- */
+/** Sends a log's messages to its other members, by id. Safe for concurrent use. */
 public final class MemberCalls {
   private static final Logger LOGGER = LoggerFactory.getLogger(MemberCalls.class);
   private static final long ANSWER_MILLIS = 3_000;

@@ -6,9 +6,7 @@ import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.rpc.RpcFactory;
 import org.apache.ratis.rpc.RpcType;
 
-/**
- * Makes the Raft library use a {@link MemberTransport}. Named in the log's properties.
- */
+/** Makes the Raft library use a {@link MemberTransport}. Named in the log's properties. */
 public final class MemberRpc implements RpcType {
   private static final String TRANSPORT = "seatkeeper.transport";
 

@@ -32,9 +32,7 @@ import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The Raft library's transport, over this node's own connections.
- */
+/** The Raft library's transport, over this node's own connections. */
 final class MemberTransport implements ServerFactory, RaftServerRpc {
   private final MemberNetwork network;
   private final VoteSteps steps;

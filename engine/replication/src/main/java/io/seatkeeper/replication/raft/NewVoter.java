@@ -17,11 +17,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Lets a newly joined node vote as soon as a candidate needs its vote.
  *
- *
  * <p>The Raft library lets a joining node vote only after the leader's first message following the
- * membership change. If the leader is lost before that message, the log has a voter that refuses
- * to vote. With two nodes it would never elect a leader again.
- *
+ * membership change. If the leader is lost before that message, the log has a voter that refuses to
+ * vote. With two nodes it would never elect a leader again.
  *
  * <p>A candidate that requests a vote counts this node as a voter, which proves as much as that
  * message. Whether the vote is granted is decided as usual.

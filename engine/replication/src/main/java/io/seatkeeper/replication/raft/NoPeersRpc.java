@@ -21,8 +21,8 @@ import org.apache.ratis.server.RaftServerRpc;
 import org.apache.ratis.server.ServerFactory;
 
 /**
- * The transport of a single-node cluster. It opens no port, so only this process can reach the
- * log. Instantiated from its name in the log's properties.
+ * The transport of a single-node cluster. It opens no port, so only this process can reach the log.
+ * Instantiated from its name in the log's properties.
  */
 public final class NoPeersRpc implements RpcType {
   @Override

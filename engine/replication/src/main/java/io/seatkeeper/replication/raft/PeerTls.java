@@ -12,8 +12,8 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The certificates that a node presents to its peers and accepts from them; reloaded when the
- * files change.
+ * The certificates that a node presents to its peers and accepts from them; reloaded when the files
+ * change.
  */
 public final class PeerTls implements AutoCloseable {
   private final PeerCertificates certificates;

@@ -1,8 +1,6 @@
 package io.seatkeeper.replication.raft;
 
-/**
- * A Raft library metric of one of this node's logs.
- */
+/** A Raft library metric of one of this node's logs. */
 public sealed interface RaftMetric {
   /** The shard whose log it is of. */
   String shard();

@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
  * Reads a fixed set of the Raft library's metrics for this node's logs, so that their number is
  * bounded by shards times names, however membership changes.
  *
- *
  * <p>Omitted are per-peer metrics (the replication status has them by node name), the library's
  * unused watches and reads, its message count, and what {@link ShardStatus} reports.
  */

@@ -30,9 +30,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * This node's Raft server, with its membership in every group.
- */
+/** This node's Raft server, with its membership in every group. */
 public final class RaftNode implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(RaftNode.class);
 

@@ -42,7 +42,8 @@ final class VoteFlush implements VoteSteps.Step {
               + folder
               + ": "
               + NodeHealth.rootMessage(e)
-              + ". Free up disk space or replace the disk, then restart: no acknowledged data is lost.",
+              + ". Free up disk space or replace the disk, then restart: no acknowledged data is"
+              + " lost.",
           e);
       throw e;
     }

@@ -10,9 +10,9 @@ import java.util.stream.Stream;
 import org.apache.ratis.protocol.RaftGroupId;
 
 /**
- * The steps that must complete before this node sends a vote: a response to a candidate, or its
- * own vote request, which is a vote for itself. The same applies to a term that it has not yet
- * sent to its peers. While a step fails, the message is held back.
+ * The steps that must complete before this node sends a vote: a response to a candidate, or its own
+ * vote request, which is a vote for itself. The same applies to a term that it has not yet sent to
+ * its peers. While a step fails, the message is held back.
  */
 public final class VoteSteps {
   private final List<Step> steps;

@@ -1,6 +1,4 @@
-/**
- * The Raft library integration: startup, messages between members, and voting.
- */
+/** The Raft library integration: startup, messages between members, and voting. */
 @NullMarked
 package io.seatkeeper.replication.raft;
 

@@ -2,9 +2,7 @@ package io.seatkeeper.replication.snapshot;
 
 import java.io.IOException;
 
-/**
- * Writes a snapshot's content, frame by frame.
- */
+/** Writes a snapshot's content, frame by frame. */
 @FunctionalInterface
 public interface FrameWriter {
   /** Passes every frame on, in order. */

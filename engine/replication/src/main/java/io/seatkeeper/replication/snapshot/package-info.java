@@ -1,6 +1,4 @@
-/**
- * Snapshots of a shard: written to a temporary file, and verified when read.
- */
+/** Snapshots of a shard: written to a temporary file, and verified when read. */
 @NullMarked
 package io.seatkeeper.replication.snapshot;
 

@@ -115,7 +115,8 @@ public final class LogReplay {
               + directory.log()
               + " cannot be applied: "
               + e.getMessage()
-              + ". Use the build that wrote it, specify another node's directory, or restore a backup.",
+              + ". Use the build that wrote it, specify another node's directory, or restore a"
+              + " backup.",
           e);
     }
   }
@@ -156,7 +157,8 @@ public final class LogReplay {
                   : damaged.getMessage())
               + " The log begins at index "
               + first
-              + ": earlier entries are gone. Specify another node's directory, or restore a backup.");
+              + ": earlier entries are gone. Specify another node's directory, or restore a"
+              + " backup.");
     }
     return OfflineState.from(null, new SnapshotId(0, -1), incarnation, states, trailsRoot);
   }

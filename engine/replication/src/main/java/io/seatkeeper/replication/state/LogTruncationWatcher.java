@@ -53,7 +53,8 @@ public final class LogTruncationWatcher implements StateMachine.DataApi {
       LOGGER
           .atInfo()
           .addKeyValue("shard", directory.group())
-          .log("Entries from {} on did not reach a majority and are being replaced: {}", from, kept);
+          .log(
+              "Entries from {} on did not reach a majority and are being replaced: {}", from, kept);
       return CompletableFuture.completedFuture(null);
     }
     String line =
@@ -63,9 +64,11 @@ public final class LogTruncationWatcher implements StateMachine.DataApi {
             + from
             + " to "
             + acknowledged
-            + " were acknowledged, but the leader has different entries at those indexes. Seats may have been sold twice. Replaced entries: "
+            + " were acknowledged, but the leader has different entries at those indexes. Seats may"
+            + " have been sold twice. Replaced entries: "
             + kept
-            + ". This node stays out of the cluster until an operator has compared both: see docs/OPERATIONS.md.";
+            + ". This node stays out of the cluster until an operator has compared both: see"
+            + " docs/OPERATIONS.md.";
     health.breaks(StopReason.LOG, line, null);
     throw new IllegalStateException(line);
   }

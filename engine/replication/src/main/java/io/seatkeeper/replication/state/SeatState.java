@@ -17,9 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The production state machine: a seat engine.
- */
+/** The production state machine: a seat engine. */
 public final class SeatState implements ReplicatedState {
   public static final Factory FACTORY =
       new Factory() {

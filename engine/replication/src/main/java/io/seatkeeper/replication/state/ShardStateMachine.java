@@ -215,7 +215,8 @@ public final class ShardStateMachine extends BaseStateMachine {
             + (failedEntry == null ? "" : " at index " + failedEntry.getIndex())
             + ": "
             + NodeHealth.rootMessage(cause)
-            + ". Free up disk space or replace the disk, then restart: no acknowledged data is lost.",
+            + ". Free up disk space or replace the disk, then restart: no acknowledged data is"
+            + " lost.",
         cause);
   }
 
@@ -278,7 +279,8 @@ public final class ShardStateMachine extends BaseStateMachine {
     if (!health.isClosing()) {
       health.breaks(
           StopReason.LOG,
-          "The log closed unexpectedly. See the preceding lines for the cause, then restart the node.",
+          "The log closed unexpectedly. See the preceding lines for the cause, then restart the"
+              + " node.",
           null);
     }
   }

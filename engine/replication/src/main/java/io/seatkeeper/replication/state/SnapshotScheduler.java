@@ -192,7 +192,8 @@ public final class SnapshotScheduler implements AutoCloseable {
               + file
               + " cannot be written: "
               + NodeHealth.rootMessage(e)
-              + ". Free up disk space or replace the disk, then restart: everything acknowledged is in the log.",
+              + ". Free up disk space or replace the disk, then restart: everything acknowledged is"
+              + " in the log.",
           e);
     }
   }

@@ -20,9 +20,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Sends a snapshot with its audit logs to other nodes, and receives theirs.
- */
+/** Sends a snapshot with its audit logs to other nodes, and receives theirs. */
 public final class SnapshotTransfer {
   private static final int PIECE_BYTES = 1024 * 1024;
 

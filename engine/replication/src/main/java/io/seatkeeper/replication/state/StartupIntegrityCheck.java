@@ -13,8 +13,8 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that a data directory's log, snapshot and durability marker are consistent before
- * anything is loaded from them.
+ * Checks that a data directory's log, snapshot and durability marker are consistent before anything
+ * is loaded from them.
  */
 public final class StartupIntegrityCheck {
   private StartupIntegrityCheck() {}

@@ -1,6 +1,4 @@
-/**
- * A shard's state as produced by the log, and its snapshots.
- */
+/** A shard's state as produced by the log, and its snapshots. */
 @NullMarked
 package io.seatkeeper.replication.state;
 

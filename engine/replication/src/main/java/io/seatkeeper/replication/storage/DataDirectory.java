@@ -21,11 +21,10 @@ import java.util.function.Supplier;
 /**
  * A node's data directory, locked for this process.
  *
- *
- * <p>An explicit initialisation first writes the identity as {@code node.id.unfinished}. It
- * becomes {@code node.id.new} once everything for a first start is in place, and {@code node.id}
- * only once the log has a durable entry. So a directory whose bootstrap or first start was
- * interrupted starts over, and one with {@code node.id} must have a log.
+ * <p>An explicit initialisation first writes the identity as {@code node.id.unfinished}. It becomes
+ * {@code node.id.new} once everything for a first start is in place, and {@code node.id} only once
+ * the log has a durable entry. So a directory whose bootstrap or first start was interrupted starts
+ * over, and one with {@code node.id} must have a log.
  */
 public final class DataDirectory implements AutoCloseable {
   /** The log that keeps the catalogue. */
@@ -95,7 +94,9 @@ public final class DataDirectory implements AutoCloseable {
           throw new StorageException(
               "The data directory "
                   + root
-                  + " is empty: this node does not belong to a cluster yet. With this configuration, run 'seatkeeper admin init' once for the first node of a new cluster, or 'seatkeeper admin join' for every other node.");
+                  + " is empty: this node does not belong to a cluster yet. With this"
+                  + " configuration, run 'seatkeeper admin init' once for the first node of a new"
+                  + " cluster, or 'seatkeeper admin join' for every other node.");
         });
   }
 
@@ -202,7 +203,8 @@ public final class DataDirectory implements AutoCloseable {
       throw new StorageException(
           "The data directory "
               + root
-              + " already belongs to a node. Start it with 'seatkeeper serve', or choose an empty directory.");
+              + " already belongs to a node. Start it with 'seatkeeper serve', or choose an empty"
+              + " directory.");
     }
   }
 
@@ -319,7 +321,8 @@ public final class DataDirectory implements AutoCloseable {
         throw new StorageException(
             "The data directory "
                 + root
-                + " is incomplete: its initialisation was interrupted. Run the same 'seatkeeper admin init', 'join' or 'restore' again to start over.");
+                + " is incomplete: its initialisation was interrupted. Run the same 'seatkeeper"
+                + " admin init', 'join' or 'restore' again to start over.");
       }
       refuseParts(root);
       whenEmpty.get().write(tentative);

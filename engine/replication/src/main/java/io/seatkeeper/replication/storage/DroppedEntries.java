@@ -12,9 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * Saves the tail of a log as a separate log file before it is truncated.
- */
+/** Saves the tail of a log as a separate log file before it is truncated. */
 final class DroppedEntries {
   private static final Pattern SEGMENT = Pattern.compile("log_(?:inprogress_)?(\\d+).*");
 

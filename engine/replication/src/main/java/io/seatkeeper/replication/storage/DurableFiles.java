@@ -13,9 +13,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.stream.Stream;
 
-/**
- * File writes that are durable when they return, including the directory entries.
- */
+/** File writes that are durable when they return, including the directory entries. */
 public final class DurableFiles {
   private DurableFiles() {}
 

@@ -10,9 +10,8 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The file that records the index up to which the log was durable: a log that ends earlier has
- * lost entries.
- *
+ * The file that records the index up to which the log was durable: a log that ends earlier has lost
+ * entries.
  *
  * <p>It is recreated each time and records its own identity on the file system. A mismatch means
  * that it was restored from a copy, and its log with it, even if the old files were overwritten.

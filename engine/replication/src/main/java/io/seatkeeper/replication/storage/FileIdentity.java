@@ -8,8 +8,8 @@ import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Identifies a file by its inode number and birth time. Neither can be chosen, so a copy differs
- * in at least one.
+ * Identifies a file by its inode number and birth time. Neither can be chosen, so a copy differs in
+ * at least one.
  *
  * @param inode the file's number; 0 where the system has none
  * @param birthNanos when it was made, since the epoch; 0 where the file system does not keep that
@@ -73,7 +73,9 @@ record FileIdentity(long inode, long birthNanos) {
               + file.getParent()
               + " ("
               + type
-              + ") changes inode numbers at each start and does not keep birth times, so the data cannot be told from a copy. Use a volume with ext4, XFS or Btrfs; with gVisor, use a runsc that reports birth times, or another runtime.");
+              + ") changes inode numbers at each start and does not keep birth times, so the data"
+              + " cannot be told from a copy. Use a volume with ext4, XFS or Btrfs; with gVisor,"
+              + " use a runsc that reports birth times, or another runtime.");
     }
   }
 

@@ -7,9 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * The file that records when a node was last notified of a completed backup of its cluster.
- */
+/** The file that records when a node was last notified of a completed backup of its cluster. */
 public final class LastBackupFile {
   private final Path file;
   private volatile long finishedWallMillis;

@@ -10,7 +10,6 @@ import java.nio.file.StandardOpenOption;
 /**
  * Rewrites a log file before any response is based on it.
  *
- *
  * <p>Linux marks pages as clean after a failed flush: they can still be read and the next flush
  * succeeds, but a power failure loses them. Only rewritten bytes are certain to be durable after a
  * flush.

@@ -57,7 +57,8 @@ public final class LogVerifier {
     /** Removes it, so that the log ends with its last whole entry. */
     public void cut() throws IOException {
       LOGGER.warn(
-          "{} ends at byte {} with a partial entry that was being written when the node died. It was never acknowledged; truncating it.",
+          "{} ends at byte {} with a partial entry that was being written when the node died. It"
+              + " was never acknowledged; truncating it.",
           file,
           position);
       try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
@@ -180,8 +181,7 @@ public final class LogVerifier {
       if (segment.isOpen() && scanner.hasTornHeader()) {
         return segment.start();
       }
-      throw StorageException.lost(
-          segment.file() + " is damaged at byte 0: it has no log header.");
+      throw StorageException.lost(segment.file() + " is damaged at byte 0: it has no log header.");
     }
     long index = segment.start();
     while (scanner.next(index)) {

@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Restricts access to folders with buyers' names or key material. Other users of the machine
- * cannot enter them, whatever the umask, so the modes of the files inside do not matter.
+ * Restricts access to folders with buyers' names or key material. Other users of the machine cannot
+ * enter them, whatever the umask, so the modes of the files inside do not matter.
  */
 public final class PrivateFolder {
   private static final Logger LOGGER = LoggerFactory.getLogger(PrivateFolder.class);
@@ -111,7 +111,8 @@ public final class PrivateFolder {
       }
     }
     LOGGER.warn(
-        "Could not protect {} from other users of this machine ({}; mode {}): they may be able to read the personal data in it. Only this node's user needs access.",
+        "Could not protect {} from other users of this machine ({}; mode {}): they may be able to"
+            + " read the personal data in it. Only this node's user needs access.",
         folder,
         why,
         Integer.toOctalString(mode));

@@ -10,9 +10,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * The data of a directory's previous node identity, set aside intact in a subfolder.
- */
+/** The data of a directory's previous node identity, set aside intact in a subfolder. */
 final class RetiredNodeData {
   /** The folder in which another node is put together that takes the place of the old one. */
   static final String HEIR = "heir";

@@ -14,9 +14,8 @@ import java.util.Optional;
 /**
  * The file in a data directory that records why the last process ended.
  *
- *
- * <p>While a process runs, the file says so, which is what a killed process leaves behind. It has
- * a fixed length, so that it can be overwritten in place on a full disk.
+ * <p>While a process runs, the file says so, which is what a killed process leaves behind. It has a
+ * fixed length, so that it can be overwritten in place on a full disk.
  */
 public final class StopFile {
   private static final String RUNNING = "running";

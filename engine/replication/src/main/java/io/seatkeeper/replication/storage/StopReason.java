@@ -3,9 +3,7 @@ package io.seatkeeper.replication.storage;
 import java.util.Locale;
 import java.util.Optional;
 
-/**
- * The reasons for which a node's process ends.
- */
+/** The reasons for which a node's process ends. */
 public enum StopReason {
   /** It was asked to. */
   ORDERLY,

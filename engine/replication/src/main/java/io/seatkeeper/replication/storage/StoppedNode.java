@@ -10,8 +10,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The data directory of a stopped node, opened to read or replace it: data that a node cannot
- * start from may still be valuable. Locked for this process if it is writable.
+ * The data directory of a stopped node, opened to read or replace it: data that a node cannot start
+ * from may still be valuable. Locked for this process if it is writable.
  */
 public final class StoppedNode implements AutoCloseable {
   private final Path root;

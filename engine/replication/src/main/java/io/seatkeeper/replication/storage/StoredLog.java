@@ -5,9 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/**
- * Reads a stopped node's log entry by entry, without modifying it.
- */
+/** Reads a stopped node's log entry by entry, without modifying it. */
 public final class StoredLog {
   private StoredLog() {}
 

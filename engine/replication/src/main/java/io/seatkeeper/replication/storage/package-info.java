@@ -1,6 +1,4 @@
-/**
- * The node's data directory: its identity, its lock, and its durability guarantees.
- */
+/** The node's data directory: its identity, its lock, and its durability guarantees. */
 @NullMarked
 package io.seatkeeper.replication.storage;
 

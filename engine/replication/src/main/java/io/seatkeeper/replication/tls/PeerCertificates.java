@@ -17,7 +17,6 @@ import org.slf4j.LoggerFactory;
 /**
  * A node's certificate and the CAs it trusts, from files that may be replaced while it runs.
  *
- *
  * <p>The files are polled every second. If they have changed and are valid, new handshakes use
  * them; existing connections are unaffected. If they are invalid, the old ones stay in use and the
  * reason is logged. Safe for concurrent use.

@@ -6,9 +6,7 @@ import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Describes why a certificate was rejected.
- */
+/** Describes why a certificate was rejected. */
 final class RefusalReason {
   private RefusalReason() {}
 

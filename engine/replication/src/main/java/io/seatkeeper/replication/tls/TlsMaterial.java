@@ -110,7 +110,8 @@ record TlsMaterial(List<X509Certificate> chain, PrivateKey key, X509ExtendedTrus
               + " key.",
           e);
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("this Java runtime does not support " + algorithm + " keys", e);
+      throw new IllegalStateException(
+          "this Java runtime does not support " + algorithm + " keys", e);
     }
   }
 

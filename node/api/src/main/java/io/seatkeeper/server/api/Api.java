@@ -38,9 +38,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/**
- * Assembles API v1, without the live map, from its features in dependency order.
- */
+/** Assembles API v1, without the live map, from its features in dependency order. */
 public final class Api implements AutoCloseable {
   private final ApiContext context;
   private final ShowsFeature shows;

@@ -5,9 +5,7 @@ import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Request bodies for API keys and sessions.
- */
+/** Request bodies for API keys and sessions. */
 public final class KeyRequests {
   private KeyRequests() {}
 
@@ -23,10 +21,10 @@ public final class KeyRequests {
       @ApiDoc("Up to 32 lower-case letters, digits and hyphens, such as shop.")
           @FieldLimits(least = 1, most = 32)
           String name,
-      @ApiDoc("secret (the default) or public.") @FieldLimits(most = 6)
-          @Nullable String kind,
+      @ApiDoc("secret (the default) or public.") @FieldLimits(most = 6) @Nullable String kind,
       @ApiDoc(
-              "The role of a secret key: owner (full access, the default), box-office (sales, orders and payments), door (check-in) or reader (read-only).")
+              "The role of a secret key: owner (full access, the default), box-office (sales,"
+                  + " orders and payments), door (check-in) or reader (read-only).")
           @FieldLimits(most = 10)
           @Nullable String role) {}
 

@@ -6,9 +6,7 @@ import io.seatkeeper.server.json.ResponseSchema;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Response bodies for API keys and sessions.
- */
+/** Response bodies for API keys and sessions. */
 public final class KeyResponses {
   private KeyResponses() {}
 
@@ -19,7 +17,8 @@ public final class KeyResponses {
       @ApiDoc("The workspace of the session.") String workspace,
       @ApiDoc("test or live.") String mode,
       @ApiDoc(
-              "The value to send in the Seatkeeper-Csrf header of write requests that use the session cookie; empty when authenticated with a key.")
+              "The value to send in the Seatkeeper-Csrf header of write requests that use the"
+                  + " session cookie; empty when authenticated with a key.")
           String csrf,
       @ApiDoc("Time until the session expires.") long remainingMillis,
       @ApiDoc("The key's role: owner, box-office, door or reader.") String role) {}

@@ -22,9 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/**
- * Endpoints for a node's health, metrics and API description.
- */
+/** Endpoints for a node's health, metrics and API description. */
 final class NodeEndpoints {
   private static final String PROMETHEUS = "text/plain; version=0.0.4; charset=utf-8";
   private static final String HTML = "text/html; charset=utf-8";

@@ -4,9 +4,7 @@ import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.ApiFeature;
 import io.seatkeeper.server.auth.ApiKeyCache;
 
-/**
- * The routes for the node itself, API keys and sessions.
- */
+/** The routes for the node itself, API keys and sessions. */
 final class NodeFeature extends ApiFeature {
   NodeFeature(ApiContext context, ApiKeyCache keys, NodeCondition condition) {
     addRoutes(new KeyEndpoints(context.shards(), context.dispatcher(), keys).routes());

@@ -43,9 +43,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Endpoints for logging in to the box office: a secret key is exchanged for a session cookie.
- */
+/** Endpoints for logging in to the box office: a secret key is exchanged for a session cookie. */
 public final class SessionEndpoints {
   private static final Logger LOG = LoggerFactory.getLogger(SessionEndpoints.class);
   private static final JsonBody<KeyRequests.LogIn> LOG_IN = JsonBody.of(KeyRequests.LogIn.class);
@@ -114,15 +112,15 @@ public final class SessionEndpoints {
     if (credential == null) {
       limiter.wrong(address, time.nanos());
       throw Problem.of(
-              ProblemCode.KEY_UNKNOWN,
-              "Unknown or revoked key. Secret keys begin with sk_.")
+              ProblemCode.KEY_UNKNOWN, "Unknown or revoked key. Secret keys begin with sk_.")
           .at("/secretKey")
           .thrown();
     }
     if (!credential.secret()) {
       throw Problem.of(
               ProblemCode.SECRET_KEY_NEEDED,
-              "This is a public key. Log in to the box office with a secret key, which begins with sk_.")
+              "This is a public key. Log in to the box office with a secret key, which begins with"
+                  + " sk_.")
           .at("/secretKey")
           .thrown();
     }
@@ -182,7 +180,9 @@ public final class SessionEndpoints {
         // Somebody else has logged out at the same moment; then once more.
         done = !refused.problem().is(Rejection.PAPER_CHANGED);
         if (done) {
-          LOG.warn("Could not revoke a session; copies of its cookie stay valid until it expires", refused);
+          LOG.warn(
+              "Could not revoke a session; copies of its cookie stay valid until it expires",
+              refused);
         }
       }
     }

@@ -111,7 +111,9 @@ public final class GroupMover implements ClusterParticipant.Mover, AutoCloseable
       time.sleep(Duration.ofMillis(LOOK_MILLIS));
     }
     throw new PeerRefusedException(
-        "The move of group " + group + " is taking a long time and is still running. See admin groups.");
+        "The move of group "
+            + group
+            + " is taking a long time and is still running. See admin groups.");
   }
 
   private long begin(String group, String toShard) throws InterruptedException {
@@ -172,7 +174,8 @@ public final class GroupMover implements ClusterParticipant.Mover, AutoCloseable
     Shard from = shards.named(moving.shard());
     Shard to = shards.named(String.valueOf(moving.movingTo()));
     if (from == null || to == null) {
-      LOG.error("Group {} is moving from or to a shard that this node does not have: {}", group, moving);
+      LOG.error(
+          "Group {} is moving from or to a shard that this node does not have: {}", group, moving);
       return;
     }
     try {

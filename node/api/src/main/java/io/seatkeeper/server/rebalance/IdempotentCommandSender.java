@@ -4,9 +4,7 @@ import io.seatkeeper.core.command.Command;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
 
-/**
- * Sends idempotent commands to a shard and waits until this node has applied them.
- */
+/** Sends idempotent commands to a shard and waits until this node has applied them. */
 @FunctionalInterface
 public interface IdempotentCommandSender {
   /** Sends a command; throws something unchecked when it is refused or not answered. */

@@ -3,9 +3,7 @@ package io.seatkeeper.server.rebalance;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
 
-/**
- * Thrown when a shard rejects a step of a move.
- */
+/** Thrown when a shard rejects a step of a move. */
 final class MoveRefusedException extends RuntimeException {
   private static final long serialVersionUID = 1;
 

@@ -1,8 +1,6 @@
 package io.seatkeeper.server.rebalance;
 
-/**
- * The steps of a move. The driver may fail after any of them.
- */
+/** The steps of a move. The driver may fail after any of them. */
 public enum MoveStep {
   /** The catalogue has given the move its epoch. */
   BEGUN,

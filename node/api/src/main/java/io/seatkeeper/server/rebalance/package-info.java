@@ -1,6 +1,4 @@
-/**
- * Moves placement groups between shards while their events are on sale.
- */
+/** Moves placement groups between shards while their events are on sale. */
 @NullMarked
 package io.seatkeeper.server.rebalance;
 

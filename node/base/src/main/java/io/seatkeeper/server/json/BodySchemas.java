@@ -11,9 +11,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * JSON schemas of request and response bodies, derived from their records.
- */
+/** JSON schemas of request and response bodies, derived from their records. */
 public final class BodySchemas {
   static final String REFERENCE = "#/components/schemas/";
 

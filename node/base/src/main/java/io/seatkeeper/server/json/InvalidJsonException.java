@@ -1,8 +1,6 @@
 package io.seatkeeper.server.json;
 
-/**
- * A request body that its endpoint does not accept. Has no stack trace: it becomes a response.
- */
+/** A request body that its endpoint does not accept. Has no stack trace: it becomes a response. */
 public final class InvalidJsonException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -9,9 +9,7 @@ import io.avaje.jsonb.Jsonb;
 import java.io.ByteArrayOutputStream;
 import java.util.function.Consumer;
 
-/**
- * The shared set of generated JSON codecs, strict by default.
- */
+/** The shared set of generated JSON codecs, strict by default. */
 public final class Json {
   private static final Jsonb JSONB =
       Jsonb.builder()

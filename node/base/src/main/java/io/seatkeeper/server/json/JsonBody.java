@@ -43,7 +43,9 @@ public final class JsonBody<T extends Record> {
       throw new IllegalArgumentException(record + " is not public", e);
     } catch (JsonException | IllegalStateException e) {
       throw new InvalidJsonException(
-          Kind.JSON_MALFORMED, "", "The body cannot be parsed: " + e.getMessage() + ". Correct it.");
+          Kind.JSON_MALFORMED,
+          "",
+          "The body cannot be parsed: " + e.getMessage() + ". Correct it.");
     }
   }
 }

@@ -7,9 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The expected structure of a JSON value, derived once from its target record.
- */
+/** The expected structure of a JSON value, derived once from its target record. */
 public sealed interface JsonShape {
 
   /**

@@ -4,9 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.server.json.InvalidJsonException.Kind;
 
-/**
- * Tokenises a UTF-8 JSON document (RFC 8259), one byte at a time.
- */
+/** Tokenises a UTF-8 JSON document (RFC 8259), one byte at a time. */
 final class JsonTokenizer {
   private final byte[] json;
   private int position;
@@ -156,7 +154,8 @@ final class JsonTokenizer {
     }
     if (peek() == '.' || peek() == 'e' || peek() == 'E') {
       throw new TextFault(
-          Kind.TYPE_WRONG, "The value here must be a whole number, without a decimal point or exponent.");
+          Kind.TYPE_WRONG,
+          "The value here must be a whole number, without a decimal point or exponent.");
     }
     long value = negative ? -magnitude : magnitude;
     return fits && value >= least && value <= most;

@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * Validates a body against its shape in one pass over its bytes, before it is parsed.
  *
- *
  * <p>The shape limits the depth: anything it does not define is rejected at its first byte, so no
  * body can force deeper recursion.
  */
@@ -52,7 +51,8 @@ public final class JsonValidator {
       validator.text.skipSpace();
       if (!validator.text.atEnd()) {
         throw validator.text.fault(
-            Kind.TRAILING_CONTENT, "There is trailing content after the JSON document. Send one document only.");
+            Kind.TRAILING_CONTENT,
+            "There is trailing content after the JSON document. Send one document only.");
       }
     } catch (JsonTokenizer.TextFault fault) {
       throw validator.fault(fault.kind(), fault.sentence());
@@ -107,8 +107,7 @@ public final class JsonValidator {
     int index = indexOf(fields, name);
     enter(name);
     if (index < 0) {
-      throw fault(
-          Kind.FIELD_UNKNOWN, "Unknown field " + shorten(name) + ". Remove or rename it.");
+      throw fault(Kind.FIELD_UNKNOWN, "Unknown field " + shorten(name) + ". Remove or rename it.");
     }
     long bit = 1L << index;
     if ((seen & bit) != 0) {
@@ -145,7 +144,8 @@ public final class JsonValidator {
       enter(name);
       if (!PAIR_NAME.matcher(name).matches()) {
         throw fault(
-            Kind.OUT_OF_RANGE, "A name here must have 1 to 40 characters: A to Z, a to z, digits, dots, _ and -.");
+            Kind.OUT_OF_RANGE,
+            "A name here must have 1 to 40 characters: A to Z, a to z, digits, dots, _ and -.");
       }
       if (!seen.add(name)) {
         throw fault(Kind.FIELD_REPEATED, "This name is given twice. Give each name once.");

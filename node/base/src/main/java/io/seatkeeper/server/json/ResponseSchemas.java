@@ -9,9 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * JSON schemas of responses. They have no limits and omit null values.
- */
+/** JSON schemas of responses. They have no limits and omit null values. */
 final class ResponseSchemas {
   private ResponseSchemas() {}
 

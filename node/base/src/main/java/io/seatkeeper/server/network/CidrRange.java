@@ -19,7 +19,8 @@ public record CidrRange(InetAddress address, int bits) {
       throw new IllegalArgumentException(
           "has '"
               + text
-              + "', which is not an IP address. Use addresses or networks, such as 10.0.0.5, 10.0.0.0/8 or ::1");
+              + "', which is not an IP address. Use addresses or networks, such as 10.0.0.5,"
+              + " 10.0.0.0/8 or ::1");
     }
     return new CidrRange(address, bits);
   }

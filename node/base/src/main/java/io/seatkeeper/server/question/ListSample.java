@@ -5,9 +5,7 @@ import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.ResponseSchema;
 import java.util.List;
 
-/**
- * A preview of the first rows of a seat list, as they were parsed.
- */
+/** A preview of the first rows of a seat list, as they were parsed. */
 @Json
 @ResponseSchema("A preview of how the first rows of a seat list were parsed.")
 public record ListSample(

@@ -2,9 +2,7 @@ package io.seatkeeper.server.text;
 
 import java.util.regex.Pattern;
 
-/**
- * Renders an event's description without markup, for calendars, feeds and shared links.
- */
+/** Renders an event's description without markup, for calendars, feeds and shared links. */
 public final class PlainTextRenderer {
   private static final Pattern LINK =
       Pattern.compile("\\[([^\\]\\n]+)]\\(((?:https?://|mailto:)[^\\s)]+)\\)");

@@ -1,6 +1,4 @@
-/**
- * Parsing, normalisation and rendering of human-readable text.
- */
+/** Parsing, normalisation and rendering of human-readable text. */
 @NullMarked
 package io.seatkeeper.server.text;
 

@@ -17,7 +17,6 @@ import java.util.regex.Pattern;
 /**
  * Buffers a whole request body, so that it can be resent to another data node if one is lost.
  *
- *
  * <p>{@link #release} returns its share of the budget for all bodies.
  */
 final class BodyCollector {

@@ -5,9 +5,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/**
- * A gateway's view of a data node.
- */
+/** A gateway's view of a data node. */
 final class DataNode {
   private final String address;
   private final String host;

@@ -17,9 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The data nodes behind a gateway, each polled twice a second for readiness.
- */
+/** The data nodes behind a gateway, each polled twice a second for readiness. */
 final class DataNodes {
   private static final Logger LOG = LoggerFactory.getLogger(DataNodes.class);
   private static final long EVERY_MILLIS = 500;

@@ -9,8 +9,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The live feeds of one event loop: one upstream feed per event, shared by all its watchers on
- * that loop.
+ * The live feeds of one event loop: one upstream feed per event, shared by all its watchers on that
+ * loop.
  */
 final class FeedMultiplexer {
   private final TimeSource time;

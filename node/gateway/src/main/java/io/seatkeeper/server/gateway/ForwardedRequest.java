@@ -25,7 +25,6 @@ import org.jspecify.annotations.Nullable;
  * A request being forwarded to a data node, with failover if that node is lost. Confined to the
  * request's event loop.
  *
- *
  * <p>A request that may already have been executed is only retried on another node if it is
  * idempotent: reads, idempotent methods, and requests with an idempotency key.
  */
@@ -263,7 +262,9 @@ final class ForwardedRequest {
         uncertain
             ? Problem.of(
                 ProblemCode.OUTCOME_UNKNOWN,
-                "The data node was lost before it responded, so the request may or may not have been executed. Retry with the same idempotency key: it will be executed only once.")
+                "The data node was lost before it responded, so the request may or may not have"
+                    + " been executed. Retry with the same idempotency key: it will be executed"
+                    + " only once.")
             : Problem.of(
                 ProblemCode.UNAVAILABLE,
                 "This gateway cannot reach any data node. Nothing was executed: retry shortly.");

@@ -42,8 +42,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles a gateway's requests: serves its own health checks and metrics, rejects requests over
- * its limits, and forwards everything else.
+ * Handles a gateway's requests: serves its own health checks and metrics, rejects requests over its
+ * limits, and forwards everything else.
  */
 final class GatewayRequestHandler implements RequestListener {
   private static final String PROMETHEUS = "text/plain; version=0.0.4; charset=utf-8";
@@ -232,7 +232,8 @@ final class GatewayRequestHandler implements RequestListener {
     if (draining) {
       throw Problem.of(
               ProblemCode.UNAVAILABLE,
-              "The gateway is shutting down. Nothing was executed: use another gateway, or retry shortly.")
+              "The gateway is shutting down. Nothing was executed: use another gateway, or retry"
+                  + " shortly.")
           .thrown();
     }
     if (!METHODS.contains(request.method())) {

@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches which data node leads an event's shard, from recent responses. Sending a write there
- * saves a hop between nodes. Any other node accepts it too, so a stale entry is harmless. Safe for
+ * Caches which data node leads an event's shard, from recent responses. Sending a write there saves
+ * a hop between nodes. Any other node accepts it too, so a stale entry is harmless. Safe for
  * concurrent use.
  */
 final class LeaderCache {

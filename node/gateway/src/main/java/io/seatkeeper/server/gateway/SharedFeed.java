@@ -13,7 +13,6 @@ import java.util.concurrent.TimeUnit;
 /**
  * One event's feed, sent once by a data node for all its watchers on one event loop.
  *
- *
  * <p>Recent messages are kept for new watchers and slow readers. A watcher that falls further
  * behind must reconnect and is never waited for. The pause between writes grows with the number of
  * watchers, which bounds the output per second.

@@ -1,6 +1,4 @@
-/**
- * The stateless gateway, which accepts requests at the edge and forwards them to data nodes.
- */
+/** The stateless gateway, which accepts requests at the edge and forwards them to data nodes. */
 @NullMarked
 package io.seatkeeper.server.gateway;
 

@@ -3,9 +3,7 @@ package io.seatkeeper.server.cells;
 import java.util.HashMap;
 import java.util.Map;
 
-/**
- * The fill colours of a sheet's cells, each as {@code 0xRRGGBB}.
- */
+/** The fill colours of a sheet's cells, each as {@code 0xRRGGBB}. */
 public final class CellFills {
   /** White is what a cell without a colour shows. */
   public static final int NONE = 0xFFFFFF;

@@ -6,9 +6,7 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Identifies prices by their amount: €45, "45,00 €" and EUR 45.00 are the same price.
- */
+/** Identifies prices by their amount: €45, "45,00 €" and EUR 45.00 are the same price. */
 public final class CellPrice {
   private static final String MONEY =
       "(?:\\p{Sc}|\\p{Lu}{3}|(?i:euros?|fr\\.?|kr\\.?|zł|kč|円|元|원))?";

@@ -9,8 +9,8 @@ import java.util.stream.Collectors;
 
 /**
  * The double-byte encodings in which spreadsheets save CSV in Japan, Korea and China. Almost any
- * bytes decode in them, so an encoding is plausible only if the result is mostly common
- * characters, which each encoding keeps in its own range.
+ * bytes decode in them, so an encoding is plausible only if the result is mostly common characters,
+ * which each encoding keeps in its own range.
  */
 enum CjkEncoding {
   JAPANESE("windows-31j", 0x81, 0x98, 0x40),

@@ -9,9 +9,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/**
- * Infers the columns of a list without headers from their contents.
- */
+/** Infers the columns of a list without headers from their contents. */
 public final class ColumnGuesser {
   private static final int TELLING_LINES = 400;
 

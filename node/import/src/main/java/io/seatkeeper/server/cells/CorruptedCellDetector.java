@@ -3,9 +3,7 @@ package io.seatkeeper.server.cells;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Detects cells in which a spreadsheet replaced the typed value with a date or an error.
- */
+/** Detects cells in which a spreadsheet replaced the typed value with a date or an error. */
 public final class CorruptedCellDetector {
   /** As in {@code #REF!}, {@code #N/A} or {@code #NAME?}. */
   private static final Pattern FAILED = Pattern.compile("#[\\p{Lu}/0]{2,12}[!?]?");
@@ -22,7 +20,8 @@ public final class CorruptedCellDetector {
     if (DateCorruptedRange.isOfWorkbook(cell) || (hasRanges && DateCorruptedRange.isOne(cell))) {
       return "The spreadsheet has turned this line's "
           + what
-          + " into a date, as it does with values such as 1-2. Format the column as text and enter the value again.";
+          + " into a date, as it does with values such as 1-2. Format the column as text and enter"
+          + " the value again.";
     }
     return cell.startsWith("#") && FAILED.matcher(cell).matches()
         ? "The "

@@ -4,9 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/**
- * The seat numbers of a row as listed, and the layout that their order implies.
- */
+/** The seat numbers of a row as listed, and the layout that their order implies. */
 public final class SeatOrder {
   private static final int NO_NUMBER = -1;
   private static final int LONGEST_NUMBER = 6;

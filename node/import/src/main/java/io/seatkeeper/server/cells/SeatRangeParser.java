@@ -8,9 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Parses a list or range of seats, such as "1-12, 12b, 13-20" or "from 1 to 19 odd".
- */
+/** Parses a list or range of seats, such as "1-12, 12b, 13-20" or "from 1 to 19 odd". */
 final class SeatRangeParser {
   private static final int MAX_IN_RANGE = 1_000;
   private static final int LONGEST_NUMBER = 6;

@@ -7,9 +7,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A seating plan whose cells contain symbols instead of numbers, such as x, or 0 and 1.
- */
+/** A seating plan whose cells contain symbols instead of numbers, such as x, or 0 and 1. */
 public final class SymbolSeatPlan {
   private static final int TELLING_LINES = 200;
   private static final int LEAST_SIGNS = 5;

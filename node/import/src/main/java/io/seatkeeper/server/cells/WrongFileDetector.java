@@ -14,7 +14,8 @@ public final class WrongFileDetector {
   public static final int TELLING_BYTES = 2_048;
 
   private static final String TRACE =
-      " Trace it in the chart editor of the box office, or upload the seats as a list in .xlsx or CSV.";
+      " Trace it in the chart editor of the box office, or upload the seats as a list in .xlsx or"
+          + " CSV.";
   private static final String SAVE = " Open it in a spreadsheet, and save it as .xlsx or CSV.";
 
   private record Kind(Pattern beginning, String told) {
@@ -50,7 +51,8 @@ public final class WrongFileDetector {
   private static final Kind JSON =
       new Kind(
           "(?:\\xEF\\xBB\\xBF)?[\\s\\[]*\\{\\s*\"",
-          "This is JSON, not a table. Send a drawing with Content-Type: application/json, or upload the seats as a list in .xlsx or CSV.");
+          "This is JSON, not a table. Send a drawing with Content-Type: application/json, or upload"
+              + " the seats as a list in .xlsx or CSV.");
 
   private WrongFileDetector() {}
 

@@ -1,6 +1,4 @@
-/**
- * Interprets the contents of spreadsheet cells: headers, seats, prices and seating plans.
- */
+/** Interprets the contents of spreadsheet cells: headers, seats, prices and seating plans. */
 @NullMarked
 package io.seatkeeper.server.cells;
 

@@ -5,9 +5,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/**
- * Finds the aisles that split a row of seats.
- */
+/** Finds the aisles that split a row of seats. */
 final class AisleDetector {
   /** A gap this many times the row's usual one is an aisle. */
   private static final double AISLE_FACTOR = 1.75;

@@ -5,9 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/**
- * The drawing of a simple venue for benchmarks: rows of forty seats and a standing area.
- */
+/** The drawing of a simple venue for benchmarks: rows of forty seats and a standing area. */
 public final class BenchmarkVenue {
   private static final int SEATS_A_ROW = 40;
   private static final int DISTANCE = 20;

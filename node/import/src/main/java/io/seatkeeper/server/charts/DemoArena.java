@@ -11,7 +11,6 @@ import java.util.List;
  * Generates the bundled arena with a capacity of 20,000: a stage, a standing and seated floor,
  * terraces with tables, two tiers with a ring of boxes between them, and wheelchair spaces.
  *
- *
  * <p>One drawing unit is five centimetres.
  */
 public final class DemoArena {

@@ -3,8 +3,8 @@ package io.seatkeeper.server.charts;
 import io.seatkeeper.server.charts.Drawing.Position;
 
 /**
- * A block of seats between two aisles of the arena's bowl. Its rows run one behind another, each
- * at a given depth from the edge of the floor.
+ * A block of seats between two aisles of the arena's bowl. Its rows run one behind another, each at
+ * a given depth from the edge of the floor.
  */
 sealed interface DemoArenaBlock {
   /** How long the row at a depth is, aisles included. */

@@ -8,9 +8,7 @@ import io.seatkeeper.server.sheets.BoundedStream;
 import java.io.IOException;
 import java.util.List;
 
-/**
- * Reads a draft drawing, tolerating problems that would only prevent selling from it.
- */
+/** Reads a draft drawing, tolerating problems that would only prevent selling from it. */
 public final class DraftDrawingReader {
   /** How many bytes a draft may have, unpacked. */
   public static final int MAX_BYTES = 32 << 20;
@@ -68,7 +66,9 @@ public final class DraftDrawingReader {
             SeatkeeperReader.VERSION_FIELD,
             "",
             ImportError.Code.UNKNOWN_FORMAT,
-            "A draft must be a drawing in Seatkeeper's own format, with \"seatkeeperDrawing\": 1. Import other formats with POST /v1/charts/{chart}, then read them back in this format."));
+            "A draft must be a drawing in Seatkeeper's own format, with \"seatkeeperDrawing\": 1."
+                + " Import other formats with POST /v1/charts/{chart}, then read them back in this"
+                + " format."));
   }
 
   private static long places(Drawing drawing) {

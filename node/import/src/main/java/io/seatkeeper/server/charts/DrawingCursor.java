@@ -14,9 +14,7 @@ import java.util.Map;
  * Walks a drawing's JSON value by value, skips unused values and counts what is kept, so that a
  * drawing cannot exhaust memory.
  *
- *
- * <p>A callback is positioned on a value and may read it; a value that it does not read is
- * skipped.
+ * <p>A callback is positioned on a value and may read it; a value that it does not read is skipped.
  */
 final class DrawingCursor {
   /** A callback that may read. */
@@ -178,7 +176,8 @@ final class DrawingCursor {
     if (hasHalf(text)) {
       fault(
           ImportError.Code.BAD_JSON,
-          "The text here has an incomplete character, an escape between \\ud800 and \\udfff without its other half: correct it.");
+          "The text here has an incomplete character, an escape between \\ud800 and \\udfff without"
+              + " its other half: correct it.");
     }
     return text;
   }

@@ -4,9 +4,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import io.seatkeeper.server.charts.Drawing.Position;
 import java.io.IOException;
 
-/**
- * Writes the fields of Seatkeeper's own format, omitting those that carry no information.
- */
+/** Writes the fields of Seatkeeper's own format, omitting those that carry no information. */
 final class DrawingFieldWriter {
   /** A callback that writes what stands inside. */
   @FunctionalInterface

@@ -30,7 +30,6 @@ import org.jspecify.annotations.Nullable;
  * Imports a drawing (Seatkeeper's own, a Seats.io drawing or a pretix seating plan) into a {@link
  * Venue}.
  *
- *
  * <p>Errors are collected, not thrown. The limits below bound time and memory for any input.
  */
 public final class DrawingImporter {
@@ -159,7 +158,10 @@ public final class DrawingImporter {
           "",
           "",
           ImportError.Code.UNKNOWN_FORMAT,
-          "The JSON is not a Seatkeeper drawing (an object with seatkeeperDrawing), a Seats.io drawing (with subChart or subChartFloors) or a pretix seating plan (with a list of zones): export it again from one of the three, or upload the seats as a list in .xlsx or CSV.");
+          "The JSON is not a Seatkeeper drawing (an object with seatkeeperDrawing), a Seats.io"
+              + " drawing (with subChart or subChartFloors) or a pretix seating plan (with a list"
+              + " of zones): export it again from one of the three, or upload the seats as a list"
+              + " in .xlsx or CSV.");
       return null;
     }
     try (JsonParser parser = parser(json.open())) {
@@ -200,7 +202,8 @@ public final class DrawingImporter {
 
   static void checkEnd(JsonParser parser) throws IOException {
     if (parser.nextToken() != null) {
-      throw new JsonProcessingExceptionAt("There is extra content after the end", parser.currentLocation());
+      throw new JsonProcessingExceptionAt(
+          "There is extra content after the end", parser.currentLocation());
     }
   }
 
@@ -253,7 +256,8 @@ public final class DrawingImporter {
                   + LONGEST_NUMBER
                   + " or a text of more than "
                   + LONGEST_TEXT
-                  + ", or tens of thousands of fields in an object. No drawing needs that: export it again.");
+                  + ", or tens of thousands of fields in an object. No drawing needs that: export"
+                  + " it again.");
       case JsonProcessingException syntax ->
           new ImportError(
               position(syntax.getLocation()),
@@ -271,7 +275,8 @@ public final class DrawingImporter {
               "",
               "",
               ImportError.Code.BAD_JSON,
-              "The drawing is declared as compressed with gzip, but is either not gzip or incomplete. Send it again, or send it uncompressed.");
+              "The drawing is declared as compressed with gzip, but is either not gzip or"
+                  + " incomplete. Send it again, or send it uncompressed.");
       default -> new ImportError("", "", ImportError.Code.BAD_JSON, String.valueOf(e.getMessage()));
     };
   }

@@ -87,7 +87,8 @@ final class DrawingObjectReader {
               place,
               names.name(),
               type.isEmpty() ? ImportError.Code.MISSING_FIELD : ImportError.Code.WRONG_TYPE,
-              "This element has no known type: make it a block, table, booth, area, shape or text.");
+              "This element has no known type: make it a block, table, booth, area, shape or"
+                  + " text.");
     }
   }
 

@@ -16,8 +16,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a venue's objects in Seatkeeper's own format, in the venue's order: rows in blocks,
- * chairs at tables, and standalone objects.
+ * Writes a venue's objects in Seatkeeper's own format, in the venue's order: rows in blocks, chairs
+ * at tables, and standalone objects.
  */
 final class DrawingObjectWriter {
   /** More people do not sit at one table: it was an area that one buyer takes. */

@@ -8,9 +8,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 
-/**
- * Writes a drawing in Seats.io's format, in call order, with lengths to one decimal place.
- */
+/** Writes a drawing in Seats.io's format, in call order, with lengths to one decimal place. */
 final class DrawingWriter {
   /** A callback that writes what stands inside. */
   @FunctionalInterface

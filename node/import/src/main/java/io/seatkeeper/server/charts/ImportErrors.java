@@ -5,9 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Collects the notes and a limited number of errors from one drawing's import.
- */
+/** Collects the notes and a limited number of errors from one drawing's import. */
 final class ImportErrors {
   private final List<ImportError> faults = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();

@@ -7,9 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The result of importing a drawing: a venue, or all of the drawing's errors.
- */
+/** The result of importing a drawing: a venue, or all of the drawing's errors. */
 public sealed interface ImportResult {
   /**
    * The drawing is without fault.

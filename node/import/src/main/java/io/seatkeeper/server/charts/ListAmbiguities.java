@@ -15,9 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Detects ambiguous headers in a list by examining the values below them.
- */
+/** Detects ambiguous headers in a list by examining the values below them. */
 final class ListAmbiguities {
   private static final int TELLING_LINES = 1_000;
 

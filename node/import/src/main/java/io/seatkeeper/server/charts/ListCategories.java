@@ -17,9 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/**
- * The categories of a list or plan, with their colours and stated prices.
- */
+/** The categories of a list or plan, with their colours and stated prices. */
 final class ListCategories {
   private static final String ONLY_CATEGORY = "Seats";
   private static final Pattern BARE = Pattern.compile("\\d+([.,]\\d+)?");
@@ -118,6 +116,7 @@ final class ListCategories {
             mixed.add(() -> ExampleCollector.cut(key));
           }
         });
-    mixed.note(errors::note, "These categories have several prices in the list, but only one was used");
+    mixed.note(
+        errors::note, "These categories have several prices in the list, but only one was used");
   }
 }

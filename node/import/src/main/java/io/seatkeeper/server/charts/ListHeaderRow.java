@@ -97,14 +97,16 @@ record ListHeaderRow(int header, ListColumns columns, boolean isChosen) {
           ImportError.Code.MISSING_FIELD,
           "This is a plan whose cells contain only "
               + String.join(" or ", marks)
-              + ", with no explanation. Write each seat's number in its cell, and leave the other cells empty.");
+              + ", with no explanation. Write each seat's number in its cell, and leave the other"
+              + " cells empty.");
       return null;
     }
     errors.add(
         lines.isEmpty() ? "" : "line " + lines.getFirst().number(),
         "",
         ImportError.Code.MISSING_FIELD,
-        "No header line was found for the columns. Write headers such as Section, Row and Seat above the seats.");
+        "No header line was found for the columns. Write headers such as Section, Row and Seat"
+            + " above the seats.");
     if (!lines.isEmpty()) {
       errors.ask(withoutHeaders(lines, header));
     }

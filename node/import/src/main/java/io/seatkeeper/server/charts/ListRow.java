@@ -9,9 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/**
- * The seats of one row as listed, and their positions in it.
- */
+/** The seats of one row as listed, and their positions in it. */
 final class ListRow {
   final List<Seat> seats = new ArrayList<>();
 

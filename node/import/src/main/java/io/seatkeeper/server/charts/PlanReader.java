@@ -17,9 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
 
-/**
- * Converts a spreadsheet seating plan to a drawing, positioning each seat at its cell.
- */
+/** Converts a spreadsheet seating plan to a drawing, positioning each seat at its cell. */
 final class PlanReader {
   private PlanReader() {}
 
@@ -47,7 +45,8 @@ final class PlanReader {
     List<SheetRow> numbered = SymbolSeatPlan.numbered(lines);
     if (numbered != null) {
       errors.note(
-          "The plan has a symbol for each seat, and no numbers: seats were numbered from the left.");
+          "The plan has a symbol for each seat, and no numbers: seats were numbered from the"
+              + " left.");
     }
     PlanColourLegend legend = new PlanColourLegend(numbered == null ? lines : numbered, fills);
     legend.meanings().forEach(categories::addColour);

@@ -4,8 +4,7 @@ import java.io.IOException;
 import java.io.Reader;
 
 /**
- * A JSON text that is too large to keep in memory, and is reread from the start as often as
- * needed.
+ * A JSON text that is too large to keep in memory, and is reread from the start as often as needed.
  */
 @FunctionalInterface
 interface RereadableJson {

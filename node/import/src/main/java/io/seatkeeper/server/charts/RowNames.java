@@ -11,8 +11,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Determines which part of a seat's label is the row name, given that both row and seat may
- * contain dashes.
+ * Determines which part of a seat's label is the row name, given that both row and seat may contain
+ * dashes.
  */
 public final class RowNames {
   private final Venue venue;

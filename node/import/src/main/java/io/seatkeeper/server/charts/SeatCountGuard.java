@@ -9,9 +9,9 @@ import io.seatkeeper.server.sheets.RowInspector;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts a list's seats while its rows are read, so that an oversized list is rejected before it
- * is stored and parsed. Only rows that are certain to hold a seat count: those with a number in
- * the seat column. {@link SeatListReader} counts the others.
+ * Counts a list's seats while its rows are read, so that an oversized list is rejected before it is
+ * stored and parsed. Only rows that are certain to hold a seat count: those with a number in the
+ * seat column. {@link SeatListReader} counts the others.
  */
 final class SeatCountGuard implements RowInspector {
   private final boolean isRead;

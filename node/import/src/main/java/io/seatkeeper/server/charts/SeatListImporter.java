@@ -125,7 +125,8 @@ public final class SeatListImporter {
           "",
           "",
           ImportError.Code.UNCLEAR,
-          "The list is not in UTF-8, and its letters with accents can be read in several ways. Specify its encoding, or save it as \"CSV UTF-8\".");
+          "The list is not in UTF-8, and its letters with accents can be read in several ways."
+              + " Specify its encoding, or save it as \"CSV UTF-8\".");
       List<ListQuestion.Choice> choices = new ArrayList<>();
       file.guessed()
           .forEach(

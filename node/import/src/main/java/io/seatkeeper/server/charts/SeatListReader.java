@@ -24,9 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Converts the rows of a seat list to a drawing.
- */
+/** Converts the rows of a seat list to a drawing. */
 final class SeatListReader {
   private static final Set<String> NO =
       Set.of("", "0", "no", "nein", "non", "false", "falsch", "faux", "falso", "n", "-");

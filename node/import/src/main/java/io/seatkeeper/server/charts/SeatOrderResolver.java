@@ -19,8 +19,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Determines the order of a list's seats within their rows, and either reports it or asks the
- * user.
+ * Determines the order of a list's seats within their rows, and either reports it or asks the user.
  */
 final class SeatOrderResolver {
   private static final int SHOWN_SEATS = 12;
@@ -119,7 +118,8 @@ final class SeatOrderResolver {
       String doubt =
           "The order of the seats in "
               + named(unclear)
-              + " is not clear. Specify order=listed, order=counted, or order=sides for odd and even numbers on two sides.";
+              + " is not clear. Specify order=listed, order=counted, or order=sides for odd and"
+              + " even numbers on two sides.";
       if (asks) {
         errors.add(unclear.row().seats.getFirst().place(), "", ImportError.Code.UNCLEAR, doubt);
         errors.ask(question(unclear, list));

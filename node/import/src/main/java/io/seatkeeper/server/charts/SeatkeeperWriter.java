@@ -20,7 +20,6 @@ import java.util.regex.Pattern;
  * Writes an imported venue in Seatkeeper's own format, so that people can correct it. Reading the
  * result gives the same venue.
  *
- *
  * <p>All floors keep their positions on the venue's single map, and the venue's units.
  */
 public final class SeatkeeperWriter {

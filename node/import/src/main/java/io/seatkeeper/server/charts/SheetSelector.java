@@ -50,7 +50,8 @@ final class SheetSelector {
           "",
           ImportError.Code.TOO_MANY_OBJECTS,
           lists.size()
-              + " sheets of the workbook have seats. Put all seats into one sheet, or save one sheet per venue.");
+              + " sheets of the workbook have seats. Put all seats into one sheet, or save one"
+              + " sheet per venue.");
       errors.ask(headed.isEmpty() ? whichPlan(lists) : question(lists));
     }
     return lists.stream()

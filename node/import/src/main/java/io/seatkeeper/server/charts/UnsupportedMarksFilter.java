@@ -7,7 +7,6 @@ import java.util.List;
 /**
  * Removes and reports the features that a cluster cannot store until its upgrade is finished.
  *
- *
  * <p>A chart with any of them would be rejected entirely.
  */
 final class UnsupportedMarksFilter {
@@ -52,19 +51,23 @@ final class UnsupportedMarksFilter {
   void note(ImportErrors errors) {
     if (lostDisplayed) {
       errors.note(
-          "Displayed labels were left out because the cluster's upgrade is not finished: tickets and pages show the labels that the API uses.");
+          "Displayed labels were left out because the cluster's upgrade is not finished: tickets"
+              + " and pages show the labels that the API uses.");
     }
     if (lostCompanions) {
       errors.note(
-          "Companion seats became ordinary seats because the cluster's upgrade is not finished: import the drawing again afterwards.");
+          "Companion seats became ordinary seats because the cluster's upgrade is not finished:"
+              + " import the drawing again afterwards.");
     }
     if (lostViews) {
       errors.note(
-          "Restricted views are not shown to buyers because the cluster's upgrade is not finished: import the drawing again afterwards.");
+          "Restricted views are not shown to buyers because the cluster's upgrade is not finished:"
+              + " import the drawing again afterwards.");
     }
     if (lostCorners) {
       errors.note(
-          "Shapes became rectangles because the cluster's upgrade is not finished: import the drawing again afterwards.");
+          "Shapes became rectangles because the cluster's upgrade is not finished: import the"
+              + " drawing again afterwards.");
     }
   }
 }

@@ -7,9 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/**
- * Reports the features of a Seats.io drawing that a chart cannot store.
- */
+/** Reports the features of a Seats.io drawing that a chart cannot store. */
 final class UnsupportedSeatsioFeatures {
   /** Fields that may be true and say nothing to buyers. */
   private static final Set<String> OF_THE_EDITOR =

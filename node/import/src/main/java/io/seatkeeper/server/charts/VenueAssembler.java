@@ -28,10 +28,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Builds a venue from a parsed drawing.
  *
- *
- * <p>An object's distance is measured on its own floor: to the focal point of its zone, else of
- * its floor, else to the centre of the floor's sellable objects. Floors share one map, each drawn
- * below the previous one.
+ * <p>An object's distance is measured on its own floor: to the focal point of its zone, else of its
+ * floor, else to the centre of the floor's sellable objects. Floors share one map, each drawn below
+ * the previous one.
  */
 final class VenueAssembler {
   private static final Pattern COLOR =

@@ -21,7 +21,6 @@ import java.util.stream.IntStream;
  * Writes a venue for the seat map: one columnar JSON document, in drawing order. An object's index
  * in it is its {@link Venue#spotOf spot}; removed objects have none.
  *
- *
  * <p>{@code name}, {@code categories}, {@code zones}, {@code sections} and {@code decorations} are
  * lists of objects with the fields of the records. {@code labels}, {@code x}, {@code y}, {@code
  * category}, {@code section} and {@code distance} have one entry per object: strings, tenths of a

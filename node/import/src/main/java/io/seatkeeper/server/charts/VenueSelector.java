@@ -17,9 +17,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/**
- * Selects the rows of one venue from a list that contains several.
- */
+/** Selects the rows of one venue from a list that contains several. */
 final class VenueSelector {
   private static final Set<String> HEADERS =
       Set.of(

@@ -1,6 +1,4 @@
-/**
- * Imports and validates venue drawings, and generates the bundled arena.
- */
+/** Imports and validates venue drawings, and generates the bundled arena. */
 @NullMarked
 package io.seatkeeper.server.charts;
 

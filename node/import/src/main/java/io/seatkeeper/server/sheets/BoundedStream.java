@@ -4,9 +4,7 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 
-/**
- * A stream that throws when its size limit is exceeded.
- */
+/** A stream that throws when its size limit is exceeded. */
 public class BoundedStream extends FilterInputStream {
   private long left;
 

@@ -51,7 +51,8 @@ final class DelimitedTextReader {
     if (stray >= 0) {
       throw new TableFile.UnreadableException(
           stray,
-          "A letter in this line is in a different encoding from the rest of the list, which is in UTF-8. Type it again.");
+          "A letter in this line is in a different encoding from the rest of the list, which is in"
+              + " UTF-8. Type it again.");
     }
     Map<Charset, String> guessed = charset == null ? EncodingDetector.likely(bytes) : Map.of();
     Charset best = charset == null ? guessed.keySet().iterator().next() : charset;
@@ -97,7 +98,8 @@ final class DelimitedTextReader {
               + number
               + " has a cell of more than "
               + CellText.LONGEST_CELL
-              + " characters, which is too long for a spreadsheet. Is this a list of seats? Save it as .xlsx or CSV.");
+              + " characters, which is too long for a spreadsheet. Is this a list of seats? Save it"
+              + " as .xlsx or CSV.");
     }
     if (isOpen) {
       // All lines behind the mark are in one cell.

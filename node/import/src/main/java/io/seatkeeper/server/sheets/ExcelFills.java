@@ -16,9 +16,7 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 
-/**
- * Cell colours in Excel workbooks: a cell has a style, which has a fill.
- */
+/** Cell colours in Excel workbooks: a cell has a style, which has a fill. */
 final class ExcelFills {
   /** The colours of a theme, in the order in which cells count them. */
   private static final List<String> THEME =

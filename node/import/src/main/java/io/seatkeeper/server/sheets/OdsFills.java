@@ -16,9 +16,7 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 
-/**
- * Cell colours in LibreOffice workbooks: a cell has its own style or inherits its column's.
- */
+/** Cell colours in LibreOffice workbooks: a cell has its own style or inherits its column's. */
 final class OdsFills {
   private static final Pattern RGB = Pattern.compile("#\\p{XDigit}{6}");
   private static final int MAX_STYLES = 100_000;

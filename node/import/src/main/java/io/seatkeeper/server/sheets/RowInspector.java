@@ -2,9 +2,7 @@ package io.seatkeeper.server.sheets;
 
 import io.seatkeeper.server.cells.SheetRow;
 
-/**
- * Inspects rows as they are read, so that an oversized list is not read to the end.
- */
+/** Inspects rows as they are read, so that an oversized list is not read to the end. */
 @FunctionalInterface
 public interface RowInspector {
   /** Lets everything in. */

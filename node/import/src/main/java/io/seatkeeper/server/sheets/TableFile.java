@@ -58,7 +58,8 @@ public record TableFile(List<NamedSheet> sheets, boolean isBook, Map<Charset, St
     if (WorkbookReader.isOld(bytes)) {
       throw new UnreadableException(
           0,
-          "This workbook is in an old format (.xls), or has a password. Save it as .xlsx, without a password.");
+          "This workbook is in an old format (.xls), or has a password. Save it as .xlsx, without a"
+              + " password.");
     }
     try {
       return WorkbookReader.isOne(bytes)
@@ -71,7 +72,8 @@ public record TableFile(List<NamedSheet> sheets, boolean isBook, Map<Charset, St
     } catch (IOException _) {
       throw new UnreadableException(
           0,
-          "This file is damaged, has a password, or is not a workbook. Open it in a spreadsheet, and save it again as .xlsx or CSV.");
+          "This file is damaged, has a password, or is not a workbook. Open it in a spreadsheet,"
+              + " and save it again as .xlsx or CSV.");
     }
   }
 

@@ -7,7 +7,6 @@ import java.io.InputStream;
  * The XML stream of a workbook. Throws when the stream or a single string in it is too long,
  * because an XML parser holds several copies of a whole string in memory.
  *
- *
  * <p>It also counts the rows and cells of an Excel sheet by their tags, which takes a tenth of the
  * time needed to parse them.
  */

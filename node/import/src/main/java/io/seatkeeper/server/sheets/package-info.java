@@ -1,6 +1,4 @@
-/**
- * Reads spreadsheet files: their rows and cell colours.
- */
+/** Reads spreadsheet files: their rows and cell colours. */
 @NullMarked
 package io.seatkeeper.server.sheets;
 

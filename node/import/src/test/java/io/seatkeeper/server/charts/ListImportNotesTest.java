@@ -71,9 +71,7 @@ class ListImportNotesTest {
     assertThat(imported.venue().object(2).restrictedView()).isTrue();
     assertThat(imported.notes())
         .containsExactly(
-            "Wheelchair spaces: 1.",
-            "Companion seats: 1.",
-            "Seats with a restricted view: 1.");
+            "Wheelchair spaces: 1.", "Companion seats: 1.", "Seats with a restricted view: 1.");
   }
 
   @Test

@@ -27,7 +27,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * Caches every workspace's API keys by hash, as last read from the state.
  *
- *
  * <p>A miss is looked up again once the state has advanced. A hit may have been revoked since, so
  * the cache's owner refreshes it several times a second.
  */

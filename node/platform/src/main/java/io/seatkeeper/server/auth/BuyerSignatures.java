@@ -14,7 +14,6 @@ import javax.crypto.spec.SecretKeySpec;
  * Verifies that a workspace's shop has signed a buyer's pseudonym, so that a browser can identify
  * its buyer but cannot invent one.
  *
- *
  * <p>A signature is the hexadecimal HMAC-SHA-256 of the pseudonym's UTF-8 bytes. The HMAC key is
  * the SHA-256 of the secret key as 64 lower-case ASCII characters, which is all that the node
  * stores of it.

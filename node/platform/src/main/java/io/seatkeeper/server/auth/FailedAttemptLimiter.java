@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Limits the wrong keys or codes that an address may try per minute. Tracks a bounded number of
- * the most recent addresses. Safe for concurrent use.
+ * Limits the wrong keys or codes that an address may try per minute. Tracks a bounded number of the
+ * most recent addresses. Safe for concurrent use.
  */
 public final class FailedAttemptLimiter {
   /** Wrong keys that an address may try in a minute. */

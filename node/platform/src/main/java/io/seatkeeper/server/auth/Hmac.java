@@ -4,9 +4,7 @@ import java.security.GeneralSecurityException;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/**
- * HMAC-SHA-256, with which nodes verify what any of them has issued.
- */
+/** HMAC-SHA-256, with which nodes verify what any of them has issued. */
 public final class Hmac {
   private static final String ALGORITHM = "HmacSHA256";
 

@@ -19,7 +19,6 @@ import javax.crypto.spec.SecretKeySpec;
  * Issues and verifies one workspace's hold tokens. They are leases signed with HMAC-SHA-256, so no
  * node has to store unused ones.
  *
- *
  * <p>Format, in base64url: the signed bytes, then the signature. The signed bytes are version 1,
  * token (8 bytes), deadline in log time (8), duration in milliseconds (4), then workspace,
  * placement group (empty: any) and buyer (empty: the token itself), each prefixed with a one-byte
@@ -64,7 +63,8 @@ public final class HoldTokenSigner {
     if (!usable) {
       throw Problem.of(
               ProblemCode.KEY_OF_LINE,
-              "The key of a waiting room page can only be used to join the queue and be admitted. Use the workspace's public key.")
+              "The key of a waiting room page can only be used to join the queue and be admitted."
+                  + " Use the workspace's public key.")
           .about("Authorization")
           .thrown();
     }
@@ -169,7 +169,8 @@ public final class HoldTokenSigner {
   private static RuntimeException invalid() {
     return Problem.of(
             ProblemCode.HOLD_TOKEN_INVALID,
-            "The hold token was not issued here, or was altered. Get one from POST /v1/hold-tokens.")
+            "The hold token was not issued here, or was altered. Get one from POST"
+                + " /v1/hold-tokens.")
         .about("holdToken")
         .thrown();
   }

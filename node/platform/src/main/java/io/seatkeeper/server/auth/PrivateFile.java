@@ -9,9 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Objects;
 
-/**
- * Files that contain keys.
- */
+/** Files that contain keys. */
 public final class PrivateFile {
   private PrivateFile() {}
 

@@ -6,9 +6,7 @@ import io.seatkeeper.core.command.RequestKey;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 
-/**
- * Derives the keys under which a request's commands and response are cached.
- */
+/** Derives the keys under which a request's commands and response are cached. */
 public final class RequestFingerprint {
   private final byte[] idempotencyKey;
   private final byte[] digest;

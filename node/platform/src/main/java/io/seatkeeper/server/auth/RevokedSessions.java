@@ -9,9 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The stored list of a workspace's logged-out sessions, so that a copied cookie stops working.
- */
+/** The stored list of a workspace's logged-out sessions, so that a copied cookie stops working. */
 @Json
 public record RevokedSessions(List<Ended> sessions) {
   /** What the paper is called. */

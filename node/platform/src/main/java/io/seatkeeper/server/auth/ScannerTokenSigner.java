@@ -17,14 +17,13 @@ import java.util.List;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Issues and verifies one workspace's {@link ScannerToken scanner tokens}. They are signed with
- * the workspace's secret, so no node has to store them.
+ * Issues and verifies one workspace's {@link ScannerToken scanner tokens}. They are signed with the
+ * workspace's secret, so no node has to store them.
  *
- *
- * <p>Format, in base64url: the signed bytes, then a 16-byte signature. The signed bytes are
- * version 2, expiry in Unix seconds (4 bytes), the fingerprint of the issuing key (8), then
- * workspace, entrance and each event's key, each prefixed with a one-byte length, and after each
- * event's key its series (4). Version 1, from earlier builds, has neither fingerprint nor series.
+ * <p>Format, in base64url: the signed bytes, then a 16-byte signature. The signed bytes are version
+ * 2, expiry in Unix seconds (4 bytes), the fingerprint of the issuing key (8), then workspace,
+ * entrance and each event's key, each prefixed with a one-byte length, and after each event's key
+ * its series (4). Version 1, from earlier builds, has neither fingerprint nor series.
  */
 public final class ScannerTokenSigner {
   /** The longest text of a pass. */
@@ -128,7 +127,8 @@ public final class ScannerTokenSigner {
   public static RuntimeException over() {
     return Problem.of(
             ProblemCode.DOOR_PASS_OVER,
-            "The scanner token (door pass) is no longer valid. Create a new one in the box office, under Check-in.")
+            "The scanner token (door pass) is no longer valid. Create a new one in the box office,"
+                + " under Check-in.")
         .about("pass")
         .thrown();
   }
@@ -137,7 +137,8 @@ public final class ScannerTokenSigner {
   public static RuntimeException invalid() {
     return Problem.of(
             ProblemCode.DOOR_PASS_INVALID,
-            "The scanner token (door pass) was not issued here, or is incomplete. Scan the code that the box office shows under Check-in.")
+            "The scanner token (door pass) was not issued here, or is incomplete. Scan the code"
+                + " that the box office shows under Check-in.")
         .about("pass")
         .thrown();
   }

@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  * Signs one workspace's sessions with HMAC-SHA-256, so that every node of the cluster can verify
  * them and none has to store them.
  *
- *
  * <p>Format, in base64url: the signed bytes, then the signature. The signed bytes are version 2, a
  * fingerprint of the secret key (32 bytes), wall-clock expiry in milliseconds (8), nonce (16). The
  * signing key is derived from the workspace's token secret and has no other use. Version 1, from

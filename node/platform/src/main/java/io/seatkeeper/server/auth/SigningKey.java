@@ -19,7 +19,6 @@ import org.bouncycastle.math.ec.FixedPointCombMultiplier;
 /**
  * A workspace's key pair for publicly verifiable signatures: ECDSA on the curve P-256.
  *
- *
  * <p>It is derived from the workspace's token secret, so every node has it, nothing is stored, and
  * adding or revoking API keys does not change it.
  */

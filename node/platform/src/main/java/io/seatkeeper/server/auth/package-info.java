@@ -1,6 +1,4 @@
-/**
- * Authentication: workspace keys, and hold tokens as signed leases.
- */
+/** Authentication: workspace keys, and hold tokens as signed leases. */
 @NullMarked
 package io.seatkeeper.server.auth;
 

@@ -3,9 +3,7 @@ package io.seatkeeper.server.certificate;
 import java.util.Locale;
 import org.shredzone.acme4j.Problem;
 
-/**
- * A failure to obtain a certificate, with its cause.
- */
+/** A failure to obtain a certificate, with its cause. */
 public final class CertificateRequestException extends Exception {
   private final Cause kind;
 
@@ -13,12 +11,16 @@ public final class CertificateRequestException extends Exception {
   public enum Cause {
     /** The node cannot open one of the two ports. */
     PORT(
-        "This node cannot open the port. Stop the program that is using it, or allow ports below 1024."),
+        "This node cannot open the port. Stop the program that is using it, or allow ports below"
+            + " 1024."),
     /** The name leads nowhere. */
-    NAME("The name has no address in DNS. Point it to this machine's address and wait for the change to propagate."),
+    NAME(
+        "The name has no address in DNS. Point it to this machine's address and wait for the change"
+            + " to propagate."),
     /** Nothing answers where it leads. */
     UNREACHABLE(
-        "The certificate authority cannot reach port 80 at this name. Open the port in the firewall or router."),
+        "The certificate authority cannot reach port 80 at this name. Open the port in the firewall"
+            + " or router."),
     /** Somebody else answers there. */
     OTHER_SERVER("Another server responds at this name. Point the name to this machine's address."),
     /** The authority cannot be reached, or refuses for reasons of its own. */

@@ -1,6 +1,4 @@
-/**
- * HTTPS certificates that the nodes obtain and renew automatically (ACME, RFC 8555).
- */
+/** HTTPS certificates that the nodes obtain and renew automatically (ACME, RFC 8555). */
 @NullMarked
 package io.seatkeeper.server.certificate;
 

@@ -7,19 +7,15 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Admits as many concurrent new purchases as the node can serve quickly, based on measured
- * latency, so nobody has to configure its capacity. Rejected callers are told immediately when to
- * retry.
+ * Admits as many concurrent new purchases as the node can serve quickly, based on measured latency,
+ * so nobody has to configure its capacity. Rejected callers are told immediately when to retry.
  *
+ * <p>Admitting more would not sell more: admitted buyers would wait until their hold token expired,
+ * and start again.
  *
- * <p>Admitting more would not sell more: admitted buyers would wait until their hold token
- * expired, and start again.
- *
- *
- * <p>It measures one cohort at a time: the buyers admitted during an interval, and how many of
- * them get a response in time. Only then is the limit raised or lowered, and the next cohort shows
- * the effect.
- *
+ * <p>It measures one cohort at a time: the buyers admitted during an interval, and how many of them
+ * get a response in time. Only then is the limit raised or lowered, and the next cohort shows the
+ * effect.
  *
  * <p>A queue in front of the node, such as a busy load balancer, does not show in response times.
  * It shows in the age of hold tokens: see {@link #sawToken}. Safe for concurrent use.

@@ -19,14 +19,13 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Queues new purchases on one event loop while more arrive than are admitted. Other requests
- * bypass the queue.
- *
+ * Queues new purchases on one event loop while more arrive than are admitted. Other requests bypass
+ * the queue.
  *
  * <p>Purchases are admitted in arrival order. When the wait grows long, the newest are told to
- * retry later. A rejection costs about a tenth as much as a sale, so rejections get only a share
- * of the loop's time; otherwise a tenfold crowd would leave no time for selling. Confined to the
- * event loop.
+ * retry later. A rejection costs about a tenth as much as a sale, so rejections get only a share of
+ * the loop's time; otherwise a tenfold crowd would leave no time for selling. Confined to the event
+ * loop.
  */
 public final class AdmissionQueue {
   public static final String HOLD_TOKENS = "/v1/hold-tokens";

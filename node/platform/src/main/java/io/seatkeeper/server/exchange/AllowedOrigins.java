@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * The origins whose pages may read responses in a browser (CORS): all, or a list.
  *
- *
  * <p>A node's own pages need no permission, and neither do clients other than browsers.
  *
  * @param listed the origins, as browsers write them; empty when every one is allowed
@@ -50,7 +49,9 @@ public record AllowedOrigins(Set<String> listed) {
         throw new IllegalArgumentException(
             "has '"
                 + origin
-                + "', which is not an origin. Give the scheme, the host in lower case and the port unless it is the default, such as https://shop.example, or \"*\" alone for all origins");
+                + "', which is not an origin. Give the scheme, the host in lower case and the port"
+                + " unless it is the default, such as https://shop.example, or \"*\" alone for all"
+                + " origins");
       }
     }
     return new AllowedOrigins(Set.copyOf(origins));

@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * Buffers a request body as it arrives, within its own limit and the limit for all bodies.
  *
- *
  * <p>A potentially large body is kept in gzip: as received, or compressed here chunk by chunk.
  */
 public final class BodyBuffer {

@@ -9,7 +9,6 @@ import java.util.zip.GZIPOutputStream;
 /**
  * Compresses a body with gzip as it arrives, on the event loop, favouring speed over ratio.
  *
- *
  * <p>Repetitive text compresses quickly. Images take ten times as long and do not shrink, so it
  * checks the result of the last chunk and spends less effort on the following ones.
  */

@@ -7,9 +7,7 @@ import io.vertx.core.http.HttpServerRequest;
 import java.util.List;
 import java.util.function.Consumer;
 
-/**
- * Reads a request body, or responds with an error.
- */
+/** Reads a request body, or responds with an error. */
 final class BodyReader {
   private final Exchange exchange;
   private final BodyBuffer bodyBuffer;

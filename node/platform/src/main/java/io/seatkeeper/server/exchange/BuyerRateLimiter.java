@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
  * thousands of times higher, because mobile networks, offices and schools put that many people
  * behind one address.
  *
- *
  * <p>A buyer is identified by hold token or, before there is one, by connection. Both are free to
  * obtain, so requests and issued tokens also count against the address. When an address nears its
  * limit, buyers who have sent few requests still pass. Reads no clock; safe for concurrent use.

@@ -74,7 +74,8 @@ public final class CausalReads {
     if (!consistency.equals(LINEARIZABLE)) {
       throw Problem.of(
               ProblemCode.QUERY_INVALID,
-              "The only valid value for consistency is linearizable. Omit it to read this node's local state.")
+              "The only valid value for consistency is linearizable. Omit it to read this node's"
+                  + " local state.")
           .about(Route.CONSISTENCY)
           .thrown();
     }

@@ -3,9 +3,7 @@ package io.seatkeeper.server.exchange;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 
-/**
- * A limit on a resource that many threads acquire and release.
- */
+/** A limit on a resource that many threads acquire and release. */
 public final class ConcurrencyBudget {
   private final long most;
   private final AtomicLong used = new AtomicLong();

@@ -1,8 +1,6 @@
 package io.seatkeeper.server.exchange;
 
-/**
- * Handles the requests of a route.
- */
+/** Handles the requests of a route. */
 @FunctionalInterface
 public interface Endpoint {
   /**

@@ -15,9 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * An event loop with a mailbox: tasks posted by other threads run on the loop, with one hop for
- * all pending tasks.
- *
+ * An event loop with a mailbox: tasks posted by other threads run on the loop, with one hop for all
+ * pending tasks.
  *
  * <p>Only in-progress exchanges and offloaded reads post tasks, and both are bounded.
  */

@@ -29,7 +29,6 @@ import org.slf4j.MDC;
 /**
  * One request and its single response.
  *
- *
  * <p>Confined to its event loop: to respond from another thread, post to {@link #loop()}. The
  * parsed parts of the request (parameters, key, body) may be read from any thread.
  */

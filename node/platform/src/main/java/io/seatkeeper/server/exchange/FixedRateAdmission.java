@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  * purchases finish, and excess callers are told immediately when to retry, so a surge costs little
  * more than the rejections.
  *
- *
  * <p>The retries of callers rejected within one second are spread over as many seconds as they
  * would fill; arriving together, they would only be rejected again.
  */

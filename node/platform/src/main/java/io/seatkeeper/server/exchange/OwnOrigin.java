@@ -3,9 +3,7 @@ package io.seatkeeper.server.exchange;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.HostAndPort;
 
-/**
- * This node's origin as clients see it.
- */
+/** This node's origin as clients see it. */
 public final class OwnOrigin {
   private OwnOrigin() {}
 

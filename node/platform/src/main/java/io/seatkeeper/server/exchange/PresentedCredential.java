@@ -75,7 +75,8 @@ sealed interface PresentedCredential {
       if (!mayAsk(session, request)) {
         throw Problem.of(
                 ProblemCode.CSRF_TOKEN_WRONG,
-                "A write authenticated by a session cookie needs the Seatkeeper-Csrf header with the token from GET /admin/session. Reload the page.")
+                "A write authenticated by a session cookie needs the Seatkeeper-Csrf header with"
+                    + " the token from GET /admin/session. Reload the page.")
             .about("Seatkeeper-Csrf")
             .thrown();
       }

@@ -14,9 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Applies the rate limits per buyer, address and public key. Secret keys are exempt.
- */
+/** Applies the rate limits per buyer, address and public key. Secret keys are exempt. */
 final class RateLimiter {
   private static final int MAX_KEYS = 1024;
 

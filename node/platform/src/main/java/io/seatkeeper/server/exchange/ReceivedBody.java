@@ -8,9 +8,7 @@ import java.security.MessageDigest;
 import java.util.List;
 import java.util.zip.GZIPInputStream;
 
-/**
- * A fully received request body. A potentially large one is kept compressed.
- */
+/** A fully received request body. A potentially large one is kept compressed. */
 public final class ReceivedBody {
   static final ReceivedBody NONE = new ReceivedBody(List.of(), false);
 

@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Aborts one request from the server side. In HTTP/1.1 this also closes the connection. In HTTP/2
- * the connection carries other people's requests, so only this one ends and no connection header
- * is sent. All code that closes a connection because of a request goes through here.
+ * the connection carries other people's requests, so only this one ends and no connection header is
+ * sent. All code that closes a connection because of a request goes through here.
  */
 public final class RequestAborter {
   /** The caller has its whole answer, and need not send more (RFC 9113, 8.1). */

@@ -10,10 +10,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The ID of a request in its response, in logs and in traces.
  *
- *
  * <p>A caller's own ID is accepted if it looks like one. Because it is logged, anything that could
- * be something else is ignored: values with dots, colons or at signs (addresses), values as long
- * as a hold token, and keys.
+ * be something else is ignored: values with dots, colons or at signs (addresses), values as long as
+ * a hold token, and keys.
  */
 final class RequestId {
   /** The header that carries it, in requests and in answers. */

@@ -169,7 +169,8 @@ public final class RequestPipeline implements RequestListener {
     if (draining) {
       throw Problem.of(
               ProblemCode.UNAVAILABLE,
-              "The node is shutting down. Nothing was executed: use another node, or retry shortly.")
+              "The node is shutting down. Nothing was executed: use another node, or retry"
+                  + " shortly.")
           .thrown();
     }
     if (request.method().equals(HttpMethod.OPTIONS) && !match.routes().isEmpty()) {

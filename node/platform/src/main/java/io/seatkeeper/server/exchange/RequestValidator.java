@@ -17,9 +17,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Validates the request line and headers before any of the body is read.
- */
+/** Validates the request line and headers before any of the body is read. */
 final class RequestValidator {
   /** The header with a request's idempotency key. */
   static final CharSequence IDEMPOTENCY_KEY = HttpHeaders.createOptimized("idempotency-key");
@@ -112,7 +110,8 @@ final class RequestValidator {
         || !WorkspaceKeys.isKey(header.substring(BEARER.length()).strip())) {
       throw Problem.of(
               ProblemCode.KEY_MALFORMED,
-              "Send a single Authorization header: Bearer followed by a key exactly as it was printed, such as sk_test_… or pk_test_….")
+              "Send a single Authorization header: Bearer followed by a key exactly as it was"
+                  + " printed, such as sk_test_… or pk_test_….")
           .about("Authorization")
           .thrown();
     }
@@ -132,7 +131,8 @@ final class RequestValidator {
   static RuntimeException keyMissing() {
     return Problem.of(
             ProblemCode.KEY_MISSING,
-            "Send a key in the header Authorization: Bearer …. The node printed two keys when it first started.")
+            "Send a key in the header Authorization: Bearer …. The node printed two keys when it"
+                + " first started.")
         .about("Authorization")
         .thrown();
   }
@@ -172,7 +172,8 @@ final class RequestValidator {
     if (isSimulatedInLive(request, credential)) {
       throw Problem.of(
               ProblemCode.TEST_MODE_ONLY,
-              "Simulated fans can only buy in test workspaces, because they would take seats from real buyers. Use a node with a test workspace.")
+              "Simulated fans can only buy in test workspaces, because they would take seats from"
+                  + " real buyers. Use a node with a test workspace.")
           .about("Authorization")
           .thrown();
     }
@@ -200,7 +201,8 @@ final class RequestValidator {
       throw Problem.of(
               ProblemCode.ROLE_TOO_SMALL,
               switch (credential.role()) {
-                case BOX_OFFICE -> "This key can only sell tickets and manage orders. Use an owner's key.";
+                case BOX_OFFICE ->
+                    "This key can only sell tickets and manage orders. Use an owner's key.";
                 case DOOR -> "This key can only check in tickets. Use an owner's key.";
                 case OWNER, READER -> "This key is read-only. Use an owner's key.";
               })
@@ -223,7 +225,8 @@ final class RequestValidator {
     if (headers.isEmpty()) {
       throw Problem.of(
               ProblemCode.IDEMPOTENCY_KEY_MISSING,
-              "Send an Idempotency-Key header with a value of your choice: new for each operation, and the same when you retry.")
+              "Send an Idempotency-Key header with a value of your choice: new for each operation,"
+                  + " and the same when you retry.")
           .about("Idempotency-Key")
           .thrown();
     }
@@ -254,7 +257,8 @@ final class RequestValidator {
     long bytes = length == null ? 0 : contentLength(length);
     if (route.bodyBytes() == 0) {
       if (bytes > 0 || chunked) {
-        throw Problem.of(ProblemCode.BODY_UNEXPECTED, "This request does not accept a body. Remove it.")
+        throw Problem.of(
+                ProblemCode.BODY_UNEXPECTED, "This request does not accept a body. Remove it.")
             .thrown();
       }
       return;

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The browser's session cookie. Scripts cannot read it, and browsers send it only with requests
- * from the node's own pages; a request that the browser marks as coming from another page is
- * always rejected.
+ * from the node's own pages; a request that the browser marks as coming from another page is always
+ * rejected.
  */
 public final class SessionCookie {
   /** The cookie's name. */
@@ -80,7 +80,8 @@ public final class SessionCookie {
     if (isForeign(request)) {
       throw Problem.of(
               ProblemCode.ORIGIN_FOREIGN,
-              "A session only works on the node's own pages, and this request comes from another page. Open /admin on the node, or send a key.")
+              "A session only works on the node's own pages, and this request comes from another"
+                  + " page. Open /admin on the node, or send a key.")
           .about("Origin")
           .thrown();
     }

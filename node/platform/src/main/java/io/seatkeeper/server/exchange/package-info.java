@@ -1,6 +1,4 @@
-/**
- * The handling of a single HTTP request: routing, keys, bodies, limits and the response.
- */
+/** The handling of a single HTTP request: routing, keys, bodies, limits and the response. */
 @NullMarked
 package io.seatkeeper.server.exchange;
 

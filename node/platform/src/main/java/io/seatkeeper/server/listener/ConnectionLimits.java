@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The limits of a connection, by type of peer. A trusted proxy carries many people's requests over
- * one connection, so no single request can close it. It also stays open longer than the proxy
- * keeps it, so that no request arrives on a closing connection.
+ * one connection, so no single request can close it. It also stays open longer than the proxy keeps
+ * it, so that no request arrives on a closing connection.
  */
 public final class ConnectionLimits {
   /** What Vert.x calls its own handler that closes idle connections. */

@@ -15,9 +15,8 @@ import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Paces the new connections of one event loop, so that thousands of them do not get ahead of
- * buyers in the middle of a purchase. Confined to the event loop.
- *
+ * Paces the new connections of one event loop, so that thousands of them do not get ahead of buyers
+ * in the middle of a purchase. Confined to the event loop.
  *
  * <p>A connection's first request decides whether it waits. Behind a load balancer a booking or a
  * health check often arrives on a new connection, and must not queue behind the crowd.

@@ -68,7 +68,8 @@ public final class Listeners implements AutoCloseable {
     Transport ring = Transport.IO_URING;
     boolean allowed = ring != null && ring.available();
     LOG.info(
-        "HTTP connections use {}", allowed ? "io_uring" : "the default transport: io_uring is not available");
+        "HTTP connections use {}",
+        allowed ? "io_uring" : "the default transport: io_uring is not available");
     return allowed
         ? Vertx.builder().with(options).withTransport(ring).build()
         : Vertx.vertx(options);

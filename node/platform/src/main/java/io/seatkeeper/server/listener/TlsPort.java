@@ -2,9 +2,7 @@ package io.seatkeeper.server.listener;
 
 import io.vertx.core.http.HttpServerOptions;
 
-/**
- * An additional port that accepts the same requests over TLS.
- */
+/** An additional port that accepts the same requests over TLS. */
 public interface TlsPort {
   /** The address it listens on. */
   String host();

@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * An event's full map as one JSON document, encoded once and sent to everyone.
  *
- *
  * <p>Only {@code ageMillis}, its last field, differs between responses. Safe for concurrent use.
  */
 public final class EventMap {

@@ -20,10 +20,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Caches the full maps of events, encoded once for all callers.
  *
- *
  * <p>Each event's map is refreshed at most every {@value #PAUSE_MILLIS} ms, by one thread however
- * many callers are waiting, and only bytes are copied under the shard's lock. An unchanged event
- * is not copied at all. Safe for concurrent use.
+ * many callers are waiting, and only bytes are copied under the shard's lock. An unchanged event is
+ * not copied at all. Safe for concurrent use.
  */
 public final class EventMapCache {
   /** How old a map may be that is handed out without asking the shard. */

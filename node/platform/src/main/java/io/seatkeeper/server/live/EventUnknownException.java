@@ -1,8 +1,6 @@
 package io.seatkeeper.server.live;
 
-/**
- * No event has the given key. Has no stack trace: it becomes a response.
- */
+/** No event has the given key. Has no stack trace: it becomes a response. */
 public final class EventUnknownException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

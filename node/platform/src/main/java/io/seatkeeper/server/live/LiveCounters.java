@@ -3,9 +3,7 @@ package io.seatkeeper.server.live;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 
-/**
- * The live feed's counters since start-up, for metrics.
- */
+/** The live feed's counters since start-up, for metrics. */
 public final class LiveCounters {
   final AtomicInteger watching = new AtomicInteger();
   final LongAdder sent = new LongAdder();

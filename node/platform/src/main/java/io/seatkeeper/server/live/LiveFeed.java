@@ -28,7 +28,6 @@ import org.jspecify.annotations.Nullable;
  * heartbeat} when idle; and announcements, such as the sale's status, after each snapshot and
  * whenever they change.
  *
- *
  * <p>Each message's id is a causal token. A watcher that reconnects with its last one gets the
  * missed changes from the audit log. A slow reader is never waited for. Safe for concurrent use.
  */

@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * One connection that watches an event. Confined to its event loop.
  *
- *
  * <p>It has seen the event up to some version. A message that directly follows that version is
  * written. One that leaves a gap or finds the write queue full is dropped, and the watcher gets a
  * full map once its queue has drained. Nothing waits for it.

@@ -21,9 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Reads the changes that a reconnecting watcher missed from the audit log.
- */
+/** Reads the changes that a reconnecting watcher missed from the audit log. */
 final class MissedChangesReader {
   private static final Logger LOG = LoggerFactory.getLogger(MissedChangesReader.class);
 

@@ -29,9 +29,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Delivers one shard's changes to the watchers of its events.
  *
- *
- * <p>The apply thread only buffers changes to watched events. A feed thread periodically drains
- * the buffer, encodes the changes once per event, and hands them to the watchers' event loops. Its
+ * <p>The apply thread only buffers changes to watched events. A feed thread periodically drains the
+ * buffer, encodes the changes once per event, and hands them to the watchers' event loops. Its
  * pause grows with the number of watchers, which bounds the output per second.
  */
 final class ShardFeed implements ChangeListener, AutoCloseable {

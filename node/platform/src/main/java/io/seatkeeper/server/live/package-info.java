@@ -1,6 +1,4 @@
-/**
- * The live state of events for all watchers: full maps, and changes as they happen.
- */
+/** The live state of events for all watchers: full maps, and changes as they happen. */
 @NullMarked
 package io.seatkeeper.server.live;
 

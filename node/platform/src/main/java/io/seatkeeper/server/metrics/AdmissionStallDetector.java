@@ -13,7 +13,6 @@ import java.util.function.LongSupplier;
  * Measures how long waiting rooms have admitted nobody although they should. It relies on this
  * node's own checks, because the state records how far admission has got but not since when.
  *
- *
  * <p>Confined to one thread at a time.
  */
 final class AdmissionStallDetector {

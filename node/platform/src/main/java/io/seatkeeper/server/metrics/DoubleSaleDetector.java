@@ -13,9 +13,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Detects double sales independently of the engine: tracks from the log which order owns each
- * seat, and counts seats sold to one order while another owned them.
- *
+ * Detects double sales independently of the engine: tracks from the log which order owns each seat,
+ * and counts seats sold to one order while another owned them.
  *
  * <p>It covers what this node has applied since it started, for a bounded number of events; the
  * event with the least recent sale is evicted first. Areas are counters and are not checked. Safe

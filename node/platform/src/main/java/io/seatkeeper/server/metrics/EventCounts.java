@@ -3,9 +3,7 @@ package io.seatkeeper.server.metrics;
 import io.seatkeeper.core.outcome.Change.ObjectChanged;
 import java.util.concurrent.atomic.LongAdder;
 
-/**
- * The counts for one event, or for several combined.
- */
+/** The counts for one event, or for several combined. */
 final class EventCounts {
   private static final String EACH_NODE =
       "; each node counts all of them: take the maximum over nodes, not the sum";

@@ -21,11 +21,10 @@ import org.jspecify.annotations.Nullable;
  * Counters per event: the busiest events have their own, and all others share those of {@value
  * #OTHER}.
  *
- *
  * <p>Held, booked and expired seats are counted as this node applies them, whichever node received
  * the request; rejections are those that this node sent. Counting costs a lookup and an addition.
- * An event that drops out of the busiest loses its counters and restarts at 0 if it returns.
- * Counts never move between series, so no counter ever falls or jumps.
+ * An event that drops out of the busiest loses its counters and restarts at 0 if it returns. Counts
+ * never move between series, so no counter ever falls or jumps.
  */
 final class EventMetrics implements ChangeListener {
   /** Who shares the counters of those that have none of their own. */

@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  * Requests, holds and sales per event, per second over the last ten minutes. Requests are this
  * node's; seats are the whole cluster's.
  *
- *
  * <p>Tracks a bounded number of events and evicts the least recently active. Safe for concurrent
  * use; counting costs a lookup and an atomic write.
  */

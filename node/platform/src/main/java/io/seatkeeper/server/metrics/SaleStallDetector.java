@@ -5,7 +5,6 @@ import io.seatkeeper.server.metrics.EventRates.Series;
 /**
  * Detects a stalled sale: people request seats but nobody completes a purchase.
  *
- *
  * <p>A slow sale is not a stall: there must have been many requests since the last seat was sold.
  * When a crowd has just arrived or the sale has just opened, the first buyers need time to pay.
  */

@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 
 /**
- * The counters and timers of a shard. Counting takes no lock and allocates only on the first use
- * of each kind.
+ * The counters and timers of a shard. Counting takes no lock and allocates only on the first use of
+ * each kind.
  */
 final class ShardMetrics implements ShardObserver {
   private static final String SHARD = "shard";

@@ -3,9 +3,7 @@ package io.seatkeeper.server.metrics;
 import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.storage.StopReason;
 
-/**
- * Metrics about a node's shutdown: whether it is live, and how the previous process ended.
- */
+/** Metrics about a node's shutdown: whether it is live, and how the previous process ended. */
 public final class ShutdownMetrics {
   private ShutdownMetrics() {}
 

@@ -7,9 +7,7 @@ import io.seatkeeper.core.state.TokenView;
 import io.seatkeeper.core.state.WaitingRoomView;
 import io.seatkeeper.server.json.ApiDoc;
 
-/**
- * A waiting room's statistics, from its replicated state.
- */
+/** A waiting room's statistics, from its replicated state. */
 public record WaitingRoomFigures(
     @ApiDoc("The number of people who have joined the queue.") long people,
     @ApiDoc("The number of queue positions that have been called.") long called,

@@ -11,9 +11,9 @@ import java.util.Objects;
 import java.util.function.LongSupplier;
 
 /**
- * The metrics of active waiting rooms, from their replicated state. The rooms that most people
- * have joined have their own series, and all others share those of {@value EventMetrics#OTHER}.
- * That is why these are gauges, even where an event's own value never falls.
+ * The metrics of active waiting rooms, from their replicated state. The rooms that most people have
+ * joined have their own series, and all others share those of {@value EventMetrics#OTHER}. That is
+ * why these are gauges, even where an event's own value never falls.
  */
 final class WaitingRoomMetrics {
   static final int MAX_NAMED = 50;

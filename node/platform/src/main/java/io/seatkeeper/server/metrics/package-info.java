@@ -1,6 +1,4 @@
-/**
- * The node's Prometheus metrics.
- */
+/** The node's Prometheus metrics. */
 @NullMarked
 package io.seatkeeper.server.metrics;
 

@@ -1,8 +1,8 @@
 package io.seatkeeper.server.problem;
 
 /**
- * The reasons for which the HTTP layer rejects a request; the engine's own reasons are the names
- * of {@link io.seatkeeper.core.outcome.Rejection}. The names are part of the API and never change.
+ * The reasons for which the HTTP layer rejects a request; the engine's own reasons are the names of
+ * {@link io.seatkeeper.core.outcome.Rejection}. The names are part of the API and never change.
  */
 public enum ProblemCode {
   PATH_UNKNOWN(404, "This path does not exist."),

@@ -1,8 +1,6 @@
 package io.seatkeeper.server.problem;
 
-/**
- * Carries a problem to the caller. Has no stack trace: it becomes a response.
- */
+/** Carries a problem to the caller. Has no stack trace: it becomes a response. */
 public final class ProblemException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -16,9 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Builds the errors that several endpoints share.
- */
+/** Builds the errors that several endpoints share. */
 public final class Problems {
   private static final Logger LOG = LoggerFactory.getLogger(Problems.class);
 
@@ -61,7 +59,8 @@ public final class Problems {
       case OutcomeUnknownException _ ->
           Problem.of(
               ProblemCode.OUTCOME_UNKNOWN,
-              "The request may or may not have been executed. Retry with the same idempotency key: it will be executed only once.");
+              "The request may or may not have been executed. Retry with the same idempotency key:"
+                  + " it will be executed only once.");
     };
   }
 
@@ -69,7 +68,8 @@ public final class Problems {
   public static Problem overloaded(int seconds) {
     return Problem.of(
             ProblemCode.OVERLOADED,
-            "The node is overloaded. Nothing was executed: retry later with the same idempotency key.")
+            "The node is overloaded. Nothing was executed: retry later with the same idempotency"
+                + " key.")
         .retryAfter(Math.max(1, seconds));
   }
 
@@ -87,6 +87,7 @@ public final class Problems {
     LOG.error("A request failed with an unexpected error", cause);
     return Problem.of(
         ProblemCode.INTERNAL_ERROR,
-        "The node had an internal error; details are in its log. Retry with the same idempotency key, and tell the operator if it persists.");
+        "The node had an internal error; details are in its log. Retry with the same idempotency"
+            + " key, and tell the operator if it persists.");
   }
 }

@@ -1,6 +1,4 @@
-/**
- * The API's error responses: RFC 9457 problems with stable codes.
- */
+/** The API's error responses: RFC 9457 problems with stable codes. */
 @NullMarked
 package io.seatkeeper.server.problem;
 

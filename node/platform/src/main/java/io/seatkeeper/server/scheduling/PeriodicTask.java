@@ -10,9 +10,7 @@ import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Starts periodic and delayed tasks. A shard without a leader is not logged as a warning.
- */
+/** Starts periodic and delayed tasks. A shard without a leader is not logged as a warning. */
 public final class PeriodicTask {
   private static final Logger LOG = LoggerFactory.getLogger(PeriodicTask.class);
 

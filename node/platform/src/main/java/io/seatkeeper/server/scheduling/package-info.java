@@ -1,6 +1,4 @@
-/**
- * A node's periodic tasks.
- */
+/** A node's periodic tasks. */
 @NullMarked
 package io.seatkeeper.server.scheduling;
 

@@ -1,6 +1,4 @@
-/**
- * Authentication and error formats for clients of Seats.io's API.
- */
+/** Authentication and error formats for clients of Seats.io's API. */
 @NullMarked
 package io.seatkeeper.server.seatsio;
 

@@ -31,7 +31,8 @@ final class CollectorStatusLog implements SpanExporter {
   private void told(CompletableResultCode result) {
     if (!result.isSuccess() && away.compareAndSet(false, true)) {
       LOG.warn(
-          "Cannot export traces to {} ({}); dropping them until it is reachable. Nothing else is delayed",
+          "Cannot export traces to {} ({}); dropping them until it is reachable. Nothing else is"
+              + " delayed",
           endpoint,
           reason(result.getFailureThrowable()));
     } else if (result.isSuccess() && away.compareAndSet(true, false)) {

@@ -19,7 +19,6 @@ import org.slf4j.event.KeyValuePair;
 /**
  * A log line as a flat JSON object that log stores can index.
  *
- *
  * <p>Logback's own encoder nests key-value pairs in lists, and writes the time as a number and an
  * exception as an array of frames, none of which is directly searchable.
  */

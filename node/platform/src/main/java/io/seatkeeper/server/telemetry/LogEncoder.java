@@ -6,9 +6,7 @@ import ch.qos.logback.classic.PatternLayout;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.encoder.EncoderBase;
 
-/**
- * Encodes log lines as text or JSON; referenced by {@code logback.xml}.
- */
+/** Encodes log lines as text or JSON; referenced by {@code logback.xml}. */
 public final class LogEncoder extends EncoderBase<ILoggingEvent> {
   private static final byte[] NOTHING = {};
 

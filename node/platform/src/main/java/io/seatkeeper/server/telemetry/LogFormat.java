@@ -7,9 +7,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
-/**
- * The output format of log lines.
- */
+/** The output format of log lines. */
 public enum LogFormat {
   /** For people. */
   TEXT,

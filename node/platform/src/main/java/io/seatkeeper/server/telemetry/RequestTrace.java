@@ -6,9 +6,7 @@ import io.opentelemetry.api.trace.StatusCode;
 import io.seatkeeper.replication.CommandTrace;
 import java.util.concurrent.TimeUnit;
 
-/**
- * The trace of one HTTP request, from its first byte to its response.
- */
+/** The trace of one HTTP request, from its first byte to its response. */
 public final class RequestTrace {
   private static final AttributeKey<Long> STATUS =
       AttributeKey.longKey("http.response.status_code");

@@ -15,9 +15,7 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Exports spans to a collector from a bounded queue, on a dedicated thread.
- */
+/** Exports spans to a collector from a bounded queue, on a dedicated thread. */
 final class TraceExport implements AutoCloseable {
   /** The library tells of each failure; {@link CollectorStatusLog} tells once. */
   private static final Logger LIBRARY = Logger.getLogger("io.opentelemetry");

@@ -22,10 +22,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Starts traces for HTTP requests, and for commands that another node is already tracing.
  *
- *
  * <p>A caller that sends a {@code traceparent} decides whether its request is traced; other
- * requests are sampled at random. The limit of traces per second always applies, because anyone
- * can send the header. An untraced request costs one header lookup.
+ * requests are sampled at random. The limit of traces per second always applies, because anyone can
+ * send the header. An untraced request costs one header lookup.
  */
 public final class Tracing implements CommandTrace.Source, AutoCloseable {
   private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);

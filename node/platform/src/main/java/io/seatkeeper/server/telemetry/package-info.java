@@ -1,6 +1,4 @@
-/**
- * Request telemetry: log lines, and traces for a collector.
- */
+/** Request telemetry: log lines, and traces for a collector. */
 @NullMarked
 package io.seatkeeper.server.telemetry;
 

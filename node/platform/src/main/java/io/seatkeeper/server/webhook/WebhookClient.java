@@ -20,9 +20,7 @@ import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Posts webhook messages on a dedicated thread, so that no request waits for a slow receiver.
- */
+/** Posts webhook messages on a dedicated thread, so that no request waits for a slow receiver. */
 public final class WebhookClient implements AutoCloseable {
   /** Messages that may be on their way to one address at once. */
   public static final int AT_ONCE = 8;

@@ -5,9 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.seatkeeper.server.auth.Hmac;
 import java.util.Base64;
 
-/**
- * Signs messages according to Standard Webhooks.
- */
+/** Signs messages according to Standard Webhooks. */
 public final class WebhookSecret {
   private final byte[] secret;
 

@@ -98,7 +98,8 @@ public record WebhookUrlPolicy(List<String> names, List<CidrRange> networks) {
       }
       return all;
     } catch (UnknownHostException | SocketException _) {
-      throw new Closed("The host name " + url.getHost() + " cannot be resolved. Check its spelling.");
+      throw new Closed(
+          "The host name " + url.getHost() + " cannot be resolved. Check its spelling.");
     }
   }
 
@@ -110,7 +111,8 @@ public record WebhookUrlPolicy(List<String> names, List<CidrRange> networks) {
         || isIn(SPECIAL, address)
         || NetworkInterface.getByInetAddress(address) != null) {
       throw new Closed(
-          "The URL points into the node's own network. If that is intended, ask the operator to list "
+          "The URL points into the node's own network. If that is intended, ask the operator to"
+              + " list "
               + url.getHost()
               + " under webhooks.own-network in the configuration.");
     }

@@ -1,6 +1,4 @@
-/**
- * Outgoing webhooks: allowed destinations, signatures and retries.
- */
+/** Outgoing webhooks: allowed destinations, signatures and retries. */
 @NullMarked
 package io.seatkeeper.server.webhook;
 

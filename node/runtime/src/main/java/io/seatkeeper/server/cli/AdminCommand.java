@@ -20,13 +20,12 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/**
- * The operator's commands for managing a cluster.
- */
+/** The operator's commands for managing a cluster. */
 @Command(
     name = "admin",
     mixinStandardHelpOptions = true,
-    description = "Bootstraps clusters, joins nodes to them, and shows and changes what runs where.",
+    description =
+        "Bootstraps clusters, joins nodes to them, and shows and changes what runs where.",
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {
       AdminCommand.Init.class,
@@ -80,7 +79,8 @@ public final class AdminCommand implements Runnable {
         throw new CommandException(
             ExitCode.USAGE,
             config
-                + " has no section 'cluster': this node is standalone. To make it the first node of a cluster, see docs/operators/cluster.md.");
+                + " has no section 'cluster': this node is standalone. To make it the first node of"
+                + " a cluster, see docs/operators/cluster.md.");
       }
       try (ClusterSetup setup = new ClusterSetup(node)) {
         return order.applyAsInt(setup);
@@ -103,7 +103,8 @@ public final class AdminCommand implements Runnable {
     @Option(
         names = "--shards",
         defaultValue = "1",
-        description = "Number of shards for events; cannot be changed later (default: ${DEFAULT-VALUE}).")
+        description =
+            "Number of shards for events; cannot be changed later (default: ${DEFAULT-VALUE}).")
     private int shards;
 
     @Override
@@ -210,14 +211,23 @@ public final class AdminCommand implements Runnable {
       name = "move",
       mixinStandardHelpOptions = true,
       description = {
-        "Moves a placement group to another shard while sales continue, and waits for the move to finish.",
-        "Buyers wait briefly; nothing is lost. An event's group is the part of its key before the dot, or the whole key."
+        "Moves a placement group to another shard while sales continue, and waits for the move to"
+            + " finish.",
+        "Buyers wait briefly; nothing is lost. An event's group is the part of its key before the"
+            + " dot, or the whole key."
       })
   static final class Move extends Order {
-    @Option(names = "--group", required = true, description = "The group, as listed by 'admin groups'.")
+    @Option(
+        names = "--group",
+        required = true,
+        description = "The group, as listed by 'admin groups'.")
     private String group = "";
 
-    @Option(names = "--to", required = true, paramLabel = "SHARD", description = "The target shard.")
+    @Option(
+        names = "--to",
+        required = true,
+        paramLabel = "SHARD",
+        description = "The target shard.")
     private String target = "";
 
     @Override
@@ -237,7 +247,10 @@ public final class AdminCommand implements Runnable {
       mixinStandardHelpOptions = true,
       description = "Transfers the leadership of a shard to another node.")
   static final class Transfer extends Order {
-    @Option(names = "--shard", required = true, description = "The shard, as listed by 'admin shards'.")
+    @Option(
+        names = "--shard",
+        required = true,
+        description = "The shard, as listed by 'admin shards'.")
     private String shard = "";
 
     @Option(names = "--to", required = true, paramLabel = "NODE", description = "The node's name.")
@@ -259,7 +272,8 @@ public final class AdminCommand implements Runnable {
       name = "drain",
       mixinStandardHelpOptions = true,
       description = {
-        "Makes a node transfer its leaderships and report not ready, so that load balancers send it no new requests.",
+        "Makes a node transfer its leaderships and report not ready, so that load balancers send it"
+            + " no new requests.",
         "The node keeps serving requests. A restart or --end ends the drain."
       })
   static final class Drain extends Order {

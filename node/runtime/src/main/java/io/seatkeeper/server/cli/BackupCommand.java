@@ -22,16 +22,15 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/**
- * Backs up a cluster or a standalone node.
- */
+/** Backs up a cluster or a standalone node. */
 @Command(
     name = "backup",
     mixinStandardHelpOptions = true,
     description = {
       "Backs up the cluster while sales continue: a snapshot of each log with its audit logs.",
       "For a standalone node, run it on the node's machine as the node's user.",
-      "Without --to: shows how far the continuous backup of the node on this machine reaches (setting 'backup')."
+      "Without --to: shows how far the continuous backup of the node on this machine reaches"
+          + " (setting 'backup')."
     })
 final class BackupCommand extends AdminCommand.Order {
   private static final String ROUTE = "/v1/cluster/backup";
@@ -67,8 +66,7 @@ final class BackupCommand extends AdminCommand.Order {
         Json.type(BackupStatus.class).fromJson(node.ask("GET", ROUTE, null, PATIENCE));
     if (status.folder() == null) {
       throw new CommandException(
-          ExitCode.USAGE,
-          "This node has no continuous backup. Set 'backup.folder', or pass --to.");
+          ExitCode.USAGE, "This node has no continuous backup. Set 'backup.folder', or pass --to.");
     }
     String until = status.copiedUntil();
     System.out.println(

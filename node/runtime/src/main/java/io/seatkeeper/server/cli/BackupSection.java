@@ -5,9 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The section {@code backup} of a configuration file: the node's continuous backup.
- */
+/** The section {@code backup} of a configuration file: the node's continuous backup. */
 final class BackupSection {
   private static final int LONGEST_SECONDS = 3_600;
   private static final int LONGEST_DAYS = 3_650;
@@ -22,7 +20,8 @@ final class BackupSection {
     }
     Path folder = backup.path("folder", null);
     if (folder == null) {
-      throw backup.wrong("folder", "is missing: specify a folder on a different disk from the data");
+      throw backup.wrong(
+          "folder", "is missing: specify a folder on a different disk from the data");
     }
     int usualSeconds = (int) Duration.ofMillis(BackupSettings.EVERY_MILLIS).toSeconds();
     int usualDays = (int) Duration.ofMillis(BackupSettings.KEEP_MILLIS).toDays();

@@ -11,15 +11,16 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/**
- * Shows and switches the shards' feature version ({@code admin behaviour}).
- */
+/** Shows and switches the shards' feature version ({@code admin behaviour}). */
 @Command(
     name = "behaviour",
     mixinStandardHelpOptions = true,
     description = {
-      "Shows each shard's feature version (behaviour version), and the newest that each node's build supports.",
-      "--switch permanently moves every shard to a newer version: builds that do not support it can no longer be in the cluster. It is rejected while any member, voter or not, lacks support or is unreachable."
+      "Shows each shard's feature version (behaviour version), and the newest that each node's"
+          + " build supports.",
+      "--switch permanently moves every shard to a newer version: builds that do not support it can"
+          + " no longer be in the cluster. It is rejected while any member, voter or not, lacks"
+          + " support or is unreachable."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {

@@ -45,7 +45,8 @@ final class ClusterSettings {
           plainText ? "plain-text" : "tls",
           plainText
               ? "cannot be combined with 'cluster.tls': set it to false, or remove 'cluster.tls'"
-              : "is missing: set 'certificate', 'key' and 'authorities'. Or set 'plain-text: true', which lets anyone who can reach the address read and change everything");
+              : "is missing: set 'certificate', 'key' and 'authorities'. Or set 'plain-text: true',"
+                    + " which lets anyone who can reach the address read and change everything");
     }
     ClusterConfig config =
         new ClusterConfig(

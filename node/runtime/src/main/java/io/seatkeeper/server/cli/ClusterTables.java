@@ -13,9 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Formats the output of {@code admin members} and {@code admin shards}, line by line.
- */
+/** Formats the output of {@code admin members} and {@code admin shards}, line by line. */
 final class ClusterTables {
   private ClusterTables() {}
 

@@ -145,7 +145,8 @@ public final class ClusterUpgradeTarget implements UpgradeTarget {
             log.peers().stream().filter(PeerStatus.Peer::voter).map(PeerStatus.Peer::id).toList();
         if (voters.stream().filter(live::contains).count() < LEAST_VOTERS) {
           return log.group()
-              + " has fewer than three live voters: stopping one would stop sales. Join and start another node.";
+              + " has fewer than three live voters: stopping one would stop sales. Join and start"
+              + " another node.";
         }
         if (!live.containsAll(voters)) {
           return "A voter of " + log.group() + " is unreachable: start it, or wait for the repair.";

@@ -13,9 +13,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks everything that a start with a configuration would read or write. Opens no port and
- * writes nothing, so it is safe to run next to the node.
- *
+ * Checks everything that a start with a configuration would read or write. Opens no port and writes
+ * nothing, so it is safe to run next to the node.
  *
  * <p>The files with passwords and payment keys were already read with the configuration.
  */

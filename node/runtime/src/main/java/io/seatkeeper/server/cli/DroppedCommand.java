@@ -9,14 +9,13 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/**
- * Lists the entries that were dropped from a node's log and are not in the cluster's.
- */
+/** Lists the entries that were dropped from a node's log and are not in the cluster's. */
 @Command(
     name = "dropped",
     mixinStandardHelpOptions = true,
     description = {
-      "Lists the log entries that this node had to drop because the cluster's log continued without them: index, time and request.",
+      "Lists the log entries that this node had to drop because the cluster's log continued without"
+          + " them: index, time and request.",
       "Most never reached a majority and were never acknowledged."
     })
 final class DroppedCommand implements Callable<Integer> {

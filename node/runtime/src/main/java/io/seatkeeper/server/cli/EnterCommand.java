@@ -20,8 +20,11 @@ import picocli.CommandLine.Option;
     sortOptions = false,
     description = {
       "Ensures that the data directory is initialised before an unattended start.",
-      "An initialised directory is left unchanged. An empty one joins the cluster of the first seed that responds. If none responds in time, the exit code is 1 and nothing is written.",
-      "Only the node named by --founder bootstraps a cluster, and only if no seed responds. Remove that option once the cluster exists: otherwise that node bootstraps a second cluster if it loses its directory and cannot reach any seed."
+      "An initialised directory is left unchanged. An empty one joins the cluster of the first seed"
+          + " that responds. If none responds in time, the exit code is 1 and nothing is written.",
+      "Only the node named by --founder bootstraps a cluster, and only if no seed responds. Remove"
+          + " that option once the cluster exists: otherwise that node bootstraps a second cluster"
+          + " if it loses its directory and cannot reach any seed."
     })
 final class EnterCommand extends AdminCommand.Order {
   /** How often a node is asked for, between two times that nobody answered. */
@@ -38,14 +41,16 @@ final class EnterCommand extends AdminCommand.Order {
   @Option(
       names = "--shards",
       defaultValue = "1",
-      description = "Number of shards to create; cannot be changed later (default: ${DEFAULT-VALUE}).")
+      description =
+          "Number of shards to create; cannot be changed later (default: ${DEFAULT-VALUE}).")
   private int shards;
 
   @Option(
       names = "--seconds",
       defaultValue = "60",
       description =
-          "Seconds to wait for a response (default: ${DEFAULT-VALUE}); the founder waits a quarter of that.")
+          "Seconds to wait for a response (default: ${DEFAULT-VALUE}); the founder waits a quarter"
+              + " of that.")
   private int seconds;
 
   @Override

@@ -2,9 +2,7 @@ package io.seatkeeper.server.cli;
 
 import io.seatkeeper.replication.storage.StopReason;
 
-/**
- * The process's exit codes.
- */
+/** The process's exit codes. */
 public final class ExitCode {
   /** All went well. */
   public static final int WELL = 0;

@@ -56,7 +56,8 @@ final class GatewaySettings {
       @Nullable HttpsSettings https) {
     for (String section : OF_DATA_NODES) {
       if (root.section(section).isThere()) {
-        throw root.wrong(section, "applies only to data nodes, but 'node.roles' is [gateway]. Remove it");
+        throw root.wrong(
+            section, "applies only to data nodes, but 'node.roles' is [gateway]. Remove it");
       }
     }
     YamlSection gateway = root.section(GATEWAY);
@@ -76,7 +77,8 @@ final class GatewaySettings {
           plainText ? "plain-text" : "tls",
           plainText
               ? "cannot be combined with 'gateway.tls': set it to false, or remove 'gateway.tls'"
-              : "is missing: set 'certificate', 'key' and 'authorities'. Or set 'plain-text: true' if the data nodes do, which sends keys in plain text");
+              : "is missing: set 'certificate', 'key' and 'authorities'. Or set 'plain-text: true'"
+                    + " if the data nodes do, which sends keys in plain text");
     }
     GatewayConfig config =
         new GatewayConfig(

@@ -19,7 +19,6 @@ import picocli.CommandLine.Option;
  * Checks the liveness of the process that a configuration file describes, where no other tool is
  * available: in a container.
  *
- *
  * <p>It runs constantly next to a busy node, so it reads only the settings it needs and uses the
  * JDK's lightest HTTP client.
  */

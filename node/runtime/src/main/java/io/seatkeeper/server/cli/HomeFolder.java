@@ -4,9 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 
-/**
- * Expands {@code ~} to the user's home folder in paths from files that no shell reads.
- */
+/** Expands {@code ~} to the user's home folder in paths from files that no shell reads. */
 public final class HomeFolder {
   private static final String HOME = "~";
 

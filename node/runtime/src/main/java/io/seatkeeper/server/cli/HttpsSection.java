@@ -30,7 +30,9 @@ final class HttpsSection {
       throw root.wrong(KEY, "must be a plain host name, such as tickets.example.org, or off");
     }
     if (!possible && (https.isThere() || !name.isEmpty())) {
-      throw root.wrong(KEY, "applies only to data nodes without 'http.tls': remove one of the conflicting settings");
+      throw root.wrong(
+          KEY,
+          "applies only to data nodes without 'http.tls': remove one of the conflicting settings");
     }
     String directory = https.text("directory", usual.directory().toString());
     if (!UrlInput.isPage(directory) || !directory.startsWith("https://")) {

@@ -21,7 +21,8 @@ import picocli.CommandLine.Option;
     sortOptions = false,
     description = {
       "Lists, adds or revokes the workspace's keys while sales continue.",
-      "Talks to the node running on this machine, and needs no key itself. Changes take effect on all nodes of the cluster within a second."
+      "Talks to the node running on this machine, and needs no key itself. Changes take effect on"
+          + " all nodes of the cluster within a second."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
@@ -54,7 +55,8 @@ final class KeysCommand implements Callable<Integer> {
       names = "--role",
       paramLabel = "ROLE",
       description =
-          "With --add: the secret key's role: owner (full access, the default), box-office, door or reader.")
+          "With --add: the secret key's role: owner (full access, the default), box-office, door or"
+              + " reader.")
   private @Nullable String role;
 
   @Option(
@@ -66,14 +68,16 @@ final class KeysCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     if (added != null && revoked != null) {
-      throw new CommandException(ExitCode.USAGE, "--add and --revoke cannot be combined. Run them one after the other.");
+      throw new CommandException(
+          ExitCode.USAGE, "--add and --revoke cannot be combined. Run them one after the other.");
     }
     if (forBrowsers && added == null) {
       throw new CommandException(ExitCode.USAGE, "--public requires --add.");
     }
     if (role != null && (added == null || forBrowsers)) {
       throw new CommandException(
-          ExitCode.USAGE, "--role applies only to secret keys. Use it with --add, without --public.");
+          ExitCode.USAGE,
+          "--role applies only to secret keys. Use it with --add, without --public.");
     }
     Path directory =
         Configuration.read(config).overriddenBy(data, null, null, null).node().dataDirectory();

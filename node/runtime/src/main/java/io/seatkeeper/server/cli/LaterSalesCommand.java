@@ -14,14 +14,13 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/**
- * Lists the orders and buyers that a point-in-time recovery would lose.
- */
+/** Lists the orders and buyers that a point-in-time recovery would lose. */
 @Command(
     name = "later-sales",
     mixinStandardHelpOptions = true,
     description = {
-      "Lists the orders sold after a point in time, with their buyers, as CSV. After 'admin restore --until' there is no other record of them.",
+      "Lists the orders sold after a point in time, with their buyers, as CSV. After 'admin restore"
+          + " --until' there is no other record of them.",
       "Reads the continuous backup folder and changes nothing."
     })
 final class LaterSalesCommand implements Callable<Integer> {

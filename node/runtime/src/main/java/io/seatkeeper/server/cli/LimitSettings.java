@@ -4,9 +4,7 @@ import io.seatkeeper.server.exchange.Rate;
 import io.seatkeeper.server.exchange.RateLimits;
 import io.seatkeeper.server.exchange.TrustedProxies;
 
-/**
- * The rate limits of a configuration file.
- */
+/** The rate limits of a configuration file. */
 final class LimitSettings {
   /** What an address may ask where a file sets one of its two numbers and not the other. */
   private static final Rate ADDRESS_ALONE = new Rate(30, 100);

@@ -17,9 +17,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Sends requests to the node on this machine, using its operator key.
- */
+/** Sends requests to the node on this machine, using its operator key. */
 record LocalNodeClient(OperatorKey key) {
   private static final Duration ANSWER = Duration.ofSeconds(15);
   private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(15);

@@ -11,9 +11,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The section {@code mail} of a configuration file: the delivery of emails to buyers.
- */
+/** The section {@code mail} of a configuration file: the delivery of emails to buyers. */
 final class MailSection {
   private static final String PASSWORD = "password-file";
   private static final String TOKEN = "token-file";

@@ -5,21 +5,22 @@ import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/**
- * Lets a cluster resume after its data directories were moved.
- */
+/** Lets a cluster resume after its data directories were moved. */
 @Command(
     name = "moved",
     mixinStandardHelpOptions = true,
     description = {
-      "Confirms that the whole cluster was shut down cleanly and this node's data directory was moved here.",
-      "Otherwise a node whose directory was copied rejoins its cluster as a new node, since it may be missing sales. Run it on every node before starting the first one."
+      "Confirms that the whole cluster was shut down cleanly and this node's data directory was"
+          + " moved here.",
+      "Otherwise a node whose directory was copied rejoins its cluster as a new node, since it may"
+          + " be missing sales. Run it on every node before starting the first one."
     })
 final class MovedCommand extends AdminCommand.Order {
   @Option(
       names = "--put-back",
       description =
-          "Confirms instead that the disks of all nodes were rolled back to snapshots. Sales made since then are lost.")
+          "Confirms instead that the disks of all nodes were rolled back to snapshots. Sales made"
+              + " since then are lost.")
   private boolean putBack;
 
   @Override

@@ -24,7 +24,6 @@ import java.util.stream.Stream;
 /**
  * A node in a child process: this program's {@code serve}, on the same Java and class path.
  *
- *
  * <p>The child exits with its parent, however the parent ends: it stops at the end of its standard
  * input, a pipe that the parent holds.
  */

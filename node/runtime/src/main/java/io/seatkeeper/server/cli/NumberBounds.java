@@ -1,8 +1,6 @@
 package io.seatkeeper.server.cli;
 
-/**
- * Range checks for numeric command-line options.
- */
+/** Range checks for numeric command-line options. */
 public final class NumberBounds {
   private NumberBounds() {}
 

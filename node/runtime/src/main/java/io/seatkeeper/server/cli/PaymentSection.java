@@ -7,9 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The section {@code payments} of a configuration file: the payment provider.
- */
+/** The section {@code payments} of a configuration file: the payment provider. */
 final class PaymentSection {
   private static final String KEYS = "stripe-keys";
   private static final String STAND_IN = "stripe-stand-in";

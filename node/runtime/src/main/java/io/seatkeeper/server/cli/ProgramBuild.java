@@ -51,7 +51,10 @@ public record ProgramBuild(String classPath) {
     }
     throw new CommandException(
         ExitCode.USAGE,
-        path + " is not a build: specify " + JAR + " with its lib folder next to it, or the folder that contains both.");
+        path
+            + " is not a build: specify "
+            + JAR
+            + " with its lib folder next to it, or the folder that contains both.");
   }
 
   /** What people call it. */

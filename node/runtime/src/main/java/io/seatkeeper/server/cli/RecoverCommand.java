@@ -15,16 +15,16 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/**
- * Bootstraps a new cluster from the surviving disks of an old one.
- */
+/** Bootstraps a new cluster from the surviving disks of an old one. */
 @Command(
     name = "recover",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Bootstraps a new cluster from the surviving disks of one that has permanently lost a majority of them.",
-      "Takes the most complete copy of each log. Without --accept-lost-sales it only reports what it found, and changes nothing.",
+      "Bootstraps a new cluster from the surviving disks of one that has permanently lost a"
+          + " majority of them.",
+      "Takes the most complete copy of each log. Without --accept-lost-sales it only reports what"
+          + " it found, and changes nothing.",
       "All nodes of the old cluster must be stopped. This node's old files are set aside."
     },
     exitCodeListHeading = "%nExit codes:%n",
@@ -46,7 +46,8 @@ final class RecoverCommand extends AdminCommand.Order {
 
   @Option(
       names = ACCEPT,
-      description = "Bootstraps the cluster, giving up the sales that exist only on the lost disks.")
+      description =
+          "Bootstraps the cluster, giving up the sales that exist only on the lost disks.")
   private boolean accepted;
 
   @Override

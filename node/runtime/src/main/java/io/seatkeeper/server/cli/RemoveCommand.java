@@ -3,16 +3,16 @@ package io.seatkeeper.server.cli;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/**
- * Permanently removes a node from its cluster.
- */
+/** Permanently removes a node from its cluster. */
 @Command(
     name = "remove",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Permanently removes a node while sales continue. Its vote goes to a caught-up non-voter, if there is one.",
-      "Rejected if the remaining live nodes would not form a majority. The node exits and cannot rejoin; its machine can join with an empty directory."
+      "Permanently removes a node while sales continue. Its vote goes to a caught-up non-voter, if"
+          + " there is one.",
+      "Rejected if the remaining live nodes would not form a majority. The node exits and cannot"
+          + " rejoin; its machine can join with an empty directory."
     })
 final class RemoveCommand extends AdminCommand.Order {
   @Option(

@@ -3,15 +3,14 @@ package io.seatkeeper.server.cli;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/**
- * Replaces one node with another.
- */
+/** Replaces one node with another. */
 @Command(
     name = "replace",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Gives a node's votes to a new node and permanently removes the old one, while sales continue.",
+      "Gives a node's votes to a new node and permanently removes the old one, while sales"
+          + " continue.",
       "Join the new node first, under its own name, and wait until it is ready."
     })
 final class ReplaceCommand extends AdminCommand.Order {

@@ -15,9 +15,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/**
- * Bootstraps a cluster from a backup.
- */
+/** Bootstraps a cluster from a backup. */
 @Command(
     name = "restore",
     mixinStandardHelpOptions = true,
@@ -37,7 +35,9 @@ final class RestoreCommand extends AdminCommand.Order {
       names = "--until",
       paramLabel = "TIME",
       description =
-          "With a continuous backup: the point in time to restore, such as '2026-12-18 20:15:30'. Uses this machine's time zone unless followed by a zone such as +01:00, Z or Europe/Paris (default: the latest).")
+          "With a continuous backup: the point in time to restore, such as '2026-12-18 20:15:30'."
+              + " Uses this machine's time zone unless followed by a zone such as +01:00, Z or"
+              + " Europe/Paris (default: the latest).")
   private @Nullable String until;
 
   @Override
@@ -61,7 +61,8 @@ final class RestoreCommand extends AdminCommand.Order {
   private NodeIdentity restoreCopy(Path from, Path data) throws IOException {
     if (until != null) {
       throw new CommandException(
-          ExitCode.USAGE, from + " is a backup of a single point in time. Omit --until to restore it.");
+          ExitCode.USAGE,
+          from + " is a backup of a single point in time. Omit --until to restore it.");
     }
     return ClusterBackup.restore(from, data);
   }

@@ -28,8 +28,10 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Runs a node. The first start on a data directory creates a workspace and prints its keys, once.",
-      "SIGTERM and Ctrl-C shut it down gracefully: it completes the requests in progress and closes its log.",
+      "Runs a node. The first start on a data directory creates a workspace and prints its keys,"
+          + " once.",
+      "SIGTERM and Ctrl-C shut it down gracefully: it completes the requests in progress and closes"
+          + " its log.",
       "Options override the configuration file, which docs/operators/configuration.md describes."
     },
     exitCodeListHeading = "%nExit codes:%n",
@@ -72,7 +74,8 @@ public final class ServeCommand implements Callable<Integer> {
   @Option(
       names = "--check",
       description =
-          "Validates the configuration and every file that it names, reports errors, and exits. Opens and changes nothing; uses the exit codes below.")
+          "Validates the configuration and every file that it names, reports errors, and exits."
+              + " Opens and changes nothing; uses the exit codes below.")
   private boolean check;
 
   @Option(
@@ -101,7 +104,8 @@ public final class ServeCommand implements Callable<Integer> {
         && (configuration.gateway() != null || !Files.isDirectory(pages.resolve("shop")))) {
       throw new CommandException(
           ExitCode.USAGE,
-          "--pages requires a data node, and must name the pages' source folder: web/pages/src/main/resources/page.");
+          "--pages requires a data node, and must name the pages' source folder:"
+              + " web/pages/src/main/resources/page.");
     }
     configuration.logFormat().use(configuration.telemetry().node());
     requirePorts(configuration);

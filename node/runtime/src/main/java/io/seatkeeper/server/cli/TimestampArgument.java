@@ -39,7 +39,8 @@ final class TimestampArgument {
     Matcher form = FORM.matcher(text.strip());
     if (!form.matches()) {
       throw wrong(
-          text, "write it as 2026-12-18 20:15:30, optionally followed by +01:00, Z or Europe/Paris");
+          text,
+          "write it as 2026-12-18 20:15:30, optionally followed by +01:00, Z or Europe/Paris");
     }
     try {
       ZoneId zone = form.group(3) == null ? own : ZoneId.of(form.group(3));

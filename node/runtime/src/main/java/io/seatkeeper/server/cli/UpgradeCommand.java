@@ -27,16 +27,17 @@ import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/**
- * Performs a rolling upgrade of a running cluster.
- */
+/** Performs a rolling upgrade of a running cluster. */
 @Command(
     name = "upgrade",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Upgrades the nodes of a running cluster one by one while sales continue. Each node transfers its leaderships, shuts down gracefully, starts with the new build and is monitored; the next follows once it has caught up.",
-      "If a node does not become ready in time, exits, or fails more requests than it did before and than the others do, every node is rolled back.",
+      "Upgrades the nodes of a running cluster one by one while sales continue. Each node transfers"
+          + " its leaderships, shuts down gracefully, starts with the new build and is monitored;"
+          + " the next follows once it has caught up.",
+      "If a node does not become ready in time, exits, or fails more requests than it did before"
+          + " and than the others do, every node is rolled back.",
       "The feature version is not changed, so that a rollback stays possible: see admin behaviour."
     },
     exitCodeListHeading = "%nExit codes:%n",
@@ -80,14 +81,16 @@ final class UpgradeCommand implements Callable<Integer> {
         required = true,
         paramLabel = "COMMAND",
         description =
-            "Run by /bin/sh to stop the node $$SEATKEEPER_NODE gracefully and start it with the build $$SEATKEEPER_BUILD.")
+            "Run by /bin/sh to stop the node $$SEATKEEPER_NODE gracefully and start it with the"
+                + " build $$SEATKEEPER_BUILD.")
     private String restart = "";
 
     @Option(
         names = "--previous",
         required = true,
         paramLabel = "BUILD",
-        description = "The build that the nodes run now; passed as $$SEATKEEPER_BUILD in a rollback.")
+        description =
+            "The build that the nodes run now; passed as $$SEATKEEPER_BUILD in a rollback.")
     private String previous = "";
 
     @Option(
@@ -102,7 +105,9 @@ final class UpgradeCommand implements Callable<Integer> {
       names = "--build",
       paramLabel = "JAR",
       description = {
-        "The build: seatkeeper-server.jar with its lib folder next to it, or the folder that contains both (default: this program). It must stay there, and must not be the file that is running now."
+        "The build: seatkeeper-server.jar with its lib folder next to it, or the folder that"
+            + " contains both (default: this program). It must stay there, and must not be the file"
+            + " that is running now."
       })
   private @Nullable Path build;
 
@@ -122,7 +127,8 @@ final class UpgradeCommand implements Callable<Integer> {
 
   @Option(
       names = "--finish",
-      description = "Also switches the feature version at the end, after which no rollback is possible.")
+      description =
+          "Also switches the feature version at the end, after which no rollback is possible.")
   private boolean finish;
 
   @Option(
@@ -174,8 +180,7 @@ final class UpgradeCommand implements Callable<Integer> {
   private int upgrade(Elsewhere cluster, ProgramBuild target) throws InterruptedException {
     NodeConfig node = Configuration.read(cluster.config).node();
     if (node.cluster() == null) {
-      throw new CommandException(
-          ExitCode.USAGE, cluster.config + " has no section 'cluster'.");
+      throw new CommandException(ExitCode.USAGE, cluster.config + " has no section 'cluster'.");
     }
     try (ClusterSetup operator = new ClusterSetup(node)) {
       ShellCommandFleet fleet = new ShellCommandFleet(cluster.restart, cluster.previous);
@@ -215,8 +220,7 @@ final class UpgradeCommand implements Callable<Integer> {
       case STUCK ->
           throw new CommandException(
               ExitCode.BROKEN,
-              "Not every node was rolled back; see the lines above. "
-                  + report.reason());
+              "Not every node was rolled back; see the lines above. " + report.reason());
     };
   }
 

@@ -27,7 +27,6 @@ import org.snakeyaml.engine.v2.nodes.Tag;
 /**
  * A mapping in a YAML file whose keys must all be consumed by its reader.
  *
- *
  * <p>Each error is a one-line {@link CommandException} with the file and line number.
  */
 public final class YamlSection {
@@ -238,7 +237,10 @@ public final class YamlSection {
       if (!known.contains(entry.getKey())) {
         throw fault(
             entry.getValue().getKeyNode(),
-            "there is no setting '" + qualified(entry.getKey()) + "'. Valid settings here: " + known());
+            "there is no setting '"
+                + qualified(entry.getKey())
+                + "'. Valid settings here: "
+                + known());
       }
     }
   }

@@ -1,6 +1,4 @@
-/**
- * The commands of {@code ./seatkeeper}, their configuration file and their output.
- */
+/** The commands of {@code ./seatkeeper}, their configuration file and their output. */
 @NullMarked
 package io.seatkeeper.server.cli;
 

@@ -9,8 +9,8 @@ import io.vertx.core.net.TrustOptions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The port on which gateways reach a data node. With TLS it accepts only clients with a
- * certificate from the cluster's CAs.
+ * The port on which gateways reach a data node. With TLS it accepts only clients with a certificate
+ * from the cluster's CAs.
  *
  * @param host the address it listens on
  * @param certificates what it speaks TLS with; null in a cluster that speaks plain text

@@ -64,7 +64,10 @@ final class IdempotencySizingTask implements AutoCloseable {
           settled.put(shard.name(), leadership);
         }
       } catch (ExecutionException e) {
-        LOG.info("Could not configure the idempotency cache of {}; will retry: {}", shard.name(), e.getMessage());
+        LOG.info(
+            "Could not configure the idempotency cache of {}; will retry: {}",
+            shard.name(),
+            e.getMessage());
       } catch (RuntimeException e) {
         LOG.warn("Could not configure the idempotency cache of {}; will retry", shard.name(), e);
       }

@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * The file in a data directory that keeps the first workspace's keys until they have been shown.
  *
- *
  * <p>The log has only their digests. A node that dies between creating the workspace and showing
  * its keys shows them at its next start.
  */

@@ -21,8 +21,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the initial entries into the logs that a starting node leads: the first workspace, and
- * the shards' event numbering. Every entry is safe to repeat.
+ * Writes the initial entries into the logs that a starting node leads: the first workspace, and the
+ * shards' event numbering. Every entry is safe to repeat.
  */
 final class LogBootstrap {
   private static final int TOKEN_SECRET_BYTES = 32;

@@ -19,7 +19,6 @@ import org.slf4j.LoggerFactory;
  * The secret key of a node's operator: kept in a file in the data directory while the node runs,
  * regenerated at each start, and valid only on this node.
  *
- *
  * <p>It restores access for operators whose keys were lost, or revoked by an attacker. Anyone who
  * can read the data directory can read everything anyway.
  *
@@ -44,7 +43,8 @@ public record OperatorKey(URI url, String secretKey) {
     try {
       Files.deleteIfExists(dataDirectory.resolve(NAME));
     } catch (IOException e) {
-      LOG.warn("Could not delete the operator's key from the data directory; it is no longer valid", e);
+      LOG.warn(
+          "Could not delete the operator's key from the data directory; it is no longer valid", e);
     }
   }
 

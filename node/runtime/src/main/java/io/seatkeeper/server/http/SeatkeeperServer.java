@@ -67,9 +67,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * A node that serves HTTP: its log, its API and its listeners.
- */
+/** A node that serves HTTP: its log, its API and its listeners. */
 public final class SeatkeeperServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SeatkeeperServer.class);
 

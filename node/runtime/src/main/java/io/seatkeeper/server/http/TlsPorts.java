@@ -12,9 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The additional ports of a data node, with the certificates that they present.
- */
+/** The additional ports of a data node, with the certificates that they present. */
 record TlsPorts(List<TlsPort> ports, List<PeerCertificates> certificates) implements AutoCloseable {
   /**
    * Reads the certificates, and goes on watching their files.

@@ -1,6 +1,4 @@
-/**
- * The running node: wires log, API and HTTP server together, and starts and stops them.
- */
+/** The running node: wires log, API and HTTP server together, and starts and stops them. */
 @NullMarked
 package io.seatkeeper.server.http;
 

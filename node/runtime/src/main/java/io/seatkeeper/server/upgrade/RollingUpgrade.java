@@ -12,9 +12,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Upgrades the nodes of a running cluster one at a time, and rolls them back if one does not
- * become ready or fails too many requests.
- *
+ * Upgrades the nodes of a running cluster one at a time, and rolls them back if one does not become
+ * ready or fails too many requests.
  *
  * <p>Followers go first and leaders last, each once it no longer leads anything. The next node
  * follows only when the previous one has caught up and the cluster can spare another. Every wait
@@ -138,7 +137,8 @@ public final class RollingUpgrade {
             Locale.ROOT, "%s: ready again after %.1f s, watching it", node, awayMillis / 1000.0));
     wrong = awaitWell();
     if (!wrong.isEmpty()) {
-      throw new NodeFailedException("The cluster is unhealthy after upgrading " + node + ": " + wrong);
+      throw new NodeFailedException(
+          "The cluster is unhealthy after upgrading " + node + ": " + wrong);
     }
     Map<String, RequestCounts> watched = watch(target.nodes());
     RequestCounts own = Objects.requireNonNull(watched.remove(node));

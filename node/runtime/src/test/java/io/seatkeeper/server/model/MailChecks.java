@@ -13,8 +13,7 @@ import java.util.regex.Pattern;
 /** Every affected buyer was told, with the right amount. */
 final class MailChecks {
   private static final Pattern COMES_BACK = Pattern.compile("We’ll refund €([\\d,.]+)\\. ");
-  private static final Pattern CAME_BACK =
-      Pattern.compile("€([\\d,.]+) has already been refunded");
+  private static final Pattern CAME_BACK = Pattern.compile("€([\\d,.]+) has already been refunded");
 
   private MailChecks() {}
 

@@ -5,8 +5,8 @@ import io.vertx.ext.mail.SMTPException;
 import java.util.regex.Pattern;
 
 /**
- * Classifies a mail server's rejection by its SMTP step and enhanced status code (RFC 3463). Only
- * a problem with the buyer's address is permanent; anything else is fixable or temporary.
+ * Classifies a mail server's rejection by its SMTP step and enhanced status code (RFC 3463). Only a
+ * problem with the buyer's address is permanent; anything else is fixable or temporary.
  */
 final class SmtpRejection {
   /** How the client begins its words about each step. */

@@ -1,6 +1,4 @@
-/**
- * Email to buyers: the messages and their delivery to the mail server.
- */
+/** Email to buyers: the messages and their delivery to the mail server. */
 @NullMarked
 package io.seatkeeper.server.mail;
 

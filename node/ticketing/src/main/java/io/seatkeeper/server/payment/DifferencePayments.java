@@ -65,7 +65,9 @@ final class DifferencePayments {
         return follow(charge, attempt, provider, now, key);
       }
     }
-    LOG.warn("Could not charge the price difference of {} to a card; the buyer must pay it another way", order);
+    LOG.warn(
+        "Could not charge the price difference of {} to a card; the buyer must pay it another way",
+        order);
     return new Declined();
   }
 

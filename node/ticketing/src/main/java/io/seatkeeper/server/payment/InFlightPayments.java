@@ -13,9 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The payments that buyers are waiting for: one per order, each on its own thread.
- */
+/** The payments that buyers are waiting for: one per order, each on its own thread. */
 final class InFlightPayments {
   private static final Logger LOG = LoggerFactory.getLogger(InFlightPayments.class);
 

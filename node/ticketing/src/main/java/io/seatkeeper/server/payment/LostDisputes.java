@@ -50,7 +50,11 @@ public final class LostDisputes {
       }
       if (orders.take(name, step) instanceof Refused refused
           && refused.rejection() != Rejection.ORDER_CORRECTED) {
-        LOG.warn("Could not record on order {} that dispute {} was lost: {}", name, dispute.id(), refused);
+        LOG.warn(
+            "Could not record on order {} that dispute {} was lost: {}",
+            name,
+            dispute.id(),
+            refused);
         return;
       }
     }

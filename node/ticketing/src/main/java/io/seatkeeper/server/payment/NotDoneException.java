@@ -4,9 +4,7 @@ import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
 
-/**
- * A provider declined to perform a request, for a stated reason. The request moved no money.
- */
+/** A provider declined to perform a request, for a stated reason. The request moved no money. */
 public final class NotDoneException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -23,21 +21,24 @@ public final class NotDoneException extends RuntimeException {
   public static NotDoneException tooLate() {
     return new NotDoneException(
         ProblemCode.ORDER_ENDS_SOON,
-        "The order expires in a few seconds, too soon for a payment. The card was not charged: order again.");
+        "The order expires in a few seconds, too soon for a payment. The card was not charged:"
+            + " order again.");
   }
 
   /** The provider rejects the shop's keys or prices, regardless of buyer and card. */
   public static NotDoneException refused() {
     return new NotDoneException(
         ProblemCode.PROVIDER_REFUSES,
-        "The payment provider rejects this shop's requests. This request moved no money. Tell the shop: its nodes' logs say what to correct.");
+        "The payment provider rejects this shop's requests. This request moved no money. Tell the"
+            + " shop: its nodes' logs say what to correct.");
   }
 
   /** The buyer's bank is reclaiming the money in a dispute. */
   public static NotDoneException disputed() {
     return new NotDoneException(
         ProblemCode.PAYMENT_DISPUTED,
-        "The buyer's bank is disputing this payment, so it cannot be refunded. Respond to the dispute first; the list of disputes shows the deadline.");
+        "The buyer's bank is disputing this payment, so it cannot be refunded. Respond to the"
+            + " dispute first; the list of disputes shows the deadline.");
   }
 
   /** The error response for the caller. */

@@ -8,8 +8,8 @@ import io.seatkeeper.core.state.OrderView;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The log's side of a payment: reads orders and submits their steps, on whichever shard holds
- * their event.
+ * The log's side of a payment: reads orders and submits their steps, on whichever shard holds their
+ * event.
  */
 public interface OrderSteps {
   /**

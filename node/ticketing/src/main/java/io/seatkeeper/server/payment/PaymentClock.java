@@ -2,9 +2,7 @@ package io.seatkeeper.server.payment;
 
 import io.seatkeeper.replication.time.TimeSource;
 
-/**
- * The clock that paces queued payments.
- */
+/** The clock that paces queued payments. */
 public final class PaymentClock {
   private final TimeSource time;
   private final int speed;

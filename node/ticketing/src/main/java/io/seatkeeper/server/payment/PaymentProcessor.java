@@ -31,13 +31,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Drives orders' payments through their steps: authorised, confirmed in the log, captured,
- * recorded in the log.
- *
+ * Drives orders' payments through their steps: authorised, confirmed in the log, captured, recorded
+ * in the log.
  *
  * <p>It needs no state of its own. Each step is idempotent in the log or at the provider, and the
- * next step follows from the order and the provider's status ({@link NextPaymentStep}), so any
- * node can resume an interrupted payment.
+ * next step follows from the order and the provider's status ({@link NextPaymentStep}), so any node
+ * can resume an interrupted payment.
  */
 public final class PaymentProcessor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PaymentProcessor.class);
@@ -222,7 +221,8 @@ public final class PaymentProcessor implements AutoCloseable {
       left(name, e);
       throw Problem.of(
               ProblemCode.PROVIDER_SILENT,
-              "The provider has not confirmed the refund. Retry: the payment will be refunded only once.")
+              "The provider has not confirmed the refund. Retry: the payment will be refunded only"
+                  + " once.")
           .thrown();
     }
   }
@@ -338,7 +338,8 @@ public final class PaymentProcessor implements AutoCloseable {
       }
       case GIVE_UP -> calls.ask(() -> provider.giveUp(charge));
       case REFUND -> {
-        LOG.warn("{} was paid twice; refunding the second payment through the provider", charge.name());
+        LOG.warn(
+            "{} was paid twice; refunding the second payment through the provider", charge.name());
         twice.incrementAndGet();
         yield calls.ask(() -> provider.refund(charge));
       }
@@ -376,7 +377,8 @@ public final class PaymentProcessor implements AutoCloseable {
   private boolean isKnown(OrderName name) throws InterruptedException {
     if (orders.find(name) == null) {
       LOG.warn(
-          "The provider reported order {}, which does not exist or was deleted; check with the provider whether a refund is due",
+          "The provider reported order {}, which does not exist or was deleted; check with the"
+              + " provider whether a refund is due",
           name);
       return true;
     }

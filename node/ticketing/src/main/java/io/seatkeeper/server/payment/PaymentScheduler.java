@@ -160,7 +160,8 @@ final class PaymentScheduler implements AutoCloseable {
     if (!isInTime(ordered, queue.waitMillis(queue.length()))) {
       throw Problem.of(
               ProblemCode.PAYMENT_LINE_TOO_LONG,
-              "So many people are paying that this order would expire before its turn. This request charged nothing. Try again in a moment: the queue may be shorter.")
+              "So many people are paying that this order would expire before its turn. This request"
+                  + " charged nothing. Try again in a moment: the queue may be shorter.")
           .thrown();
     }
     turn.place = queue.join(turn.name);

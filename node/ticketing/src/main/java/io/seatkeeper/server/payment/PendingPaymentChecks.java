@@ -47,7 +47,8 @@ final class PendingPaymentChecks implements AutoCloseable {
   void take(OrderName order) {
     if (!closed && hints.compute(order, this::hinted) == null) {
       LOG.warn(
-          "Too many payment checks are pending to add {}; check with the provider whether a refund is due",
+          "Too many payment checks are pending to add {}; check with the provider whether a refund"
+              + " is due",
           order);
     }
   }
@@ -82,7 +83,8 @@ final class PendingPaymentChecks implements AutoCloseable {
         }
       }
       LOG.warn(
-          "The payment status of {} has been unknown for a day; check with the provider whether a refund is due",
+          "The payment status of {} has been unknown for a day; check with the provider whether a"
+              + " refund is due",
           order);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -8,9 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Runs provider calls with a timeout. A call that times out or fails counts as unanswered.
- */
+/** Runs provider calls with a timeout. A call that times out or fails counts as unanswered. */
 record ProviderCalls(PaymentSettings settings) {
   <T extends @Nullable Object> T ask(Callable<T> call) throws InterruptedException {
     Duration bound = settings.providers().answer(settings.answer());

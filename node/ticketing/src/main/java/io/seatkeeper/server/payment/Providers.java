@@ -32,7 +32,8 @@ public final class Providers {
    */
   public Providers(@Nullable PaymentProvider test, @Nullable PaymentProvider live) {
     if (live instanceof TestProvider) {
-      throw new IllegalArgumentException("the test provider takes no money and cannot be used in live mode");
+      throw new IllegalArgumentException(
+          "the test provider takes no money and cannot be used in live mode");
     }
     this.test = test;
     this.live = live;
@@ -52,7 +53,8 @@ public final class Providers {
   public static Problem none() {
     return Problem.of(
         ProblemCode.NO_PAYMENT_PROVIDER,
-        "No payment provider is built in for live workspaces. The shop must collect the payment itself and record it with its secret key: confirmation, then payments.");
+        "No payment provider is built in for live workspaces. The shop must collect the payment"
+            + " itself and record it with its secret key: confirmation, then payments.");
   }
 
   /** The provider for test workspaces; null for none. */

@@ -23,7 +23,6 @@ import org.jspecify.annotations.Nullable;
  * The orders of one shard whose payment may need reconciling, each with its due time; empty while
  * another node leads the shard.
  *
- *
  * <p>A confirmed order is checked until its payment is captured, an open one until it ends. An
  * ended order is checked with backoff for a day, because a payment may still arrive for it.
  */

@@ -35,7 +35,8 @@ final class RefundCheck {
     Ordered ordered = orders.findLatest(name);
     if (ordered == null) {
       LOG.warn(
-          "The provider refunded payment {}, but its order {} does not exist or was deleted; check with the provider whether the refund failed",
+          "The provider refunded payment {}, but its order {} does not exist or was deleted; check"
+              + " with the provider whether the refund failed",
           payment,
           name);
       return;
@@ -67,9 +68,7 @@ final class RefundCheck {
 
   private static Step failed(OrderView order, MadeRefund made) {
     LOG.warn(
-        "Refund {} of order {} failed; the money is owed again",
-        made.refund(),
-        order.reference());
+        "Refund {} of order {} failed; the money is owed again", made.refund(), order.reference());
     return (event, reference) -> new RecordRefundFailure(event, reference, made.refund());
   }
 

@@ -23,9 +23,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Refunds orders through the provider that took the payment.
- */
+/** Refunds orders through the provider that took the payment. */
 final class Refunds {
   /** Refunds after which somebody has to ask again. */
   private static final int MAX_PARTS = 8;
@@ -67,7 +65,8 @@ final class Refunds {
     if (payment.isEmpty()) {
       throw Problem.of(
               ProblemCode.PAYMENT_ELSEWHERE,
-              "The organiser collected this payment directly. Return the money the same way, and record that as a refund.")
+              "The organiser collected this payment directly. Return the money the same way, and"
+                  + " record that as a refund.")
           .thrown();
     }
     PaymentProvider provider = providers.of(ordered.mode());
@@ -99,7 +98,8 @@ final class Refunds {
   private static ProblemException returnedElsewhere() {
     return Problem.of(
             ProblemCode.PAYMENT_ELSEWHERE,
-            "The provider cannot make this partial refund. Return the amount due where it was paid, and record that as a refund.")
+            "The provider cannot make this partial refund. Return the amount due where it was paid,"
+                + " and record that as a refund.")
         .thrown();
   }
 
@@ -158,7 +158,8 @@ final class Refunds {
       case Returned _, Taken _, Authorised _, GivenUp _, Declined _, AwaitsBuyer _, Unknown _ ->
           throw Problem.of(
                   ProblemCode.PAYMENT_ELSEWHERE,
-                  "The provider has no such payment. Return the money where it was taken, and record that as a refund.")
+                  "The provider has no such payment. Return the money where it was taken, and"
+                      + " record that as a refund.")
               .thrown();
     };
   }
@@ -166,7 +167,8 @@ final class Refunds {
   private static ProblemException refundUnderWay() {
     return Problem.of(
             ProblemCode.REFUND_UNDER_WAY,
-            "The provider has not completed the refund yet. Do not refund by other means: retry later, and the payment will be refunded only once.")
+            "The provider has not completed the refund yet. Do not refund by other means: retry"
+                + " later, and the payment will be refunded only once.")
         .thrown();
   }
 }

@@ -3,8 +3,7 @@ package io.seatkeeper.server.payment;
 import io.seatkeeper.core.outcome.Outcome;
 
 /**
- * Submits an order's steps to the log and retries while it is unavailable. Each step is
- * idempotent.
+ * Submits an order's steps to the log and retries while it is unavailable. Each step is idempotent.
  */
 @FunctionalInterface
 interface RetriedOrderSteps {

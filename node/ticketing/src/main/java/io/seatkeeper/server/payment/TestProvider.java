@@ -24,10 +24,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The provider for test workspaces. It moves no money; the card number determines the outcome.
  *
- *
  * <p>It keeps recent payments in memory. Its references are self-describing, so another node can
- * capture, void and refund what this one authorised; an authorisation that never reached the log
- * is lost when the process ends.
+ * capture, void and refund what this one authorised; an authorisation that never reached the log is
+ * lost when the process ends.
  */
 public final class TestProvider implements PaymentProvider {
   private static final String PAYMENT = "test_";

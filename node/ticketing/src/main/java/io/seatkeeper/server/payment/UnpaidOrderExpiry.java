@@ -21,7 +21,6 @@ import org.slf4j.LoggerFactory;
  * Releases the seats of orders whose payment deadline has passed, in the shards that this node
  * leads.
  *
- *
  * <p>It uses log time, on which the voters agree, so a node with a wrong clock expires nothing
  * early. The log rejects the step if the order was paid in the meantime, and the next leader
  * continues with the remaining orders.

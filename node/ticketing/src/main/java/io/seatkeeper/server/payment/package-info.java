@@ -1,6 +1,4 @@
-/**
- * Order payments: authorised, captured or voided, refunded, and never left unfinished.
- */
+/** Order payments: authorised, captured or voided, refunded, and never left unfinished. */
 @NullMarked
 package io.seatkeeper.server.payment;
 

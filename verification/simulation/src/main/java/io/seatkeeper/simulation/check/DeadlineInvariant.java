@@ -30,7 +30,6 @@ import org.jspecify.annotations.Nullable;
  * time, or something it holds was frozen for a while. After the deadline, none of its holds may be
  * booked.
  *
- *
  * <p>An ended token remains as a tombstone until its deadline. Every group that moves carries the
  * source shard's tombstones, so their deadlines also move when a group arrives.
  */

@@ -21,8 +21,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records the responses to state-changing requests with an idempotency key. Checks I3: the same
- * key returns the same response throughout the idempotency window.
+ * Records the responses to state-changing requests with an idempotency key. Checks I3: the same key
+ * returns the same response throughout the idempotency window.
  */
 final class IdempotencyInvariant {
   /** By the time they were given. */

@@ -41,7 +41,6 @@ import org.jspecify.annotations.Nullable;
  * Black-box checker of invariants I1 to I7 for one shard. It sees requests, responses, changes and
  * views, and knows nothing about the implementation.
  *
- *
  * <p>After every request it checks the owner of each object of every event, the occupancy of every
  * area, the earliest deadline, and everything that the request or its changes refer to: its token,
  * buyer, order and key. {@link #checkEverything} also checks all tokens, buyers, orders and keys,

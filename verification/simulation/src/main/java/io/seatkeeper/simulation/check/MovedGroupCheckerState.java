@@ -6,9 +6,7 @@ import io.seatkeeper.simulation.check.IdempotencyInvariant.Answer;
 import java.util.List;
 import java.util.Map;
 
-/**
- * A checker's state for one placement group, handed to the target shard's checker in a move.
- */
+/** A checker's state for one placement group, handed to the target shard's checker in a move. */
 public final class MovedGroupCheckerState {
   final Stopped stopped;
   final List<Tombstone> tombstones;

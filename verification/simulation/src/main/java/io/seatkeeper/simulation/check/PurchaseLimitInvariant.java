@@ -24,9 +24,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Counts each buyer's places from requests and changes only. Checks I7: no buyer exceeds a
- * purchase limit.
- *
+ * Counts each buyer's places from requests and changes only. Checks I7: no buyer exceeds a purchase
+ * limit.
  *
  * <p>An order may contain several buyers' places in one area, and a change does not say whose are
  * released first. For such an event the counts are no longer compared, but the limits are still

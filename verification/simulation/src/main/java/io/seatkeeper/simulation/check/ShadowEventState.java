@@ -10,9 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * An event's state, reconstructed only from its changes.
- */
+/** An event's state, reconstructed only from its changes. */
 final class ShadowEventState {
   final int event;
   final String group;

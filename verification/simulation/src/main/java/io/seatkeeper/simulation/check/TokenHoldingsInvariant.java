@@ -11,9 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The objects that each token holds, reconstructed only from changes. Checks I1.
- */
+/** The objects that each token holds, reconstructed only from changes. Checks I1. */
 final class TokenHoldingsInvariant {
   private final Map<Long, Map<HeldObjectRef, Integer>> byToken = new HashMap<>();
 

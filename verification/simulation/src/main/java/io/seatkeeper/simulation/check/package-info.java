@@ -1,6 +1,4 @@
-/**
- * Black-box checks of the invariants that must hold after every command.
- */
+/** Black-box checks of the invariants that must hold after every command. */
 @NullMarked
 package io.seatkeeper.simulation.check;
 

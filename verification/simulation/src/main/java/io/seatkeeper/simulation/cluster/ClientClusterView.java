@@ -42,8 +42,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The clients' view of one or two shards: events regardless of their shard, deadlines in
- * simulation time (the first shard's log time), and request routing.
+ * The clients' view of one or two shards: events regardless of their shard, deadlines in simulation
+ * time (the first shard's log time), and request routing.
  */
 final class ClientClusterView implements GeneratorContext, GeneratorClock {
   private final SeededRandom random;

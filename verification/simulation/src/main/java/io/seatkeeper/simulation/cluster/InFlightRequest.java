@@ -4,9 +4,7 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Outcome;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A request as seen by its client, which does not know the outcome until a response arrives.
- */
+/** A request as seen by its client, which does not know the outcome until a response arrives. */
 final class InFlightRequest {
   final Request request;
 

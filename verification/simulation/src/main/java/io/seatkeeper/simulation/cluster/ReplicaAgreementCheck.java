@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Observes every command on every replica of one shard. The first replica to apply a command is
- * checked against the invariants and the model; all others must produce the same response and
- * state hash.
+ * checked against the invariants and the model; all others must produce the same response and state
+ * hash.
  */
 final class ReplicaAgreementCheck {
   /** Everything is checked after each such number of commands, and what they touched after each. */

@@ -12,9 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Runs many seeds in parallel on all cores until one fails.
- */
+/** Runs many seeds in parallel on all cores until one fails. */
 public final class SeedSearch {
   private final Options options;
   private final int cores;

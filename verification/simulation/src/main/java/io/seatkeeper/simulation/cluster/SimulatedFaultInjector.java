@@ -6,9 +6,7 @@ import io.seatkeeper.core.engine.SeatEngine;
 import io.seatkeeper.simulation.workload.SeededRandom;
 import java.util.List;
 
-/**
- * Injects machine and leader faults at the configured {@link FaultRates}.
- */
+/** Injects machine and leader faults at the configured {@link FaultRates}. */
 final class SimulatedFaultInjector {
   private static final long DAY = 24L * 60 * 60 * 1000;
 

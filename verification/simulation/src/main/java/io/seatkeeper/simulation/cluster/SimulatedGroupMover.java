@@ -32,8 +32,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Moves placement groups between two shards, one step at a time, using only the replicas' state:
- * an earlier mover may have crashed midway, and several may run at once.
+ * Moves placement groups between two shards, one step at a time, using only the replicas' state: an
+ * earlier mover may have crashed midway, and several may run at once.
  */
 final class SimulatedGroupMover {
   private final SeededRandom random;

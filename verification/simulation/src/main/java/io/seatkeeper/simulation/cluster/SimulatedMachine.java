@@ -3,9 +3,7 @@ package io.seatkeeper.simulation.cluster;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * A machine with a replica of every shard and an unreliable wall clock.
- */
+/** A machine with a replica of every shard and an unreliable wall clock. */
 final class SimulatedMachine {
   private static final long EPOCH_MILLIS = 1_800_000_000_000L;
 

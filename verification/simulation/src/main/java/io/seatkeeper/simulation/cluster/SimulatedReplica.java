@@ -12,9 +12,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One shard's engine on one machine, with the snapshot on its disk.
- */
+/** One shard's engine on one machine, with the snapshot on its disk. */
 final class SimulatedReplica {
   final String name;
   private final ReplicaAgreementCheck agreementCheck;

@@ -1,8 +1,6 @@
 package io.seatkeeper.simulation.cluster;
 
-/**
- * The kinds of thing that happen to machines, logs and requests in a simulation.
- */
+/** The kinds of thing that happen to machines, logs and requests in a simulation. */
 public enum SimulationEvent {
   /** A machine began to lead. */
   ELECTION,

@@ -4,9 +4,7 @@ import io.seatkeeper.simulation.cluster.SimulatedCluster.Result;
 import java.util.EnumMap;
 import java.util.Map;
 
-/**
- * Totals over many simulation runs. Thread-safe.
- */
+/** Totals over many simulation runs. Thread-safe. */
 public final class SimulationTotals {
   private final Map<SimulationEvent, Long> happened = new EnumMap<>(SimulationEvent.class);
   private long seeds;

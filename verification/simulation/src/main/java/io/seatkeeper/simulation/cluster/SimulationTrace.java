@@ -17,9 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The trace of one simulation run across all its shards, including the first failure.
- */
+/** The trace of one simulation run across all its shards, including the first failure. */
 final class SimulationTrace {
   private static final int NOTES = 12;
 

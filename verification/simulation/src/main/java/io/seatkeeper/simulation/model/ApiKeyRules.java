@@ -11,9 +11,7 @@ import io.seatkeeper.core.state.WorkspaceView;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Model rules for the API keys of workspaces.
- */
+/** Model rules for the API keys of workspaces. */
 final class ApiKeyRules {
   private static final int KEYS_BEHAVIOUR = 4;
   private static final int ROLES_BEHAVIOUR = 9;

@@ -8,9 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 
-/**
- * Model rules for taking, transferring and releasing standing places in an area's allotments.
- */
+/** Model rules for taking, transferring and releasing standing places in an area's allotments. */
 final class AreaRules {
   private AreaRules() {}
 

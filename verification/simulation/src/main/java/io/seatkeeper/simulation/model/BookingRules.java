@@ -12,9 +12,7 @@ import io.seatkeeper.simulation.model.SelectionRules.Pick;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Model rules for booking objects that are available or held by a token.
- */
+/** Model rules for booking objects that are available or held by a token. */
 final class BookingRules {
   private final NaiveShard shard;
   private final SaleRules saleRules;

@@ -21,9 +21,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Model rules for workspaces and seating charts.
- */
+/** Model rules for workspaces and seating charts. */
 final class CatalogueRules {
   private static final String WORKSPACE = "[a-z0-9][a-z0-9-]{0,31}";
   private static final String CHART = "[A-Za-z0-9][A-Za-z0-9_-]{0,63}";

@@ -21,9 +21,7 @@ import io.seatkeeper.simulation.model.SelectionRules.Pick;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Model rules for correcting paid orders: partial returns, exchanges and price reductions.
- */
+/** Model rules for correcting paid orders: partial returns, exchanges and price reductions. */
 final class CorrectionRules {
   private static final long MAX_MONEY = 1_000_000_000_000L;
 

@@ -15,9 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 
-/**
- * Model rules for deleting and restoring events.
- */
+/** Model rules for deleting and restoring events. */
 final class DeletionRules {
   private static final long DAY_MILLIS = 24L * 60 * 60 * 1000;
   private static final int KEEPING_BEHAVIOUR = 11;

@@ -6,9 +6,7 @@ import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.StoredDocument;
 
-/**
- * Model rules for the documents that organisers store.
- */
+/** Model rules for the documents that organisers store. */
 final class DocumentRules {
   private static final int PAPERS_BEHAVIOUR = 8;
   private static final String NAME = "[a-z]{1,32}/[A-Za-z0-9][A-Za-z0-9._-]{0,159}";

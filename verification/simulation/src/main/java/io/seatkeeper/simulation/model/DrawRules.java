@@ -10,9 +10,7 @@ import io.seatkeeper.core.state.JoinBatch;
 import io.seatkeeper.core.state.QueueDraw;
 import io.seatkeeper.core.waitingroom.DrawHashes;
 
-/**
- * Model rules for opening, closing and seeding the draws of a waiting room.
- */
+/** Model rules for opening, closing and seeding the draws of a waiting room. */
 final class DrawRules {
   private final NaiveShard shard;
 

@@ -19,9 +19,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/**
- * Model rules for events and the properties of their objects.
- */
+/** Model rules for events and the properties of their objects. */
 final class EventRules {
   private static final String KEY = "[a-z0-9][a-z0-9_-]{0,63}(\\.[a-z0-9][a-z0-9_-]{0,63})?";
   private static final String CHANNEL = "[A-Za-z0-9_-]{0,64}";

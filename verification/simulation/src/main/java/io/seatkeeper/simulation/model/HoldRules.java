@@ -15,9 +15,7 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.simulation.model.SelectionRules.Pick;
 import java.util.List;
 
-/**
- * Model rules for holding named objects and best available seats.
- */
+/** Model rules for holding named objects and best available seats. */
 final class HoldRules {
   private final NaiveShard shard;
   private final SaleRules saleRules;

@@ -13,9 +13,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Finds the best available places by brute force: lists every candidate and picks the best.
- */
+/** Finds the best available places by brute force: lists every candidate and picks the best. */
 final class NaiveBestAvailable {
   /** The better of two choices comes first: no orphan, then the least distance, then the spot. */
   private static final Comparator<Choice> BETTER_NEIGHBOURS =

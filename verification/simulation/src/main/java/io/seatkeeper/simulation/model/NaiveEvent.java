@@ -18,9 +18,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An event in the reference model.
- */
+/** An event in the reference model. */
 public final class NaiveEvent implements EventView {
   private final NaiveShard shard;
   final int number;

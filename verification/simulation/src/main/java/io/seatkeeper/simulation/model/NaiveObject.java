@@ -7,9 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/**
- * A seat, table, booth or area of an event in the reference model.
- */
+/** A seat, table, booth or area of an event in the reference model. */
 public final class NaiveObject {
   static final String FREE = "free";
   static final String HELD = "held";

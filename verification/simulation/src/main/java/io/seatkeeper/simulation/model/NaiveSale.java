@@ -7,9 +7,7 @@ import io.seatkeeper.core.command.SaleState;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * The parts of an event that are on sale to a caller at a given wall time.
- */
+/** The parts of an event that are on sale to a caller at a given wall time. */
 record NaiveSale(boolean general, boolean everyChannel, List<String> channels) {
   /** The windows that are open to a code. */
   static List<PresaleWindow> windows(NaiveEvent event, long wallMillis, String codeHash) {

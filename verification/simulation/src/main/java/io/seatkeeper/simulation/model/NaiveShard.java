@@ -46,7 +46,6 @@ import org.jspecify.annotations.Nullable;
  * The reference model of a shard, in plain lists and maps. It implements each engine rule once, in
  * the most obvious way, and recomputes every count on demand.
  *
- *
  * <p>The rules are grouped by topic: {@link CatalogueRules} with {@link ApiKeyRules}, {@link
  * EventRules}, {@link DeletionRules}, {@link HoldRules} with {@link NaiveBestAvailable}, {@link
  * BookingRules}, {@link ReleaseRules}, {@link StatusRules}, {@link SaleRules}, {@link

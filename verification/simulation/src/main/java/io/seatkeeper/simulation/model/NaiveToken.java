@@ -9,9 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/**
- * A hold token in the reference model.
- */
+/** A hold token in the reference model. */
 final class NaiveToken {
   final long token;
   final String workspace;

@@ -22,9 +22,7 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The state of the model's shard, and its read-only view.
- */
+/** The state of the model's shard, and its read-only view. */
 abstract sealed class NaiveView implements ShardView permits NaiveShard {
   private static final Comparator<OrderView> BY_REFERENCE =
       Comparator.comparing(OrderView::group).thenComparing(OrderView::reference);

@@ -10,9 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A waiting room in the reference model. Every count is recomputed on demand.
- */
+/** A waiting room in the reference model. Every count is recomputed on demand. */
 final class NaiveWaitingRoom implements WaitingRoomView {
   WaitingRoomSettings plan = WaitingRoomSettings.NONE;
   AdmissionPolicy rule = AdmissionPolicy.MEASURED;

@@ -17,9 +17,7 @@ import io.seatkeeper.simulation.model.SelectionRules.Pick;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Model rules for opening an order: who may open it, what it may contain, and its price.
- */
+/** Model rules for opening an order: who may open it, what it may contain, and its price. */
 final class OpenOrderRules {
   private static final int MAX_ITEMS = 100;
   private static final int MAX_ORDERS_A_TOKEN = 10;

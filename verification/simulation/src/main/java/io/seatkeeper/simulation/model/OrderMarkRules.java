@@ -16,9 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/**
- * Model rules for promo codes, payment deadline extensions, receipts and bounced refunds.
- */
+/** Model rules for promo codes, payment deadline extensions, receipts and bounced refunds. */
 final class OrderMarkRules {
   private static final long MAX_MONEY = 1_000_000_000_000L;
 

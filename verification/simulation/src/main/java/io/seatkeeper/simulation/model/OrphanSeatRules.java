@@ -10,8 +10,8 @@ import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 
 /**
- * Checks whether a buyer's selection leaves an avoidable orphan seat. Seats are identified by
- * their spot number.
+ * Checks whether a buyer's selection leaves an avoidable orphan seat. Seats are identified by their
+ * spot number.
  */
 final class OrphanSeatRules {
   private final NaiveEvent event;

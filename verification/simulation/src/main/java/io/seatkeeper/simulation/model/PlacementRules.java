@@ -14,9 +14,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Model rules for assigning placement groups to shards.
- */
+/** Model rules for assigning placement groups to shards. */
 final class PlacementRules {
   private static final String GROUP = "[a-z0-9][a-z0-9_-]{0,63}";
   private static final String SHARD = "[a-z0-9][a-z0-9-]{0,31}";

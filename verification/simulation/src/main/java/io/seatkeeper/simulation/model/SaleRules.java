@@ -21,9 +21,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/**
- * Model rules for ticket prices and sale schedules.
- */
+/** Model rules for ticket prices and sale schedules. */
 final class SaleRules {
   private static final long HIGHEST_AMOUNT = 1_000_000_000_000L;
   private static final String KEY = "[A-Za-z0-9_-]{1,64}";

@@ -13,9 +13,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Validation shared by all commands that name objects.
- */
+/** Validation shared by all commands that name objects. */
 final class SelectionRules {
   private static final int MAX_OBJECTS = 100;
 

@@ -29,9 +29,7 @@ import java.util.Arrays;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Model rules for queueing for an event and for admission.
- */
+/** Model rules for queueing for an event and for admission. */
 final class WaitingRoomRules {
   private static final long MONTH_MILLIS = 30L * 24 * 60 * 60 * 1000;
   private static final int FAIR = 14;

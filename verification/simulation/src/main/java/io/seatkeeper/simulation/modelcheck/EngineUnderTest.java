@@ -15,9 +15,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.function.Supplier;
 
-/**
- * The real engine as a {@link SystemUnderTest}.
- */
+/** The real engine as a {@link SystemUnderTest}. */
 public record EngineUnderTest(SeatEngine engine) implements SystemUnderTest {
   /** An engine with nothing in it. */
   public EngineUnderTest() {

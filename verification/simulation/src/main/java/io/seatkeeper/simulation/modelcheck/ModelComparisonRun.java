@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * Applies the same steps to an engine and a model, and compares and checks them after each step.
  *
- *
  * <p>A run ends at its first failure.
  */
 public final class ModelComparisonRun {

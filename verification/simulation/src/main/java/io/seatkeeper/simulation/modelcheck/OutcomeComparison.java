@@ -6,9 +6,7 @@ import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
 import java.util.List;
 
-/**
- * Compares the outcomes that the model and the engine return for one request.
- */
+/** Compares the outcomes that the model and the engine return for one request. */
 public final class OutcomeComparison {
   private OutcomeComparison() {}
 

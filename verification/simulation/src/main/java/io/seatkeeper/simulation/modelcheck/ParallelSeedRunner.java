@@ -10,9 +10,7 @@ import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Runs many seeds in parallel on all cores.
- */
+/** Runs many seeds in parallel on all cores. */
 public final class ParallelSeedRunner {
   private static final int STEPS_SHOWN = 25;
 

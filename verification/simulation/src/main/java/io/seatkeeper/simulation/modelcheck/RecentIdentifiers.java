@@ -14,9 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * The tokens, keys and buyers named in recent requests, used to query views.
- */
+/** The tokens, keys and buyers named in recent requests, used to query views. */
 public final class RecentIdentifiers {
   private final Set<Long> tokens = newest(40);
   private final Set<RequestKey> keys = newest(40);

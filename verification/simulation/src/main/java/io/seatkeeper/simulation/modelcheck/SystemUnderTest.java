@@ -6,9 +6,7 @@ import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.state.ShardView;
 import java.util.function.Supplier;
 
-/**
- * The engine under test, or a wrapper around it.
- */
+/** The engine under test, or a wrapper around it. */
 public interface SystemUnderTest {
   /** See {@link SeatEngine#apply}. */
   ApplyResult apply(long index, long logMillis, long wallMillis, Request request);

@@ -6,9 +6,7 @@ import io.seatkeeper.simulation.cluster.SimulatedCluster.Options;
 import io.seatkeeper.simulation.cluster.SimulatedCluster.Result;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A mutant search that runs cluster simulations of the default size.
- */
+/** A mutant search that runs cluster simulations of the default size. */
 public final class ClusterMutantSearch implements MutantSearch {
   /** A hunt; made as a service. */
   public ClusterMutantSearch() {}

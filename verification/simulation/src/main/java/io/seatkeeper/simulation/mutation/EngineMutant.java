@@ -15,8 +15,8 @@ import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
 
 /**
- * An engine with one deliberate bug, compiled from core's source with exact text replacements.
- * Each replaced text must occur exactly once. Core itself has no knowledge of mutants.
+ * An engine with one deliberate bug, compiled from core's source with exact text replacements. Each
+ * replaced text must occur exactly once. Core itself has no knowledge of mutants.
  *
  * @param name how it is asked for
  * @param what the fault, in one sentence

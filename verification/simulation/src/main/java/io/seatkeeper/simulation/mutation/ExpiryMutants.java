@@ -3,9 +3,7 @@ package io.seatkeeper.simulation.mutation;
 import io.seatkeeper.simulation.mutation.EngineMutant.Edit;
 import java.util.List;
 
-/**
- * Mutants with bugs in deadlines and expiry.
- */
+/** Mutants with bugs in deadlines and expiry. */
 final class ExpiryMutants {
   private ExpiryMutants() {}
 

@@ -11,9 +11,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Runs the simulation against an engine mutant.
- */
+/** Runs the simulation against an engine mutant. */
 public final class MutantRunner {
   private MutantRunner() {}
 

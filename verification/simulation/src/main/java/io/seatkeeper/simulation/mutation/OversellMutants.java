@@ -3,9 +3,7 @@ package io.seatkeeper.simulation.mutation;
 import io.seatkeeper.simulation.mutation.EngineMutant.Edit;
 import java.util.List;
 
-/**
- * Mutants that sell what must not be sold.
- */
+/** Mutants that sell what must not be sold. */
 final class OversellMutants {
   private OversellMutants() {}
 

@@ -1,6 +1,4 @@
-/**
- * Deliberately broken engines (mutants) that show that the checks can fail.
- */
+/** Deliberately broken engines (mutants) that show that the checks can fail. */
 @NullMarked
 package io.seatkeeper.simulation.mutation;
 

@@ -10,9 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/**
- * Generates realistic chart edits: places are added, removed, moved, renamed and resized.
- */
+/** Generates realistic chart edits: places are added, removed, moved, renamed and resized. */
 final class ChartEditGenerator {
   private final SeededRandom random;
   private final Venue before;

@@ -12,9 +12,7 @@ import io.seatkeeper.core.state.OrderView;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Generates commands that correct paid orders and collect the price difference.
- */
+/** Generates commands that correct paid orders and collect the price difference. */
 final class CorrectionCommandGenerator {
   private final SeededRandom random;
   private final GeneratorContext context;

@@ -39,9 +39,7 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Generates organiser commands for workspaces, charts, events and their objects.
- */
+/** Generates organiser commands for workspaces, charts, events and their objects. */
 final class EventCommandGenerator {
   private static final int MAX_OBJECTS = 300;
   private static final List<String> WORKSPACES = List.of("alpha", "beta");

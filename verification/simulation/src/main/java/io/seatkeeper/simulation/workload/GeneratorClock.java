@@ -1,8 +1,6 @@
 package io.seatkeeper.simulation.workload;
 
-/**
- * The clock that command generators read.
- */
+/** The clock that command generators read. */
 public interface GeneratorClock {
   /** The log's own time: the latest one. */
   long logMillis();

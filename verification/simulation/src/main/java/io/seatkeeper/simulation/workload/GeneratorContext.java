@@ -9,9 +9,7 @@ import io.seatkeeper.simulation.model.NaiveShard;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The state visible to command generators, so that their commands have a chance of succeeding.
- */
+/** The state visible to command generators, so that their commands have a chance of succeeding. */
 public interface GeneratorContext {
   /** The behaviour version that the world has come to. */
   int behaviourVersion();

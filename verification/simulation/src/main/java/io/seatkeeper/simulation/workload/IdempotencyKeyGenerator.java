@@ -6,9 +6,7 @@ import io.seatkeeper.core.command.RequestKey;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Assigns idempotency keys to commands and resends earlier requests.
- */
+/** Assigns idempotency keys to commands and resends earlier requests. */
 final class IdempotencyKeyGenerator {
   private static final int REMEMBERED = 60;
 

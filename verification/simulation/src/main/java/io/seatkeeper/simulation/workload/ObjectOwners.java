@@ -7,9 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/**
- * The owners of an event's objects, with areas and other objects treated alike.
- */
+/** The owners of an event's objects, with areas and other objects treated alike. */
 final class ObjectOwners {
   private ObjectOwners() {}
 

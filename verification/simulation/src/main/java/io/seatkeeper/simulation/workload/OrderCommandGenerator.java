@@ -22,9 +22,7 @@ import io.seatkeeper.core.state.TokenView;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Generates checkout and payment provider commands: on time, duplicated, late and mixed up.
- */
+/** Generates checkout and payment provider commands: on time, duplicated, late and mixed up. */
 final class OrderCommandGenerator {
   private static final int REMEMBERED = 20;
 

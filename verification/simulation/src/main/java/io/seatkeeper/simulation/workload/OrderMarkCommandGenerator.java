@@ -10,9 +10,7 @@ import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
 import java.util.List;
 
-/**
- * Generates promo codes for orders, and the commands caused by slow buyers and banks.
- */
+/** Generates promo codes for orders, and the commands caused by slow buyers and banks. */
 final class OrderMarkCommandGenerator {
   private final SeededRandom random;
 

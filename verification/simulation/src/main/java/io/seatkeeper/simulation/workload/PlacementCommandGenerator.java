@@ -7,9 +7,7 @@ import io.seatkeeper.core.command.Command.FinishMove;
 import io.seatkeeper.core.command.Command.PlaceGroup;
 import io.seatkeeper.core.state.PlacementView;
 
-/**
- * Generates catalogue commands from several actors that place and move groups concurrently.
- */
+/** Generates catalogue commands from several actors that place and move groups concurrently. */
 final class PlacementCommandGenerator {
   private final SeededRandom random;
   private final GeneratorContext context;

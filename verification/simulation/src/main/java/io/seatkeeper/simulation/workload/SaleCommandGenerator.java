@@ -18,9 +18,7 @@ import io.seatkeeper.core.state.TokenView;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Generates commands from buyers, shops and box offices that compete for the same few places.
- */
+/** Generates commands from buyers, shops and box offices that compete for the same few places. */
 final class SaleCommandGenerator {
   /** The channels there are, and one that no object ever has. */
   static final List<String> CHANNELS = List.of("presale", "sponsor", "club", "nobody");

@@ -15,9 +15,7 @@ import io.seatkeeper.core.state.EventView;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Generates organiser commands that set ticket prices and sale schedules.
- */
+/** Generates organiser commands that set ticket prices and sale schedules. */
 final class SaleRuleCommandGenerator {
   private static final List<String> CODES =
       List.of("a1".repeat(32), "b2".repeat(32), "c3".repeat(32), "");

@@ -3,9 +3,7 @@ package io.seatkeeper.simulation.workload;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/**
- * A seeded source of random values.
- */
+/** A seeded source of random values. */
 public final class SeededRandom {
   private final SplittableRandom random;
 

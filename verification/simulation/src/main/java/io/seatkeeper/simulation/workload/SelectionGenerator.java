@@ -7,9 +7,7 @@ import io.seatkeeper.core.state.EventView;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Generates object selections: most let a command succeed, and many make it narrowly fail.
- */
+/** Generates object selections: most let a command succeed, and many make it narrowly fail. */
 final class SelectionGenerator {
   private final SeededRandom random;
 

@@ -26,9 +26,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Generates waiting room commands: joins, the draw, admission and entries.
- */
+/** Generates waiting room commands: joins, the draw, admission and entries. */
 final class WaitingRoomCommandGenerator {
   private static final int BATCHES_AT_ONCE = 30;
   private static final Bytes PUZZLE = Bytes.copyOf(new byte[DrawHashes.SECRET_BYTES]);

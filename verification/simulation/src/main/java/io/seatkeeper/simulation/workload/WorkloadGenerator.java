@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  * Generates a seeded workload: venues, events, and an endless stream of commands from clients that
  * compete for the same places, make mistakes, send duplicates and arrive too late.
  *
- *
  * <p>It reads a {@link GeneratorContext} so that its commands have a chance of succeeding. The
  * context is either the model, to which each step must be applied before the next is requested, or
  * whichever replica a client queries.

@@ -1,6 +1,4 @@
-/**
- * Seeded workloads: venues, events and streams of conflicting commands.
- */
+/** Seeded workloads: venues, events and streams of conflicting commands. */
 @NullMarked
 package io.seatkeeper.simulation.workload;
 

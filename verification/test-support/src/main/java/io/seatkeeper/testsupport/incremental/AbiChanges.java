@@ -9,9 +9,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The ABI changes of a set of classes, as they affect dependent classes.
- */
+/** The ABI changes of a set of classes, as they affect dependent classes. */
 final class AbiChanges {
   /** Our classes, as class files name them. */
   private static final Pattern OURS = Pattern.compile("io/seatkeeper/[\\w/$]+");

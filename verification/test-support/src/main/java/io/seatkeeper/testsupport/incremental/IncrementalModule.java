@@ -14,9 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/**
- * A module, with the directories that the Maven profile {@code try} prepared for {@code ./try}.
- */
+/** A module, with the directories that the Maven profile {@code try} prepared for {@code ./try}. */
 record IncrementalModule(String name, Path folder) {
   private static final String WORK = "target/try";
   private static final String PREPARED = WORK + "/target";

@@ -5,9 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
-/**
- * Suggests similar names for a mistyped one.
- */
+/** Suggests similar names for a mistyped one. */
 final class NameSuggestions {
   private static final int MOST = 5;
 

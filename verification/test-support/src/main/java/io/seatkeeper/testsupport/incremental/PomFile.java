@@ -20,9 +20,7 @@ import org.w3c.dom.Node;
 import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
 
-/**
- * The resource and test JVM settings of a {@code pom.xml}.
- */
+/** The resource and test JVM settings of a {@code pom.xml}. */
 final class PomFile {
   private static final Pattern PROPERTY = Pattern.compile("[$@]\\{([^}]+)}");
 

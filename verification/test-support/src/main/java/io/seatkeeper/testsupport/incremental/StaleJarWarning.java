@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Warns when a test needs the packaged JAR and it is missing or out of date. Few tests need it;
- * the others start the program from its classes, which are up to date.
+ * Warns when a test needs the packaged JAR and it is missing or out of date. Few tests need it; the
+ * others start the program from its classes, which are up to date.
  */
 record StaleJarWarning(Path root, List<Path> modules) {
   private static final Pattern STARTED = Pattern.compile("\"(?:server|distribution)/target");

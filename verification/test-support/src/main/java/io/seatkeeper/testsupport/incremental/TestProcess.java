@@ -18,9 +18,7 @@ import org.junit.platform.launcher.PostDiscoveryFilter;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 
-/**
- * Runs tests in a separate JVM. Its output is a log, so the results are written to a file.
- */
+/** Runs tests in a separate JVM. Its output is a log, so the results are written to a file. */
 final class TestProcess {
   private static final double NANOS_PER_SECOND = 1e9;
 

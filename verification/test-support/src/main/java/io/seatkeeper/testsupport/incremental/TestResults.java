@@ -11,9 +11,7 @@ import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
 
-/**
- * Counts tests and summarises their failures.
- */
+/** Counts tests and summarises their failures. */
 final class TestResults implements TestExecutionListener {
   private static final int FIRST_LINES = 15;
   private static final int LAST_LINES = 10;

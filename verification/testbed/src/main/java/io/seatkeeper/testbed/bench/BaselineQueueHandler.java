@@ -6,9 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/**
- * A baseline handler that replays a node's recorded queue responses without doing any work.
- */
+/** A baseline handler that replays a node's recorded queue responses without doing any work. */
 final class BaselineQueueHandler {
   private BaselineQueueHandler() {}
 

@@ -16,15 +16,14 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/**
- * Measures how many holds and releases a node serves per second.
- */
+/** Measures how many holds and releases a node serves per second. */
 @Command(
     name = "bench",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Benchmarks a node: each connection holds and releases its own two available seats as fast as the node responds. Nothing is sold.",
+      "Benchmarks a node: each connection holds and releases its own two available seats as fast as"
+          + " the node responds. Nothing is sold.",
       "The event must belong to a test workspace."
     },
     subcommands = {

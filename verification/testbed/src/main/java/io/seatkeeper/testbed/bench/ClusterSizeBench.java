@@ -24,7 +24,6 @@ import java.util.function.LongFunction;
  * Measures the cost of additional nodes on one machine. The same venue is sold to the same
  * simulated buyers on each cluster in turn, and CPU time is reported per process.
  *
- *
  * <p>All clusters keep running, so that none starts its second turn cold. Idle clusters use almost
  * no CPU, which is also measured.
  */

@@ -18,16 +18,17 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/**
- * Compares the sales throughput of several nodes on this machine with that of one node.
- */
+/** Compares the sales throughput of several nodes on this machine with that of one node. */
 @Command(
     name = "nodes",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Sells the same venue to the same simulated buyers on one node and on several in turn, each node a separate process on this machine. Reports the throughput and each process's CPU time.",
-      "Each cluster first runs a warm-up sale that is not measured. The last line of output is JSON."
+      "Sells the same venue to the same simulated buyers on one node and on several in turn, each"
+          + " node a separate process on this machine. Reports the throughput and each process's"
+          + " CPU time.",
+      "Each cluster first runs a warm-up sale that is not measured. The last line of output is"
+          + " JSON."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {

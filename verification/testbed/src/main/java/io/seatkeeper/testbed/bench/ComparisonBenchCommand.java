@@ -24,17 +24,19 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/**
- * Benchmarks Seatkeeper against typical home-grown alternatives.
- */
+/** Benchmarks Seatkeeper against typical home-grown alternatives. */
 @Command(
     name = "peers",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Benchmarks Seatkeeper against a PostgreSQL table (with a pool of 16 connections), Redis scripts (appendfsync always) and a bare HTTP handler that does no work. All run on this machine, each in its own directory, and run the same workload in turn.",
-      "postgres3 has two standbys and responds once one of them has the change on disk. It is compared with three nodes, the other systems with one.",
-      "Requires PostgreSQL and Redis (Debian: apt install postgresql redis-server) and an otherwise idle machine. Takes 15 minutes or more."
+      "Benchmarks Seatkeeper against a PostgreSQL table (with a pool of 16 connections), Redis"
+          + " scripts (appendfsync always) and a bare HTTP handler that does no work. All run on"
+          + " this machine, each in its own directory, and run the same workload in turn.",
+      "postgres3 has two standbys and responds once one of them has the change on disk. It is"
+          + " compared with three nodes, the other systems with one.",
+      "Requires PostgreSQL and Redis (Debian: apt install postgresql redis-server) and an otherwise"
+          + " idle machine. Takes 15 minutes or more."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {"0:measured", "2:invalid usage, or a system failed"})
@@ -74,7 +76,8 @@ public final class ComparisonBenchCommand implements Callable<Integer> {
   @Option(
       names = "--windows",
       defaultValue = "5",
-      description = "Number of windows per system; medians are reported (default: ${DEFAULT-VALUE}).")
+      description =
+          "Number of windows per system; medians are reported (default: ${DEFAULT-VALUE}).")
   private int windows;
 
   @Option(
@@ -82,29 +85,36 @@ public final class ComparisonBenchCommand implements Callable<Integer> {
       paramLabel = "SECONDS",
       defaultValue = "25",
       description =
-          "Warm-up time per system (default: ${DEFAULT-VALUE}); up to ten times as long while its JVMs are still compiling.")
+          "Warm-up time per system (default: ${DEFAULT-VALUE}); up to ten times as long while its"
+              + " JVMs are still compiling.")
   private long warmSeconds;
 
   @Option(
       names = "--on-schedule",
       description =
-          "Also measures each system at half its peak throughput, with requests sent at a fixed rate (open loop). This shows the latency that users would see.")
+          "Also measures each system at half its peak throughput, with requests sent at a fixed"
+              + " rate (open loop). This shows the latency that users would see.")
   private boolean onSchedule;
 
   @Option(
       names = "--ask-leader",
       description =
-          "Sends requests only to the leader of three nodes, as with PostgreSQL's primary. By default, clients use all three.")
+          "Sends requests only to the leader of three nodes, as with PostgreSQL's primary. By"
+              + " default, clients use all three.")
   private boolean askLeader;
 
   @Option(
       names = "--earlier",
       paramLabel = "JAR",
       description =
-          "Also benchmarks one node of another build, to show the effect of a change. With --system earlier3, three nodes.")
+          "Also benchmarks one node of another build, to show the effect of a change. With --system"
+              + " earlier3, three nodes.")
   private @Nullable Path earlier;
 
-  @Option(names = "--json", paramLabel = "FILE", description = "Also writes the results to this file.")
+  @Option(
+      names = "--json",
+      paramLabel = "FILE",
+      description = "Also writes the results to this file.")
   private @Nullable Path json;
 
   @Override

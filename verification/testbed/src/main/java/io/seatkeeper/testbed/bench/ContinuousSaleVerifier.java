@@ -7,9 +7,7 @@ import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Repeats the client-side verification while a sale is running.
- */
+/** Repeats the client-side verification while a sale is running. */
 public final class ContinuousSaleVerifier {
   private static final long EVERY_NANOS = Duration.ofSeconds(3).toNanos();
 

@@ -12,9 +12,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A competing process that constantly uses half of a node's core at the same priority, like a
- * noisy neighbour on a shared machine.
- *
+ * A competing process that constantly uses half of a node's core at the same priority, like a noisy
+ * neighbour on a shared machine.
  *
  * <p>Like a node, it exits when its standard input closes, so it ends with its parent however the
  * parent ends.

@@ -4,15 +4,15 @@ import java.net.URI;
 import java.util.List;
 import picocli.CommandLine.Option;
 
-/**
- * Command-line options that identify an event on a running node, and the key to access it.
- */
+/** Command-line options that identify an event on a running node, and the key to access it. */
 public final class EventOptions {
   @Option(
       names = "--url",
       required = true,
       split = ",",
-      description = "Node URL, http://host:port. For several nodes of one cluster, separate with commas or repeat the option.")
+      description =
+          "Node URL, http://host:port. For several nodes of one cluster, separate with commas or"
+              + " repeat the option.")
   private List<URI> urls = List.of();
 
   @Option(names = "--event", required = true, description = "The event's key.")

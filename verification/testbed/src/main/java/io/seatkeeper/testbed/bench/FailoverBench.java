@@ -20,10 +20,8 @@ import java.util.function.Consumer;
  * Measures what clients see when a shard's leader is killed, and during a planned leadership
  * transfer.
  *
- *
  * <p>The cluster has one shard, so the event's leader is known. A killed node stays down until the
- * gap has been measured, which keeps the cost of its restart on a shared machine out of the
- * result.
+ * gap has been measured, which keeps the cost of its restart on a shared machine out of the result.
  */
 final class FailoverBench {
   private static final String SHARD = "main";

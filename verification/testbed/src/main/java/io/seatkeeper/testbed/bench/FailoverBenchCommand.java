@@ -23,7 +23,10 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Measures failover on a cluster that it starts on this machine. While clients hold and release seats on all nodes, retrying until they get a response, the leader is repeatedly killed with SIGKILL. The same number of planned leadership transfers follows.",
+      "Measures failover on a cluster that it starts on this machine. While clients hold and"
+          + " release seats on all nodes, retrying until they get a response, the leader is"
+          + " repeatedly killed with SIGKILL. The same number of planned leadership transfers"
+          + " follows.",
       "A run's result is the longest gap between two acknowledged holds, across all clients."
     },
     exitCodeListHeading = "%nExit codes:%n",
@@ -42,7 +45,8 @@ public final class FailoverBenchCommand implements Callable<Integer> {
   @Option(
       names = "--freeze",
       description =
-          "Pauses the leader with SIGSTOP for five seconds instead of killing it with SIGKILL. Its port neither responds nor refuses connections, as if its machine were down.")
+          "Pauses the leader with SIGSTOP for five seconds instead of killing it with SIGKILL. Its"
+              + " port neither responds nor refuses connections, as if its machine were down.")
   private boolean freeze;
 
   @Option(

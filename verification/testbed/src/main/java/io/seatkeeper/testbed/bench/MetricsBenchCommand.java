@@ -14,16 +14,17 @@ import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/**
- * Measures the overhead of a node's metrics.
- */
+/** Measures the overhead of a node's metrics. */
 @Command(
     name = "metrics",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Measures the overhead of metrics. Starts two nodes, one with 'metrics: enabled: true' and one with false. Each in turn serves holds and releases at full speed while /metrics is scraped every 5 s.",
-      "Both nodes are pinned to one core and the load generator to another. Requires Linux, two cores and an otherwise idle machine. The last line of output is JSON."
+      "Measures the overhead of metrics. Starts two nodes, one with 'metrics: enabled: true' and"
+          + " one with false. Each in turn serves holds and releases at full speed while /metrics"
+          + " is scraped every 5 s.",
+      "Both nodes are pinned to one core and the load generator to another. Requires Linux, two"
+          + " cores and an otherwise idle machine. The last line of output is JSON."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {

@@ -21,9 +21,7 @@ import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/**
- * A node in its own process, with or without metrics, that is scraped during the benchmark.
- */
+/** A node in its own process, with or without metrics, that is scraped during the benchmark. */
 final class MetricsBenchNode implements MetricsBench.Subject, ShutdownCleanup.Part {
   private static final String EVENT = "metered";
   private static final String HEAP_MEGABYTES = "1024";

@@ -11,9 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Measures the memory usage of a node's process from outside the process.
- */
+/** Measures the memory usage of a node's process from outside the process. */
 final class NodeMemoryProbe {
   private static final long ANSWER_SECONDS = 30;
   private static final Pattern RESIDENT = Pattern.compile("VmRSS:\\s+(\\d+) kB");

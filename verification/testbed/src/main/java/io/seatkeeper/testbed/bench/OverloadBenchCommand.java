@@ -12,21 +12,26 @@ import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/**
- * Measures how a node behaves under overload.
- */
+/** Measures how a node behaves under overload. */
 @Command(
     name = "overload",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Measures how many seats a node sells under overload. Finds its peak rate of seats per second, then sends three and ten times the buyers needed for that rate. A period of normal load precedes and follows each overload phase.",
-      "Buyers arrive on schedule regardless of the node's responses (open loop). Each gets a hold token, holds two seats, thinks briefly and books them. Rejected buyers retry when the node tells them to.",
-      "The node runs on one core with no limit configured, and the load generator on another. Requires Linux and two cores."
+      "Measures how many seats a node sells under overload. Finds its peak rate of seats per"
+          + " second, then sends three and ten times the buyers needed for that rate. A period of"
+          + " normal load precedes and follows each overload phase.",
+      "Buyers arrive on schedule regardless of the node's responses (open loop). Each gets a hold"
+          + " token, holds two seats, thinks briefly and books them. Rejected buyers retry when the"
+          + " node tells them to.",
+      "The node runs on one core with no limit configured, and the load generator on another."
+          + " Requires Linux and two cores."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:in both overload phases, sales reach at least 0.9 of the peak rate, admitted holds take at most 1 s and rejections at most 100 ms (p99), every rejection says when to retry, memory stays flat, and the node recovers within 5 s",
+      "0:in both overload phases, sales reach at least 0.9 of the peak rate, admitted holds take at"
+          + " most 1 s and rejections at most 100 ms (p99), every rejection says when to retry,"
+          + " memory stays flat, and the node recovers within 5 s",
       "1:a target was missed",
       "2:invalid usage, or the node failed"
     })
@@ -60,7 +65,8 @@ public final class OverloadBenchCommand implements Callable<Integer> {
       names = "--connections",
       defaultValue = "4000",
       description =
-          "Number of connections shared by all buyers (default: ${DEFAULT-VALUE}). Buyers queue when all are busy.")
+          "Number of connections shared by all buyers (default: ${DEFAULT-VALUE}). Buyers queue"
+              + " when all are busy.")
   private int connections;
 
   @Option(

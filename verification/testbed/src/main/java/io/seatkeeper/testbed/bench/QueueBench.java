@@ -12,9 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/**
- * Measures queue joins and polls on a node, alternating with a baseline handler.
- */
+/** Measures queue joins and polls on a node, alternating with a baseline handler. */
 final class QueueBench {
   private final Options options;
   private final Consumer<String> progress;

@@ -12,20 +12,23 @@ import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/**
- * Measures the throughput of joining and polling a waiting room's queue.
- */
+/** Measures the throughput of joining and polling a waiting room's queue. */
 @Command(
     name = "line",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Benchmarks the queue of a waiting room. Starts a node, and a baseline handler on the same HTTP server that replays the node's responses without doing any work. Clients join the queue (without proof of work) and poll it, on each server in turn. Results are medians.",
-      "Each client has a connection to both servers (check ulimit -n). The node responds to joins only a few times per second, so more clients join it concurrently."
+      "Benchmarks the queue of a waiting room. Starts a node, and a baseline handler on the same"
+          + " HTTP server that replays the node's responses without doing any work. Clients join"
+          + " the queue (without proof of work) and poll it, on each server in turn. Results are"
+          + " medians.",
+      "Each client has a connection to both servers (check ulimit -n). The node responds to joins"
+          + " only a few times per second, so more clients join it concurrently."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:the node reached at least 0.4 of the baseline handler's join rate and 0.8 of its poll rate",
+      "0:the node reached at least 0.4 of the baseline handler's join rate and 0.8 of its poll"
+          + " rate",
       "1:a target was missed",
       "2:invalid usage, or a server failed"
     })
@@ -39,7 +42,8 @@ public final class QueueBenchCommand implements Callable<Integer> {
   @Option(
       names = "--joiners",
       defaultValue = "12000",
-      description = "Number of clients that join the node's queue concurrently (default: ${DEFAULT-VALUE}).")
+      description =
+          "Number of clients that join the node's queue concurrently (default: ${DEFAULT-VALUE}).")
   private int joiners;
 
   @Option(
@@ -51,7 +55,8 @@ public final class QueueBenchCommand implements Callable<Integer> {
   @Option(
       names = "--windows",
       defaultValue = "5",
-      description = "Number of windows per server, for joins and for polls (default: ${DEFAULT-VALUE}).")
+      description =
+          "Number of windows per server, for joins and for polls (default: ${DEFAULT-VALUE}).")
   private int windows;
 
   @Option(
@@ -65,7 +70,8 @@ public final class QueueBenchCommand implements Callable<Integer> {
       names = "--people",
       defaultValue = "1000000",
       description =
-          "Minimum number of joins before the node's memory is measured again (default: ${DEFAULT-VALUE}).")
+          "Minimum number of joins before the node's memory is measured again (default:"
+              + " ${DEFAULT-VALUE}).")
   private long people;
 
   @Option(

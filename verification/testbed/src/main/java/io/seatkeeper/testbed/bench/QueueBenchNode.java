@@ -23,9 +23,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * A node in its own process, with an event whose queue can be joined without proof of work.
- */
+/** A node in its own process, with an event whose queue can be joined without proof of work. */
 record QueueBenchNode(NodeProcess process) implements ShutdownCleanup.Part {
   static final String EVENT = "line";
 

@@ -6,9 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
-/**
- * Queue join and poll rates, compared with a baseline handler that does no work.
- */
+/** Queue join and poll rates, compared with a baseline handler that does no work. */
 record QueueBenchReport(int clients, Pair joins, Pair looks, Growth growth) {
   static final double JOINS_WANTED = 0.4;
   static final double LOOKS_WANTED = 0.8;

@@ -8,9 +8,7 @@ import io.vertx.core.http.HttpServerResponse;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * A node's recorded response, replayed to send the same number of bytes without the work.
- */
+/** A node's recorded response, replayed to send the same number of bytes without the work. */
 record RecordedResponse(int status, List<CharSequence> headers, Buffer body) {
   private static final String END = "\r\n\r\n";
   private static final int STATUS_AT = "HTTP/1.1 ".length();

@@ -12,20 +12,21 @@ import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/**
- * Measures the load that live map watchers put on a gateway.
- */
+/** Measures the load that live map watchers put on a gateway. */
 @Command(
     name = "watchers",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Measures a gateway's cost per live map watcher. Starts a data node, and a gateway with the heap that it would have in a 1 GiB container. Watchers follow an event, each on its own connection, while seats are held and released. Then all disconnect at once.",
+      "Measures a gateway's cost per live map watcher. Starts a data node, and a gateway with the"
+          + " heap that it would have in a 1 GiB container. Watchers follow an event, each on its"
+          + " own connection, while seats are held and released. Then all disconnect at once.",
       "The gateway may briefly use two file descriptors per watcher (check ulimit -n)."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:every watcher received the last change and used at most 15 KB of heap, and the gateway logged nothing when they disconnected",
+      "0:every watcher received the last change and used at most 15 KB of heap, and the gateway"
+          + " logged nothing when they disconnected",
       "1:a target was missed",
       "2:invalid usage, or the node or the gateway failed"
     })

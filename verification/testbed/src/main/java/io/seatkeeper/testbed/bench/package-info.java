@@ -1,6 +1,4 @@
-/**
- * Commands that benchmark a node or a cluster.
- */
+/** Commands that benchmark a node or a cluster. */
 @NullMarked
 package io.seatkeeper.testbed.bench;
 

@@ -30,15 +30,13 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Runs a cluster on this machine: one process per node, each restarted when it exits, with HAProxy in front if it is installed.",
+      "Runs a cluster on this machine: one process per node, each restarted when it exits, with"
+          + " HAProxy in front if it is installed.",
       "Traffic between the nodes is not encrypted. Use this for evaluation and testing only.",
       "Press q or Ctrl-C to shut everything down cleanly."
     },
     exitCodeListHeading = "%nExit codes:%n",
-    exitCodeList = {
-      "0:clean shutdown",
-      "2:invalid usage, or the cluster did not start"
-    })
+    exitCodeList = {"0:clean shutdown", "2:invalid usage, or the cluster did not start"})
 public final class ClusterCommand implements Callable<Integer> {
   private static final long REDRAW_MILLIS = 500;
   private static final int MAX_RESTART_SECONDS = 3_600;
@@ -73,7 +71,8 @@ public final class ClusterCommand implements Callable<Integer> {
       paramLabel = "SECONDS",
       defaultValue = "0",
       description =
-          "Delay before a node that has exited is restarted, to observe the outage (default: ${DEFAULT-VALUE}).")
+          "Delay before a node that has exited is restarted, to observe the outage (default:"
+              + " ${DEFAULT-VALUE}).")
   private int restartAfter;
 
   @Option(
@@ -93,7 +92,8 @@ public final class ClusterCommand implements Callable<Integer> {
       names = "--build",
       paramLabel = "JAR",
       description =
-          "Build for the nodes to run until 'admin upgrade' assigns another (default: this program).")
+          "Build for the nodes to run until 'admin upgrade' assigns another (default: this"
+              + " program).")
   private @Nullable Path build;
 
   @Override
@@ -153,7 +153,8 @@ public final class ClusterCommand implements Callable<Integer> {
     String scheme = webhook.getScheme();
     if (webhook.getHost() == null || !("http".equals(scheme) || "https".equals(scheme))) {
       throw new CommandException(
-          ExitCode.USAGE, "--webhook: " + webhook + " is not a valid URL. Use the form http://host:port/path.");
+          ExitCode.USAGE,
+          "--webhook: " + webhook + " is not a valid URL. Use the form http://host:port/path.");
     }
   }
 

@@ -27,9 +27,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A demo run on a cluster: sells one event per shard concurrently while nodes are killed.
- */
+/** A demo run on a cluster: sells one event per shard concurrently while nodes are killed. */
 final class ClusterDemo {
   private static final String CHART = "demo";
   private static final int EVENTS_TRIED = 1_000;

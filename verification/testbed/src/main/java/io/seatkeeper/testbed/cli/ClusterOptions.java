@@ -3,9 +3,7 @@ package io.seatkeeper.testbed.cli;
 import io.seatkeeper.server.cli.CommandException;
 import io.seatkeeper.server.cli.NumberBounds;
 
-/**
- * Validates the node and shard counts of a local cluster.
- */
+/** Validates the node and shard counts of a local cluster. */
 final class ClusterOptions {
   private static final int MAX_NODES = 9;
   private static final int MAX_SHARDS = 16;

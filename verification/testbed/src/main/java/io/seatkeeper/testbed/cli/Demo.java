@@ -26,9 +26,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A demo run: a node in its own process, one event, and simulated buyers.
- */
+/** A demo run: a node in its own process, one event, and simulated buyers. */
 final class Demo {
   private static final String CHART = "demo";
   private static final int EVENTS_TRIED = 1_000;

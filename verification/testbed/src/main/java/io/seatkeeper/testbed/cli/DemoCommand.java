@@ -13,17 +13,17 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/**
- * Demonstrates an event selling out to simulated buyers, on a node or cluster that it starts.
- */
+/** Demonstrates an event selling out to simulated buyers, on a node or cluster that it starts. */
 @Command(
     name = "demo",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Starts a node, puts an arena on sale and runs simulated buyers. The sale opens after five seconds: watch the map sell out, and try to get two seats on the event's page.",
+      "Starts a node, puts an arena on sale and runs simulated buyers. The sale opens after five"
+          + " seconds: watch the map sell out, and try to get two seats on the event's page.",
       "While it runs, press k to kill the node with SIGKILL and restart it, or q to quit.",
-      "With --nodes, it runs a cluster on this machine and sells one event per shard concurrently; k then kills each shard's leader in turn."
+      "With --nodes, it runs a cluster on this machine and sells one event per shard concurrently;"
+          + " k then kills each shard's leader in turn."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
@@ -51,7 +51,9 @@ public final class DemoCommand implements Callable<Integer> {
   @Option(
       names = "--waiting-room",
       description =
-          "Sends all buyers through a waiting room: they join the queue, a draw sets their order, and they are admitted to the sale. You can join in a browser before the sale opens.")
+          "Sends all buyers through a waiting room: they join the queue, a draw sets their order,"
+              + " and they are admitted to the sale. You can join in a browser before the sale"
+              + " opens.")
   private boolean waitingRoom;
 
   @Option(
@@ -62,20 +64,23 @@ public final class DemoCommand implements Callable<Integer> {
   @Option(
       names = "--seconds",
       description =
-          "Target time to sell out (default: 60). With --exit-when-sold-out, the time limit (default: 300).")
+          "Target time to sell out (default: 60). With --exit-when-sold-out, the time limit"
+              + " (default: 300).")
   private @Nullable Long seconds;
 
   @Option(
       names = "--data",
       paramLabel = "DIR",
       description =
-          "Data directory of the node or cluster, kept after exit (default: a temporary directory).")
+          "Data directory of the node or cluster, kept after exit (default: a temporary"
+              + " directory).")
   private @Nullable Path data;
 
   @Option(
       names = "--exit-when-sold-out",
       description =
-          "Sells as fast as possible with short holds, prints the report as one JSON line and exits.")
+          "Sells as fast as possible with short holds, prints the report as one JSON line and"
+              + " exits.")
   private boolean exitWhenSoldOut;
 
   @Option(
@@ -106,7 +111,8 @@ public final class DemoCommand implements Callable<Integer> {
       names = "--history",
       paramLabel = "FILE",
       description =
-          "Records each buyer's requests and responses for 'check'. With several events, writes one file per event, FILE.EVENT. Purchases made on the page are not recorded.")
+          "Records each buyer's requests and responses for 'check'. With several events, writes one"
+              + " file per event, FILE.EVENT. Purchases made on the page are not recorded.")
   private @Nullable Path history;
 
   @Option(

@@ -6,9 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 
-/**
- * The demo's waiting room, timed so that a user can join by hand without waiting long.
- */
+/** The demo's waiting room, timed so that a user can join by hand without waiting long. */
 final class DemoWaitingRoom {
   static final int USUAL_FANS = 20_000;
 

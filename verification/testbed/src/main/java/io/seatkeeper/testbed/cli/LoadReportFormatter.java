@@ -6,9 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.StringJoiner;
 
-/**
- * Formats the results of a sale as human-readable text.
- */
+/** Formats the results of a sale as human-readable text. */
 public final class LoadReportFormatter {
   private static final int BAR = 40;
 

@@ -13,7 +13,9 @@ final class NodeOptions {
       names = "--url",
       required = true,
       split = ",",
-      description = "Node URL, http://host:port. For several nodes of one cluster, separate with commas or repeat the option.")
+      description =
+          "Node URL, http://host:port. For several nodes of one cluster, separate with commas or"
+              + " repeat the option.")
   private List<URI> urls = List.of();
 
   @Option(

@@ -17,16 +17,17 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/**
- * Runs simulated buyers against events and verifies their purchases from the client side.
- */
+/** Runs simulated buyers against events and verifies their purchases from the client side. */
 @Command(
     name = "onsale",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Runs simulated buyers against events over HTTP. They pick seats, compete for them, request best available, change their minds, return and book until everything is sold or time runs out.",
-      "Then verifies from the client side that every acknowledged booking exists and nothing was sold twice.",
+      "Runs simulated buyers against events over HTTP. They pick seats, compete for them, request"
+          + " best available, change their minds, return and book until everything is sold or time"
+          + " runs out.",
+      "Then verifies from the client side that every acknowledged booking exists and nothing was"
+          + " sold twice.",
       "Several events are sold concurrently, with buyers and connections divided among them.",
       "The events must belong to a test workspace. Booked seats are not released afterwards."
     },
@@ -39,7 +40,9 @@ public final class OnsaleCommand implements Callable<Integer> {
       names = "--event",
       required = true,
       split = ",",
-      description = "The event's key. To sell several events at once, separate with commas or repeat the option.")
+      description =
+          "The event's key. To sell several events at once, separate with commas or repeat the"
+              + " option.")
   private List<String> events = List.of();
 
   @Option(
@@ -76,7 +79,8 @@ public final class OnsaleCommand implements Callable<Integer> {
       names = "--history",
       paramLabel = "FILE",
       description =
-          "Records each buyer's requests and responses as JSON lines. With several events, writes one file per event, FILE.EVENT.")
+          "Records each buyer's requests and responses as JSON lines. With several events, writes"
+              + " one file per event, FILE.EVENT.")
   private @Nullable Path history;
 
   @Option(

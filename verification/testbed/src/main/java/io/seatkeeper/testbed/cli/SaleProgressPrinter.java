@@ -4,9 +4,7 @@ import io.seatkeeper.testbed.load.MultiEventLoadRun;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Prints a line of sales progress to standard output every two seconds until it is closed.
- */
+/** Prints a line of sales progress to standard output every two seconds until it is closed. */
 final class SaleProgressPrinter implements AutoCloseable {
   private static final long EVERY_MILLIS = 2_000;
 

@@ -24,17 +24,18 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/**
- * Runs seeded simulations with fault injection and checks every invariant after every step.
- */
+/** Runs seeded simulations with fault injection and checks every invariant after every step. */
 @Command(
     name = "simulate",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Simulates whole clusters in memory, each from a seed, with lost log tails, machine crashes, clock jumps, group moves and duplicate requests.",
-      "After every step, all invariants are checked and the replicas are compared. Runs are deterministic: reproduce a failure with --seed.",
-      "With --broken, builds deliberately broken engines (mutants) from this checkout's sources and checks that they are caught."
+      "Simulates whole clusters in memory, each from a seed, with lost log tails, machine crashes,"
+          + " clock jumps, group moves and duplicate requests.",
+      "After every step, all invariants are checked and the replicas are compared. Runs are"
+          + " deterministic: reproduce a failure with --seed.",
+      "With --broken, builds deliberately broken engines (mutants) from this checkout's sources and"
+          + " checks that they are caught."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
@@ -79,7 +80,8 @@ public final class SimulateCommand implements Callable<Integer> {
   @Option(
       names = "--broken",
       paramLabel = "NAME",
-      description = "Runs against the named broken engine, or 'all' of them. Requires a checkout and a JDK.")
+      description =
+          "Runs against the named broken engine, or 'all' of them. Requires a checkout and a JDK.")
   private @Nullable String broken;
 
   @Override

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A command's progress display: lines redrawn in place on a terminal, plain lines every two
- * seconds otherwise.
+ * A command's progress display: lines redrawn in place on a terminal, plain lines every two seconds
+ * otherwise.
  */
 final class TerminalDisplay {
   private static final long PLAIN_EVERY_MILLIS = 2_000;

@@ -11,7 +11,6 @@ import java.util.concurrent.TimeUnit;
 /**
  * Reads single key presses from standard input, without waiting for Enter if it is a terminal.
  *
- *
  * <p>It turns off line buffering with {@code stty}. Without that program, keys arrive only after
  * Enter.
  */

@@ -1,6 +1,4 @@
-/**
- * The demo, load test and simulation commands, and their terminal output.
- */
+/** The demo, load test and simulation commands, and their terminal output. */
 @NullMarked
 package io.seatkeeper.testbed.cli;
 

@@ -16,9 +16,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ArrayBlockingQueue;
 
-/**
- * Receives Alertmanager webhook notifications and formats them as text.
- */
+/** Receives Alertmanager webhook notifications and formats them as text. */
 public final class AlertReceiver implements ShutdownCleanup.Part {
   private static final int MAX_BYTES = 1 << 20;
   private static final int MAX_LINES = 1_000;

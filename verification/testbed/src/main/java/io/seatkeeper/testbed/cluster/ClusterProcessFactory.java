@@ -10,9 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Provides the processes of a local cluster: further instances of this program, and HAProxy.
- */
+/** Provides the processes of a local cluster: further instances of this program, and HAProxy. */
 public interface ClusterProcessFactory {
   /**
    * Several JVMs that share a few cores compile for as long as they sell: three nodes and their

@@ -6,9 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/**
- * Formats a cluster's status as human-readable text.
- */
+/** Formats a cluster's status as human-readable text. */
 public final class ClusterStatusFormatter {
   private ClusterStatusFormatter() {}
 

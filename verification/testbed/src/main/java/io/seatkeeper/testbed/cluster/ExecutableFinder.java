@@ -7,9 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * Locates third-party programs installed on this machine.
- */
+/** Locates third-party programs installed on this machine. */
 public final class ExecutableFinder {
   private static final List<String> USUAL_FOLDERS = List.of("/usr/sbin", "/usr/local/sbin");
 

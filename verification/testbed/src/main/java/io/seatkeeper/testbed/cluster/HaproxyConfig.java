@@ -8,13 +8,12 @@ import java.util.List;
 /**
  * The configuration of HAProxy in front of a local cluster.
  *
- *
  * <p>A request is sent to another node only if no node has seen it; after any later failure the
  * client must retry with its idempotency key. A map's live feed never ends, and the node writes to
  * it every ten seconds. HAProxy determines the connection limit itself, because a value above the
- * machine's limit would prevent it from starting. Watchers get three quarters of the limit, so
- * that buyers are always served. Connections to the nodes are reused even under heavy load, for
- * the reason given in {@code deploy/haproxy/haproxy.cfg}.
+ * machine's limit would prevent it from starting. Watchers get three quarters of the limit, so that
+ * buyers are always served. Connections to the nodes are reused even under heavy load, for the
+ * reason given in {@code deploy/haproxy/haproxy.cfg}.
  */
 final class HaproxyConfig {
   /** Where nobody says how many files a process may open. */

@@ -5,9 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * An HAProxy process that ends with this program.
- */
+/** An HAProxy process that ends with this program. */
 final class HaproxyProcess {
   private HaproxyProcess() {}
 

@@ -4,9 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/**
- * The file to which {@code serve} writes the keys on its first start.
- */
+/** The file to which {@code serve} writes the keys on its first start. */
 public final class KeysFile {
   private static final String SECRET_KEY_PREFIX = "sk_";
 

@@ -22,9 +22,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster of real processes on this machine, each under a {@link ProcessSupervisor}, with
- * HAProxy in front if it is installed.
- *
+ * A cluster of real processes on this machine, each under a {@link ProcessSupervisor}, with HAProxy
+ * in front if it is installed.
  *
  * <p>One directory holds all its state: a subdirectory per node, the keys and HAProxy's
  * configuration. Starting on a previously used directory resumes the same cluster.

@@ -11,9 +11,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Polls a local cluster's processes and node status four times per second.
- */
+/** Polls a local cluster's processes and node status four times per second. */
 final class LocalClusterPoller implements AutoCloseable {
   private static final long LOOK_MILLIS = 250;
   private static final long WAIT_MILLIS = 20;

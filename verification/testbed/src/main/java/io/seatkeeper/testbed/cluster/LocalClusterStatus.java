@@ -8,9 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/**
- * The status of a local cluster at one moment: its processes and what its nodes report.
- */
+/** The status of a local cluster at one moment: its processes and what its nodes report. */
 public record LocalClusterStatus(List<Member> members) {
   /** One node. */
   public record Member(

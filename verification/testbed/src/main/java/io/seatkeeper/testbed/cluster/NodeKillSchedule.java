@@ -2,9 +2,7 @@ package io.seatkeeper.testbed.cluster;
 
 import java.util.SplittableRandom;
 
-/**
- * The schedule for killing nodes: at a fixed interval, one node chosen from a seed.
- */
+/** The schedule for killing nodes: at a fixed interval, one node chosen from a seed. */
 public final class NodeKillSchedule {
   private final long everyMillis;
   private final SplittableRandom random;

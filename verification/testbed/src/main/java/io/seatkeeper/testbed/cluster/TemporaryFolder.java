@@ -11,9 +11,7 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A directory that is deleted recursively when it is closed.
- */
+/** A directory that is deleted recursively when it is closed. */
 public record TemporaryFolder(Path path) implements ShutdownCleanup.Part {
 
   public static TemporaryFolder create(String prefix) {

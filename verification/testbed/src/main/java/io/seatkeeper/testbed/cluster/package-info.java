@@ -1,6 +1,4 @@
-/**
- * A local cluster: nodes, load balancer and monitoring, each in its own process.
- */
+/** A local cluster: nodes, load balancer and monitoring, each in its own process. */
 @NullMarked
 package io.seatkeeper.testbed.cluster;
 

@@ -9,9 +9,9 @@ import java.net.InetSocketAddress;
 import java.util.List;
 
 /**
- * A baseline for the cost of HTTP alone. It parses each request as the nodes' HTTP library does
- * and returns a node's response without doing any work. Do not change it when the nodes change: it
- * is the upper bound that they are measured against.
+ * A baseline for the cost of HTTP alone. It parses each request as the nodes' HTTP library does and
+ * returns a node's response without doing any work. Do not change it when the nodes change: it is
+ * the upper bound that they are measured against.
  */
 final class BaselineHttpServer {
   private static final Buffer HELD =

@@ -4,9 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.SplittableRandom;
 
-/**
- * A benchmark client that repeats one workload, one request at a time.
- */
+/** A benchmark client that repeats one workload, one request at a time. */
 final class BenchClient {
   private static final byte[] NOTHING = {};
 

@@ -1,8 +1,6 @@
 package io.seatkeeper.testbed.comparison;
 
-/**
- * The workloads that every system runs.
- */
+/** The workloads that every system runs. */
 public enum BenchWorkload {
   RANDOM2("random2", "two seats chosen by chance out of 50,000, held and released"),
   BEST_AVAILABLE2("bestAvailable2", "the best two seats of one event, held and released"),

@@ -4,9 +4,7 @@ import io.seatkeeper.testbed.cluster.ShutdownCleanup;
 import java.net.InetSocketAddress;
 import java.util.List;
 
-/**
- * A running system under benchmark, loaded with all venues.
- */
+/** A running system under benchmark, loaded with all venues. */
 interface BenchmarkedSystem extends ShutdownCleanup.Part {
   BenchmarkedSystemKind kind();
 

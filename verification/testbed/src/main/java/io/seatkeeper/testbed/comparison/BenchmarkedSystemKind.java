@@ -1,8 +1,6 @@
 package io.seatkeeper.testbed.comparison;
 
-/**
- * The systems that can be benchmarked.
- */
+/** The systems that can be benchmarked. */
 public enum BenchmarkedSystemKind {
   POSTGRES("postgres"),
   /** With two standbys; a change is answered when one of them has it on disk, too. */

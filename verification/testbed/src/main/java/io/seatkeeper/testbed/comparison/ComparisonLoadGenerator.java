@@ -15,9 +15,8 @@ import org.jspecify.annotations.Nullable;
  * next request as soon as it has a response; in open-loop mode the clients send at a fixed total
  * rate, whatever the system does.
  *
- *
- * <p>If there are fewer connections than clients, clients queue for one in FIFO order, and the
- * wait counts towards latency.
+ * <p>If there are fewer connections than clients, clients queue for one in FIFO order, and the wait
+ * counts towards latency.
  */
 final class ComparisonLoadGenerator
     implements AutoCloseable, NonBlockingConnectionPool.Listener<BenchClient> {

@@ -11,9 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
 
-/**
- * The results of the comparison: the medians of each system's windows.
- */
+/** The results of the comparison: the medians of each system's windows. */
 public final class ComparisonReport {
   private final Map<Run, List<Window>> windows = new LinkedHashMap<>();
 

@@ -7,9 +7,7 @@ import java.net.InetSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Waits until a newly started server accepts connections.
- */
+/** Waits until a newly started server accepts connections. */
 final class PortWaiter {
   private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
   private static final long LOOK_AGAIN_MILLIS = 50;

@@ -6,9 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/**
- * The CPU time used by processes and all their descendants.
- */
+/** The CPU time used by processes and all their descendants. */
 public final class ProcessorTime {
   private final List<Long> pids;
   private final Map<ProcessHandle, Duration> before = new LinkedHashMap<>();

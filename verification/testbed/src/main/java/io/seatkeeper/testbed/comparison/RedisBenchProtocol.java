@@ -6,9 +6,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
-/**
- * The Redis protocol, with the scripts of a shop that stores its seats in Redis.
- */
+/** The Redis protocol, with the scripts of a shop that stores its seats in Redis. */
 final class RedisBenchProtocol implements BenchProtocol {
   /** A key a seat, which ends by itself with the hold. */
   static final String HOLD =

@@ -12,9 +12,7 @@ import java.util.Map;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
-/**
- * Linux statistics for the threads of a set of processes at one moment. Empty on other systems.
- */
+/** Linux statistics for the threads of a set of processes at one moment. Empty on other systems. */
 final class ThreadStatistics {
   private static final String WAITS = "voluntary_ctxt_switches:";
 

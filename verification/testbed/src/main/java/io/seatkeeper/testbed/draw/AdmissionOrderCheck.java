@@ -8,9 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/**
- * Verifies every admission from the queue.
- */
+/** Verifies every admission from the queue. */
 final class AdmissionOrderCheck {
   private static final int NAMED = 5;
 

@@ -28,16 +28,17 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/**
- * Verifies the draw of a waiting room. Anyone can run it.
- */
+/** Verifies the draw of a waiting room. Anyone can run it. */
 @Command(
     name = "check-draw",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Verifies the draw of an event's waiting room: who took part, how its seed was derived, and whether everyone admitted had a queue position that had been called. No API key is needed.",
-      "Verifying the seed takes as long as the node took to compute it on one core, divided by the number of cores on this machine."
+      "Verifies the draw of an event's waiting room: who took part, how its seed was derived, and"
+          + " whether everyone admitted had a queue position that had been called. No API key is"
+          + " needed.",
+      "Verifying the seed takes as long as the node took to compute it on one core, divided by the"
+          + " number of cores on this machine."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
@@ -82,7 +83,8 @@ public final class CheckDrawCommand implements Callable<Integer> {
   @Option(
       names = "--least-steps",
       paramLabel = "STEPS",
-      description = "Minimum work required of a seed that has no beacon (default: ${DEFAULT-VALUE}).")
+      description =
+          "Minimum work required of a seed that has no beacon (default: ${DEFAULT-VALUE}).")
   private long leastSteps = SeedFairnessCheck.LEAST_STEPS;
 
   @Option(
@@ -115,7 +117,9 @@ public final class CheckDrawCommand implements Callable<Integer> {
     @Option(
         names = "--slip",
         required = true,
-        description = "Your hashed queue entry (slip), to show your queue position. Requires --batch, --leaf and --path.")
+        description =
+            "Your hashed queue entry (slip), to show your queue position. Requires --batch, --leaf"
+                + " and --path.")
     private String slip = "";
 
     @Option(names = "--batch", required = true, description = "The batch in which you joined.")
@@ -183,7 +187,8 @@ public final class CheckDrawCommand implements Callable<Integer> {
     if (read(file).getValue(WITNESS) instanceof JsonObject seen) {
       return seen;
     }
-    throw new DrawException(file + " has no witness recording. Create one with --watch and --save.");
+    throw new DrawException(
+        file + " has no witness recording. Create one with --watch and --save.");
   }
 
   private JsonObject data(PrintWriter talk) throws DrawException, InterruptedException {
@@ -237,7 +242,8 @@ public final class CheckDrawCommand implements Callable<Integer> {
     try {
       return HashEncoding.bytes(text);
     } catch (IllegalArgumentException _) {
-      throw wrong(option + " is neither base64url nor hexadecimal: enter it exactly as you received it");
+      throw wrong(
+          option + " is neither base64url nor hexadecimal: enter it exactly as you received it");
     }
   }
 

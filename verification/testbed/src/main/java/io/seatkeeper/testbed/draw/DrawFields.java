@@ -11,9 +11,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads the fields of a node's response. A missing field causes an IllegalArgumentException.
- */
+/** Reads the fields of a node's response. A missing field causes an IllegalArgumentException. */
 final class DrawFields {
 
   private DrawFields() {}

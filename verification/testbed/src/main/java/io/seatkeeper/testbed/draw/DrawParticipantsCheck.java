@@ -8,9 +8,7 @@ import java.util.Locale;
 import java.util.SortedSet;
 import java.util.function.Consumer;
 
-/**
- * Verifies the participants of a draw, and that its seed was derived from nothing else.
- */
+/** Verifies the participants of a draw, and that its seed was derived from nothing else. */
 final class DrawParticipantsCheck {
   private final PublicDraw shown;
   private final PublicDraw.Draw draw;

@@ -10,9 +10,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/**
- * Records a queue while people join it, until its draws have their seeds.
- */
+/** Records a queue while people join it, until its draws have their seeds. */
 final class DrawRecorder {
 
   private static final long EVERY_MILLIS = 1000;

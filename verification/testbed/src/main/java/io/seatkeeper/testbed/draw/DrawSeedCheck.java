@@ -13,9 +13,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/**
- * Recomputes the milestones of a seed's hash chain on all cores.
- */
+/** Recomputes the milestones of a seed's hash chain on all cores. */
 final class DrawSeedCheck {
   private static final long TELL_NANOS = TimeUnit.SECONDS.toNanos(2);
 

@@ -6,9 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/**
- * The results of a draw's checks, in the order in which they ran.
- */
+/** The results of a draw's checks, in the order in which they ran. */
 final class DrawVerdict {
 
   private final List<Finding> findings = new ArrayList<>();

@@ -4,9 +4,7 @@ import io.seatkeeper.core.command.Bytes;
 import java.util.Base64;
 import java.util.HexFormat;
 
-/**
- * The API's text encoding of bytes.
- */
+/** The API's text encoding of bytes. */
 final class HashEncoding {
   private static final int HEX = 64;
 

@@ -14,9 +14,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 
-/**
- * Fetches all public data of a draw from a node, without an API key.
- */
+/** Fetches all public data of a draw from a node, without an API key. */
 final class PublicDrawClient implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final int OK = 200;
@@ -65,7 +63,8 @@ final class PublicDrawClient implements AutoCloseable {
         }
         after = next;
       } catch (ClassCastException e) {
-        throw new DrawException(node + " is not a Seatkeeper node: its response was not recognised.", e);
+        throw new DrawException(
+            node + " is not a Seatkeeper node: its response was not recognised.", e);
       }
     }
     return all;
@@ -89,9 +88,11 @@ final class PublicDrawClient implements AutoCloseable {
     } catch (IOException e) {
       throw new DrawException(node + " does not answer: " + e, e);
     } catch (IllegalArgumentException e) {
-      throw new DrawException("'" + node + "' is not a valid node URL. Use the form http://host:8080.", e);
+      throw new DrawException(
+          "'" + node + "' is not a valid node URL. Use the form http://host:8080.", e);
     } catch (DecodeException e) {
-      throw new DrawException(node + " is not a Seatkeeper node: its response was not recognised.", e);
+      throw new DrawException(
+          node + " is not a Seatkeeper node: its response was not recognised.", e);
     }
   }
 

@@ -5,9 +5,7 @@ import io.seatkeeper.core.state.JoinBatch;
 import io.seatkeeper.core.waitingroom.DrawHashes;
 import io.seatkeeper.core.waitingroom.DrawSeedChain;
 
-/**
- * Computes queue positions from hashed queue entries (slips).
- */
+/** Computes queue positions from hashed queue entries (slips). */
 final class QueuePositions {
   /** The position of somebody who names no batch, or no leaf, that there is. */
   static final long NOWHERE = -1;

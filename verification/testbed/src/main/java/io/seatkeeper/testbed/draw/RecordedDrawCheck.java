@@ -15,9 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 
-/**
- * Compares a node's account of a draw with what a witness recorded while people were joining.
- */
+/** Compares a node's account of a draw with what a witness recorded while people were joining. */
 final class RecordedDrawCheck {
 
   private final JsonObject seen;

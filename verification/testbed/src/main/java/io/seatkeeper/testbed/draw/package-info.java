@@ -1,6 +1,4 @@
-/**
- * Verifies the draw of a waiting room by recomputing it from the node's public data.
- */
+/** Verifies the draw of a waiting room by recomputing it from the node's public data. */
 @NullMarked
 package io.seatkeeper.testbed.draw;
 

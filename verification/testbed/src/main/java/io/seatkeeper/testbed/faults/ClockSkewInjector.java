@@ -16,7 +16,6 @@ import java.util.concurrent.TimeUnit;
 /**
  * Injects jumps and drift into the wall clock of one process. Its monotonic clock is unaffected.
  *
- *
  * <p>Uses libfaketime, which reads an offset from a file on every clock read. Drift is applied as
  * many small steps, because libfaketime's own rates ({@code x1.1}) make a JVM's timed waits spin
  * forever.

@@ -18,7 +18,6 @@ import java.util.regex.Pattern;
  * Mounts a small file system on a directory and can fill it completely, so that writes fail with
  * the kernel's "no space left on device".
  *
- *
  * <p>The file system is in memory. Its name contains this process's id; mounts left by a dead
  * process are removed by the next process that opens an injector.
  */

@@ -13,7 +13,6 @@ import java.util.regex.Pattern;
  * Mounts a small file system on a directory and can freeze it. Writes and flushes then block until
  * it is thawed, and the blocked process cannot even be killed.
  *
- *
  * <p>It is backed by a file next to the directory, whose name contains this process's id. Mounts
  * left by a dead process are thawed and removed by the next process that opens an injector.
  */

@@ -6,9 +6,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * The commands that set up and tear down a {@link NetworkFaultInjector}.
- */
+/** The commands that set up and tear down a {@link NetworkFaultInjector}. */
 final class NetworkCommands {
   static final String NAMESPACES = "skn";
   static final String BRIDGES = "skb";

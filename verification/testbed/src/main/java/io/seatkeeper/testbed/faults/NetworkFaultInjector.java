@@ -12,7 +12,6 @@ import java.util.stream.IntStream;
  * connected by a bridge, with this process attached as {@link #CLIENT}. As with a cut cable,
  * packets are dropped silently at the receiver, including those of established connections.
  *
- *
  * <p>Every name that it creates on the machine contains this process's id. Leftovers of a dead
  * process are removed by the next process that opens an injector.
  */

@@ -2,9 +2,7 @@ package io.seatkeeper.testbed.faults;
 
 import java.io.IOException;
 
-/**
- * A suspended process. Simulates a pause caused by swapping or by migrating a virtual machine.
- */
+/** A suspended process. Simulates a pause caused by swapping or by migrating a virtual machine. */
 public final class PausedProcess implements AutoCloseable {
   private final long pid;
 

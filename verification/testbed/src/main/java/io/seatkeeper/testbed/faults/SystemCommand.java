@@ -11,9 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/**
- * Runs a short operating system command to completion.
- */
+/** Runs a short operating system command to completion. */
 final class SystemCommand {
   private static final String[] USUAL_FOLDERS = {"/usr/sbin", "/sbin", "/usr/bin", "/bin"};
   private static final long END_SECONDS = 20;

@@ -19,9 +19,8 @@ import java.util.zip.CRC32C;
  * Simulates a torn write after a power cut at the tail of a stopped node's log: the last complete
  * entry is followed by one whose sectors reached the disk only in part.
  *
- *
- * <p>Such an entry was never acknowledged, because a node acknowledges an entry only after the
- * disk has confirmed all of it. Earlier entries are left unchanged.
+ * <p>Such an entry was never acknowledged, because a node acknowledges an entry only after the disk
+ * has confirmed all of it. Earlier entries are left unchanged.
  */
 public final class TornWriteInjector {
   private static final byte[] HEADER = "RaftLog1".getBytes(US_ASCII);

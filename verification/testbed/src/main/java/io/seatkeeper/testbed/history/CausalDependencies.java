@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
  * Determines what each read with a causal token must show: everything that its client, or the
  * client that received the token, had been told by then.
  *
- *
  * <p>A response without a causal token belongs to no client's session, because no read can ask for
  * a state at least as new.
  */

@@ -5,9 +5,7 @@ import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
 
-/**
- * Orders reads with causal tokens after the operations that they must show.
- */
+/** Orders reads with causal tokens after the operations that they must show. */
 final class CausalOrdering {
   private CausalOrdering() {}
 

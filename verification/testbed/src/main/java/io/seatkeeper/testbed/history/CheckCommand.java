@@ -9,16 +9,17 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/**
- * Checks recorded client histories for linearizability and session guarantees.
- */
+/** Checks recorded client histories for linearizability and session guarantees. */
 @Command(
     name = "check",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Checks histories written by 'onsale --history'. Decides, object by object, whether one order of events explains every response (linearizability), and whether reads with a causal token showed everything that their client already knew.",
-      "Each conflict is reported with both facts and their line numbers. An undecided object counts as a failure."
+      "Checks histories written by 'onsale --history'. Decides, object by object, whether one order"
+          + " of events explains every response (linearizability), and whether reads with a causal"
+          + " token showed everything that their client already knew.",
+      "Each conflict is reported with both facts and their line numbers. An undecided object counts"
+          + " as a failure."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {

@@ -1,8 +1,6 @@
 package io.seatkeeper.testbed.history;
 
-/**
- * Thrown when a history cannot be checked: the file is unreadable, incomplete or not a history.
- */
+/** Thrown when a history cannot be checked: the file is unreadable, incomplete or not a history. */
 public final class HistoryException extends Exception {
   private static final long serialVersionUID = 1L;
 

@@ -141,7 +141,8 @@ record HistoryFile(
                 + " did.");
       }
       if (reader.readLine() != null) {
-        throw new HistoryException(path + " continues after its last line. Pass each history as a separate file.");
+        throw new HistoryException(
+            path + " continues after its last line. Pass each history as a separate file.");
       }
     }
 

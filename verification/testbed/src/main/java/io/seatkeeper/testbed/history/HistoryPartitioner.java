@@ -12,9 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/**
- * Partitions a history by object.
- */
+/** Partitions a history by object. */
 final class HistoryPartitioner {
   private final HistoryFile file;
   private final TokenLifetimes lifetimes;

@@ -7,12 +7,11 @@ import java.util.List;
 /**
  * Bounds on when a hold expires, measured by the clients' clock.
  *
- *
- * <p>Deadlines are in the log's elapsed time, which follows the leader's monotonic clock and
- * stalls while there is no leader. Apart from clock drift, it never runs faster than the clients'
- * clock, so a hold cannot expire until its remaining time has passed since its request was sent.
- * How much slower it ran is unknown: a period in which no change was acknowledged promptly may
- * have had no leader, and is not counted.
+ * <p>Deadlines are in the log's elapsed time, which follows the leader's monotonic clock and stalls
+ * while there is no leader. Apart from clock drift, it never runs faster than the clients' clock,
+ * so a hold cannot expire until its remaining time has passed since its request was sent. How much
+ * slower it ran is unknown: a period in which no change was acknowledged promptly may have had no
+ * leader, and is not counted.
  */
 final class HoldExpiryBounds {
   /** Two clocks differ by at most one part in so many. */

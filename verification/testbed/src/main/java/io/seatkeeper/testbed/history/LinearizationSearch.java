@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  * algorithm with Lowe's refinement, which never revisits the same set of operations with the same
  * state.
  *
- *
  * <p>Each operation takes effect between its start and its end. An operation that must have
  * happened by a given moment precedes everything that started after it. Reads with a causal token
  * follow what their token stands for, and precede whatever started after they ended. Observations

@@ -12,9 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Collects the part of a history that concerns one object.
- */
+/** Collects the part of a history that concerns one object. */
 final class ObjectHistoryBuilder {
   /** The first numbers are the phantom's and the stranger's. */
   private static final int FIRST_NUMBER = 2;

@@ -9,9 +9,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Checks the history of one object and, if the check fails, finds the conflicting operations.
- */
+/** Checks the history of one object and, if the check fails, finds the conflicting operations. */
 final class ObjectHistoryCheck {
   /** Into so many parts a history is cut that is too long to be decided as a whole. */
   private static final int PARTS = 8;

@@ -4,9 +4,8 @@ import io.seatkeeper.testbed.history.ObjectObservation.Share;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of one object at one moment: the quantity that each owner has held or booked. A seat
- * is treated as an area of capacity one.
- *
+ * The state of one object at one moment: the quantity that each owner has held or booked. A seat is
+ * treated as an area of capacity one.
  *
  * <p>Applied operations can be undone in reverse order.
  */

@@ -1,8 +1,8 @@
 package io.seatkeeper.testbed.history;
 
 /**
- * Chooses which operation to try first in order to enable the operation that ends first. It
- * affects only the duration of a search, never its result.
+ * Chooses which operation to try first in order to enable the operation that ends first. It affects
+ * only the duration of a search, never its result.
  */
 final class SearchHeuristic {
   /** The rank of what hardly ever helps. */

@@ -6,9 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Checks a hold token across all objects: it must end only once, and not too early.
- */
+/** Checks a hold token across all objects: it must end only once, and not too early. */
 final class TokenExpiryCheck {
   private final TokenLifetimes lives;
   private final ViolationFormatter violationFormatter;

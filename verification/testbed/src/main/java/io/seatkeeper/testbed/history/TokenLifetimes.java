@@ -7,9 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * The lifetime of each hold token in a history, across all objects.
- */
+/** The lifetime of each hold token in a history, across all objects. */
 final class TokenLifetimes {
   private final Map<String, Life> lives = new HashMap<>();
   private long firstWildcardMicros = ObjectOperation.NEVER;

@@ -6,9 +6,7 @@ import java.util.Map;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Formats the facts of a history as human-readable text, each with its line number.
- */
+/** Formats the facts of a history as human-readable text, each with its line number. */
 final class ViolationFormatter {
   private static final int TOKEN_CHARACTERS = 16;
 

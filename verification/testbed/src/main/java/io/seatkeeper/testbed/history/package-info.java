@@ -3,7 +3,6 @@
  * responses (linearizability), and that every client saw its own changes and never an older state
  * than before.
  *
- *
  * <p>It knows only what {@code docs/internals/testing.md} says about the server: the format of the
  * history, and the meaning of holding, booking and releasing.
  */

@@ -3,9 +3,7 @@ package io.seatkeeper.testbed.load;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * A task that runs on its own daemon thread.
- */
+/** A task that runs on its own daemon thread. */
 final class BackgroundTask {
   private BackgroundTask() {}
 

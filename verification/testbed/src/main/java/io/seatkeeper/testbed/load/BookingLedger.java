@@ -4,9 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/**
- * A record of every booking request and the server's response to it.
- */
+/** A record of every booking request and the server's response to it. */
 final class BookingLedger {
   private final Map<String, Entry> entries = new ConcurrentHashMap<>();
 

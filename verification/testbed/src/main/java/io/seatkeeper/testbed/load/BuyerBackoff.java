@@ -3,9 +3,9 @@ package io.seatkeeper.testbed.load;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A simulated buyer's wait before a retry. The buyer waits as long as the server asked and gives
- * up their slot meanwhile, so that others can shop. If the hold token would expire during the
- * wait, the buyer stays away for that long and then starts again, like someone reloading the page.
+ * A simulated buyer's wait before a retry. The buyer waits as long as the server asked and gives up
+ * their slot meanwhile, so that others can shop. If the hold token would expire during the wait,
+ * the buyer stays away for that long and then starts again, like someone reloading the page.
  */
 final class BuyerBackoff implements RetryingCaller.Pause {
   private final BuyerPacer buyerPacer;

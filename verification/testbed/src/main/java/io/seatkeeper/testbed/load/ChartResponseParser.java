@@ -7,9 +7,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 
-/**
- * Parses the response to {@code GET /v1/events/{event}/chart}.
- */
+/** Parses the response to {@code GET /v1/events/{event}/chart}. */
 final class ChartResponseParser {
   private static final int KIND = 0x03;
   private static final int AREA = 3;

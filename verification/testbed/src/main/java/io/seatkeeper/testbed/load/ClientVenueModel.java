@@ -10,7 +10,6 @@ import java.util.stream.IntStream;
 /**
  * The simulated buyers' model of a venue: its objects, which are adjacent, and how good they are.
  *
- *
  * <p>Objects are numbered as in the map responses.
  */
 final class ClientVenueModel {

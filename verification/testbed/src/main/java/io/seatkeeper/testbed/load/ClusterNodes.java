@@ -6,9 +6,7 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * The nodes of one cluster, and a client's authenticated access to them.
- */
+/** The nodes of one cluster, and a client's authenticated access to them. */
 final class ClusterNodes {
   private final List<NodeEndpointHealth> nodes;
   private final String key;

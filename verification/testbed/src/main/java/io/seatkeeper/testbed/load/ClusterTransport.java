@@ -2,9 +2,7 @@ package io.seatkeeper.testbed.load;
 
 import java.io.IOException;
 
-/**
- * The transport for requests to the nodes of one cluster.
- */
+/** The transport for requests to the nodes of one cluster. */
 @FunctionalInterface
 interface ClusterTransport {
   /**

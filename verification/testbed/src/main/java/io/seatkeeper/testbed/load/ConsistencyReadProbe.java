@@ -11,8 +11,8 @@ import java.util.SplittableRandom;
 
 /**
  * One buyer's reads of single objects, recorded in the history. They test that a read with the
- * buyer's causal token shows the buyer's own changes, and that a strongly consistent read shows
- * the current state. No reads are made unless a history is recorded.
+ * buyer's causal token shows the buyer's own changes, and that a strongly consistent read shows the
+ * current state. No reads are made unless a history is recorded.
  */
 final class ConsistencyReadProbe {
   private static final int SESSION_PERCENT = 12;

@@ -9,7 +9,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * One keep-alive connection to a cluster, opened on first use and used by one caller at a time.
  *
- *
  * <p>It has a preferred node. While that node is being avoided, it uses the next healthy one, and
  * switches back afterwards.
  */

@@ -14,9 +14,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Puts a seating chart on sale over HTTP, as an organiser would.
- */
+/** Puts a seating chart on sale over HTTP, as an organiser would. */
 public final class EventSetup implements AutoCloseable {
   private static final int FAULTS_TOLD = 10;
 

@@ -23,7 +23,6 @@ import org.jspecify.annotations.Nullable;
  * Writes each buyer's requests and responses to a file as JSON lines. {@code
  * docs/internals/testing.md} describes the format.
  *
- *
  * <p>A recorder without a file discards everything. Buyers block when the disk cannot keep up.
  */
 final class HistoryRecorder implements AutoCloseable {

@@ -16,8 +16,8 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures a node's throughput. Each connection holds and releases its own two seats as fast as
- * the node responds, so there are no conflicts or rejections.
+ * Measures a node's throughput. Each connection holds and releases its own two seats as fast as the
+ * node responds, so there are no conflicts or rejections.
  */
 public final class HoldBench {
   private static final long LONGEST_MICROS = TimeUnit.MINUTES.toMicros(1);

@@ -17,7 +17,6 @@ import java.util.Locale;
 /**
  * One keep-alive HTTP/1.1 connection, used by one thread at a time.
  *
- *
  * <p>Supports only what the server uses: fixed-length or chunked bodies, with no trailers, no
  * compression (none is requested) and no upgrade.
  */

@@ -4,9 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.List;
 
-/**
- * An event on sale in an overload test, whose seats are sold in adjacent pairs.
- */
+/** An event on sale in an overload test, whose seats are sold in adjacent pairs. */
 final class LoadEvent {
   private final String event;
   private final byte[] path;

@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
  * An unlimited supply of seats. When one event is nearly sold out, the next goes on sale in the
  * same venue, so a sale of individual seats can be measured for any length of time.
  *
- *
  * <p>One thread takes seats while another puts events on sale.
  */
 final class LoadEventSupply implements AutoCloseable {

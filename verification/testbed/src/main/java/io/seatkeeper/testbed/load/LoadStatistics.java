@@ -9,9 +9,7 @@ import java.util.concurrent.atomic.LongAdder;
 import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
 
-/**
- * The counters and latencies of one run, updated by all buyers.
- */
+/** The counters and latencies of one run, updated by all buyers. */
 final class LoadStatistics {
   private static final long LONGEST_MICROS = TimeUnit.HOURS.toMicros(1);
 

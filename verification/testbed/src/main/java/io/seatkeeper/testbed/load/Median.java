@@ -3,9 +3,7 @@ package io.seatkeeper.testbed.load;
 import java.util.Arrays;
 import java.util.List;
 
-/**
- * The median of measured values, which a single outlier does not affect.
- */
+/** The median of measured values, which a single outlier does not affect. */
 public final class Median {
   private Median() {}
 

@@ -10,7 +10,6 @@ import java.util.concurrent.ExecutionException;
 /**
  * Concurrent load runs against several events, with combined results.
  *
- *
  * <p>Any thread may read the progress or stop the runs.
  */
 public final class MultiEventLoadRun implements AutoCloseable {

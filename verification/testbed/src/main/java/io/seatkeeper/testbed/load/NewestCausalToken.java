@@ -7,7 +7,6 @@ import io.seatkeeper.replication.CausalTokenException;
  * The newest causal token seen in any response for one event, for reads that must not return an
  * older state.
  *
- *
  * <p>A sequential client sends the last token it received and can treat it as opaque. Here many
  * requests run concurrently and the last token to arrive may not be the newest, so tokens are
  * compared.

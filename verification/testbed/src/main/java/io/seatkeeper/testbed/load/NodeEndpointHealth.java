@@ -7,7 +7,6 @@ import java.util.concurrent.TimeUnit;
 /**
  * A target node and its health.
  *
- *
  * <p>A node that is unreachable, or whose connection broke, is avoided for a backoff period that
  * grows while it keeps failing. When one connection breaks, the node's others have most likely
  * broken too; they are identified by their generation number.

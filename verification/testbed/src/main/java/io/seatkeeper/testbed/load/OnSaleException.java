@@ -1,8 +1,6 @@
 package io.seatkeeper.testbed.load;
 
-/**
- * Thrown when a run cannot start. The one-line message gives the reason and the remedy.
- */
+/** Thrown when a run cannot start. The one-line message gives the reason and the remedy. */
 public final class OnSaleException extends Exception {
   private static final long serialVersionUID = 1L;
 

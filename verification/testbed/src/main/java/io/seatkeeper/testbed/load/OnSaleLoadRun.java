@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * A load run of simulated buyers against one event, followed by client-side verification.
  *
- *
  * <p>{@link #open} loads the venue and {@link #run} sells it. Any thread may read the progress or
  * stop the run.
  */
@@ -96,7 +95,8 @@ public final class OnSaleLoadRun implements AutoCloseable {
           "Simulated fans need the secret key of a test workspace: it begins with sk_test_.");
     }
     if (!options.event().matches("[a-z0-9._-]{1,130}")) {
-      throw new OnSaleException("'" + options.event() + "' is not a valid event key. Check its spelling.");
+      throw new OnSaleException(
+          "'" + options.event() + "' is not a valid event key. Check its spelling.");
     }
     try {
       return new OnSaleLoadRun(

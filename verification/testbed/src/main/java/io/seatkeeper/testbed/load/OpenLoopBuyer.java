@@ -2,9 +2,7 @@ package io.seatkeeper.testbed.load;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * A simulated buyer of two seats, and their progress through the purchase.
- */
+/** A simulated buyer of two seats, and their progress through the purchase. */
 final class OpenLoopBuyer {
   private static final byte[] NONE = {};
 

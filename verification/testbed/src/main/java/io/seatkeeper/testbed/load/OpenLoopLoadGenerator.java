@@ -14,16 +14,13 @@ import java.util.concurrent.TimeUnit;
  * An open-loop load generator: buyers of two seats each arrive at a set rate regardless of the
  * node's responses, because real buyers do not stay away when a shop is slow.
  *
- *
  * <p>Each gets a hold token, holds two seats, thinks briefly, books them and leaves. A rejected
  * buyer retries as the shop's page does, and gives up after {@value #MAX_REFUSALS} consecutive
  * rejections.
  *
- *
  * <p>A request occupies a connection until its response arrives. When all connections are busy,
  * buyers queue in FIFO order behind those already admitted by the node, whose browsers would have
  * kept their connections. Latency is measured from the intended send time.
- *
  *
  * <p>Everything runs on the calling thread.
  */

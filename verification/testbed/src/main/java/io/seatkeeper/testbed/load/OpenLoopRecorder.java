@@ -5,9 +5,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 
-/**
- * Records the statistics of one interval of a sale.
- */
+/** Records the statistics of one interval of a sale. */
 final class OpenLoopRecorder {
   private static final long LONGEST_MICROS = TimeUnit.MINUTES.toMicros(2);
   private static final int SEATS = 2;

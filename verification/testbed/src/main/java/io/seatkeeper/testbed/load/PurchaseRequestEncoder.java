@@ -5,9 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 
-/**
- * Encodes the three requests of a purchase into one buffer from precomputed parts.
- */
+/** Encodes the three requests of a purchase into one buffer from precomputed parts. */
 final class PurchaseRequestEncoder {
   private static final int MAX_BYTES = 8 * 1024;
   private static final int NUMBER_DIGITS = 10;

@@ -9,9 +9,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Polls the queue of an event's waiting room on one thread, on behalf of all buyers.
- */
+/** Polls the queue of an event's waiting room on one thread, on behalf of all buyers. */
 final class QueuePoller implements AutoCloseable {
   private static final long LOOK_MILLIS = 500;
   private static final int OK = 200;

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * Parses the responses of one protocol. A thread reuses one instance for all its responses,
- * because tens of thousands arrive per second.
+ * Parses the responses of one protocol. A thread reuses one instance for all its responses, because
+ * tens of thousands arrive per second.
  */
 public interface ResponseParser {
   /** Room for the rest of an answer that begins so. */

@@ -8,8 +8,8 @@ import java.util.function.DoubleSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends a request until its outcome is known. After a 503, a 504 or a broken connection, it
- * retries on the next node with the same idempotency key.
+ * Sends a request until its outcome is known. After a 503, a 504 or a broken connection, it retries
+ * on the next node with the same idempotency key.
  */
 final class RetryingCaller {
   private final ClusterTransport transport;

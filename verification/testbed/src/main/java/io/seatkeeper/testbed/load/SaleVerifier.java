@@ -9,9 +9,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Client-side verification of a sale: compares the responses that buyers received with the
- * server's final state.
- *
+ * Client-side verification of a sale: compares the responses that buyers received with the server's
+ * final state.
  *
  * <p>Buyers never release what they have booked, so every acknowledged booking must still exist,
  * and no object may ever have been acknowledged to two orders.

@@ -4,9 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/**
- * Picks places from the map as a buyer would by hand.
- */
+/** Picks places from the map as a buyer would by hand. */
 final class SeatChooser {
   private static final int LOOKS = 4;
 

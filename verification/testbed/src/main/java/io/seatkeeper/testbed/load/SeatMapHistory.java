@@ -6,8 +6,8 @@ import java.util.Arrays;
 
 /**
  * Records one live map watcher's reads in the history. Each map is recorded as a delta from the
- * previous one, and the first as a delta from an empty venue. The watcher sends the causal token
- * of its last map.
+ * previous one, and the first as a delta from an empty venue. The watcher sends the causal token of
+ * its last map.
  */
 final class SeatMapHistory {
   /** The watcher's number among the fans. */

@@ -7,7 +7,6 @@ import java.util.concurrent.TimeUnit;
 /**
  * Polls the live map and shares one view of it among all buyers.
  *
- *
  * <p>A poll that finds no changes costs the server only an empty response. Nodes are polled in
  * turn, and stale responses from a lagging node are ignored.
  */

@@ -10,7 +10,6 @@ import java.util.Map;
 /**
  * A snapshot of the live map, shared by all buyers.
  *
- *
  * <p>Seats, tables and booths count as 1, and areas by their quantities.
  */
 final class SeatMapSnapshot {

@@ -13,8 +13,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Simulates thousands of browsers with an event's map open, each receiving the live feed on its
- * own connection. One thread serves all of them.
+ * Simulates thousands of browsers with an event's map open, each receiving the live feed on its own
+ * connection. One thread serves all of them.
  */
 public final class SimulatedMapWatchers implements AutoCloseable {
   private static final String CHANGED = "event: changes\ndata: {\"version\":";

@@ -4,9 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.HexFormat;
 
-/**
- * The short name that identifies a hold token in reads made with the secret key.
- */
+/** The short name that identifies a hold token in reads made with the secret key. */
 final class TokenName {
   private static final int NUMBER_AT = 1;
 

@@ -6,17 +6,19 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/**
- * Simulates a big on-sale with a waiting room.
- */
+/** Simulates a big on-sale with a waiting room. */
 @Command(
     name = "night",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Simulates a big on-sale in memory: people join a waiting room for an hour, get their positions in a draw, are admitted, and buy until the event sells out.",
-      "A fifth of them leave. The leader crashes every two minutes, and the voters' clocks are skewed. The engine and the admission control are a node's real code.",
-      "Simulated pages poll the queue like the real page, and a quarter of the people have a second device. The report names the machine that would be overloaded first, with and without a CDN; the simulation continues as if none were. The last line of output is JSON."
+      "Simulates a big on-sale in memory: people join a waiting room for an hour, get their"
+          + " positions in a draw, are admitted, and buy until the event sells out.",
+      "A fifth of them leave. The leader crashes every two minutes, and the voters' clocks are"
+          + " skewed. The engine and the admission control are a node's real code.",
+      "Simulated pages poll the queue like the real page, and a quarter of the people have a second"
+          + " device. The report names the machine that would be overloaded first, with and without"
+          + " a CDN; the simulation continues as if none were. The last line of output is JSON."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
@@ -41,7 +43,8 @@ public final class NightCommand implements Callable<Integer> {
       names = "--answers",
       paramLabel = "PER-SECOND",
       defaultValue = "1000",
-      description = "Requests from admitted visitors that the cluster can serve (default: ${DEFAULT-VALUE}).")
+      description =
+          "Requests from admitted visitors that the cluster can serve (default: ${DEFAULT-VALUE}).")
   private int answers;
 
   @Option(
@@ -53,7 +56,8 @@ public final class NightCommand implements Callable<Integer> {
   @Option(
       names = "--looks",
       paramLabel = "PER-SECOND",
-      description = "Queue polls that one node can serve; see 'bench line' (default: ${DEFAULT-VALUE}).")
+      description =
+          "Queue polls that one node can serve; see 'bench line' (default: ${DEFAULT-VALUE}).")
   private int looks = ClusterCapacityModel.USUAL.looks();
 
   @Option(
@@ -65,7 +69,8 @@ public final class NightCommand implements Callable<Integer> {
   @Option(
       names = "--handshakes",
       paramLabel = "PER-SECOND",
-      description = "TLS handshakes that one node can perform (default: ${DEFAULT-VALUE}, an assumption).")
+      description =
+          "TLS handshakes that one node can perform (default: ${DEFAULT-VALUE}, an assumption).")
   private int handshakes = ClusterCapacityModel.USUAL.handshakes();
 
   @Option(
@@ -80,7 +85,10 @@ public final class NightCommand implements Callable<Integer> {
       description = "Payments that the provider accepts (default: ${DEFAULT-VALUE}).")
   private int payments = ClusterCapacityModel.USUAL.payments();
 
-  @Option(names = "--seed", defaultValue = "1", description = "Random seed. The same seed reproduces the same run.")
+  @Option(
+      names = "--seed",
+      defaultValue = "1",
+      description = "Random seed. The same seed reproduces the same run.")
   private long seed;
 
   @Override

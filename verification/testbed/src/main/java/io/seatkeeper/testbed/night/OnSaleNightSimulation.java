@@ -19,9 +19,9 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
 /**
- * Simulates one on-sale, from the opening of the waiting room until the event sells out. The
- * engine and the admission control are a node's real code; people, network and machines are
- * simulated. The leader crashes every two minutes, and the voters' clocks are skewed.
+ * Simulates one on-sale, from the opening of the waiting room until the event sells out. The engine
+ * and the admission control are a node's real code; people, network and machines are simulated. The
+ * leader crashes every two minutes, and the voters' clocks are skewed.
  */
 final class OnSaleNightSimulation {
   private static final long TICK_MILLIS = 250;

@@ -18,8 +18,8 @@ import java.util.function.LongSupplier;
 
 /**
  * Injects faults into nodes one at a time and waits for the cluster to recover, so that at most a
- * minority is ever down. After a machine is replaced, it relies only on the nodes' readiness
- * check, as operators and platforms do.
+ * minority is ever down. After a machine is replaced, it relies only on the nodes' readiness check,
+ * as operators and platforms do.
  */
 final class FaultInjector {
   /** Longer than a start, a join and a repair take on a busy machine. */

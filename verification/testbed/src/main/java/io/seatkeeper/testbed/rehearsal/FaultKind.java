@@ -6,9 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/**
- * A kind of fault that users can select, with its variants.
- */
+/** A kind of fault that users can select, with its variants. */
 public enum FaultKind {
   /** A node's process dies at once. */
   KILL,

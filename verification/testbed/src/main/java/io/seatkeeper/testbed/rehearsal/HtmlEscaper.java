@@ -1,8 +1,6 @@
 package io.seatkeeper.testbed.rehearsal;
 
-/**
- * Escapes text for HTML.
- */
+/** Escapes text for HTML. */
 final class HtmlEscaper {
   private HtmlEscaper() {}
 

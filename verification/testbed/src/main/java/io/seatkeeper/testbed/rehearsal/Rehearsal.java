@@ -21,9 +21,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One sale on a cluster under fault injection, and the verification afterwards.
- */
+/** One sale on a cluster under fault injection, and the verification afterwards. */
 public final class Rehearsal {
   private static final String EVENT = "rehearsal";
   private static final int MAX_CONNECTIONS = 96;

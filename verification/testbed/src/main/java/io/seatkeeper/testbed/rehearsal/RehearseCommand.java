@@ -25,17 +25,20 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/**
- * Rehearses an on-sale under fault injection, on a cluster that it starts.
- */
+/** Rehearses an on-sale under fault injection, on a cluster that it starts. */
 @Command(
     name = "rehearse",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Starts a cluster on this machine and runs a sale while injecting seeded faults into its nodes, one at a time: killed and paused processes, network partitions, wall clock jumps, full disks, lost data directories, torn log writes and replaced machines. At most a minority of the nodes is down at any time.",
-      "With --faults payment, buyers also pay by card through a fake Stripe that misbehaves, and nodes are killed as well.",
-      "Then verifies the sale from the client side, compares the nodes' states and checks every buyer's history. See docs/internals/testing.md for details.",
+      "Starts a cluster on this machine and runs a sale while injecting seeded faults into its"
+          + " nodes, one at a time: killed and paused processes, network partitions, wall clock"
+          + " jumps, full disks, lost data directories, torn log writes and replaced machines. At"
+          + " most a minority of the nodes is down at any time.",
+      "With --faults payment, buyers also pay by card through a fake Stripe that misbehaves, and"
+          + " nodes are killed as well.",
+      "Then verifies the sale from the client side, compares the nodes' states and checks every"
+          + " buyer's history. See docs/internals/testing.md for details.",
       "Faults that this machine or user cannot inject are skipped and reported."
     },
     exitCodeListHeading = "%nExit codes:%n",
@@ -61,7 +64,8 @@ public final class RehearseCommand implements Callable<Integer> {
       names = "--least-faults",
       paramLabel = "NUMBER",
       description =
-          "Extends the sale by up to a minute until this many faults have been injected. Slow machines need more time per fault.")
+          "Extends the sale by up to a minute until this many faults have been injected. Slow"
+              + " machines need more time per fault.")
   private int leastFaults;
 
   @Option(
@@ -80,7 +84,8 @@ public final class RehearseCommand implements Callable<Integer> {
       split = ",",
       paramLabel = "KIND",
       description =
-          "Kinds of fault: kill, pause, cut, clock, disk, replace (default: all of these), and payment, which cannot be combined with cut.")
+          "Kinds of fault: kill, pause, cut, clock, disk, replace (default: all of these), and"
+              + " payment, which cannot be combined with cut.")
   private List<String> faults = List.of();
 
   @Option(names = "--waiting-room", description = "Sends all buyers through a waiting room.")
@@ -96,21 +101,24 @@ public final class RehearseCommand implements Callable<Integer> {
       names = "--report",
       paramLabel = "FILE",
       description =
-          "Writes the report as an HTML page (default: rehearsal.html next to the JSON file; none without --json).")
+          "Writes the report as an HTML page (default: rehearsal.html next to the JSON file; none"
+              + " without --json).")
   private @Nullable Path report;
 
   @Option(
       names = "--data",
       paramLabel = "DIR",
       description =
-          "Empty directory in which to keep the nodes' logs and the history (default: a temporary directory).")
+          "Empty directory in which to keep the nodes' logs and the history (default: a temporary"
+              + " directory).")
   private @Nullable Path data;
 
   @Option(
       names = "--upgrade-from",
       paramLabel = "JAR",
       description = {
-        "Starts with another build and upgrades the cluster to this one during the sale, as 'admin upgrade' does. No faults are injected unless --faults names some.",
+        "Starts with another build and upgrades the cluster to this one during the sale, as 'admin"
+            + " upgrade' does. No faults are injected unless --faults names some.",
         "Set --seconds high enough for the upgrade to finish."
       })
   private @Nullable Path upgradeFrom;
@@ -125,7 +133,8 @@ public final class RehearseCommand implements Callable<Integer> {
       names = "--classes",
       paramLabel = "DIR",
       description =
-          "Classes that override the nodes' own. A rehearsal with a broken engine shows that rehearsals can fail.")
+          "Classes that override the nodes' own. A rehearsal with a broken engine shows that"
+              + " rehearsals can fail.")
   private @Nullable Path classes;
 
   @Override
@@ -161,7 +170,8 @@ public final class RehearseCommand implements Callable<Integer> {
       if (kinds.contains(FaultKind.CUT)) {
         throw new CommandException(
             ExitCode.USAGE,
-            "The cut fault puts nodes in an isolated network, where they cannot reach the fake payment provider. Choose either cut or payment.");
+            "The cut fault puts nodes in an isolated network, where they cannot reach the fake"
+                + " payment provider. Choose either cut or payment.");
       }
       kinds.add(FaultKind.KILL);
     }

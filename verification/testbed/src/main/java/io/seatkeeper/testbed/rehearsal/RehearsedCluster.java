@@ -23,9 +23,7 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/**
- * A local cluster as the target of a rehearsal.
- */
+/** A local cluster as the target of a rehearsal. */
 final class RehearsedCluster implements RehearsalTarget, ShutdownCleanup.Part {
   private static final String SHARD = "main";
   private static final int MAX_VOTERS = 3;

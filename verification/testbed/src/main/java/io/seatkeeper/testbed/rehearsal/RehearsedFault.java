@@ -1,8 +1,8 @@
 package io.seatkeeper.testbed.rehearsal;
 
 /**
- * A planned fault: its type, target node and duration. The cluster decides which node leads at
- * that moment, so a seed reproduces the faults but not the whole run.
+ * A planned fault: its type, target node and duration. The cluster decides which node leads at that
+ * moment, so a seed reproduces the faults but not the whole run.
  *
  * @param atLeader whether it befalls whoever leads; otherwise somebody else
  * @param choice draws among those that it may befall, and what else there is to choose

@@ -16,9 +16,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An upgrade during a rehearsal, performed as {@code admin upgrade} does it.
- */
+/** An upgrade during a rehearsal, performed as {@code admin upgrade} does it. */
 final class RehearsedUpgrade implements Rehearsal.Undertaking {
   private static final long READY_MILLIS = 90_000;
   private static final long WATCH_MILLIS = 3_000;

@@ -5,9 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-/**
- * An SVG chart of sales, latency and faults on one timeline.
- */
+/** An SVG chart of sales, latency and faults on one timeline. */
 final class TimelineSvgChart {
   private static final int WIDTH = 1000;
   private static final int LEFT = 56;

@@ -6,9 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A PaymentIntent in the fake Stripe. Guarded by its account's lock.
- */
+/** A PaymentIntent in the fake Stripe. Guarded by its account's lock. */
 final class FakePaymentIntent {
   final String id;
   final long amount;

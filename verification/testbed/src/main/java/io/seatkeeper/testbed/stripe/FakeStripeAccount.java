@@ -19,9 +19,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An account in the fake Stripe: its payments and their allowed state transitions.
- */
+/** An account in the fake Stripe: its payments and their allowed state transitions. */
 final class FakeStripeAccount {
   private static final Pattern STATUS = Pattern.compile("status:'(\\w+)'");
   private static final Pattern NOTED = Pattern.compile("metadata\\['(\\w+)']:'([^']*)'");

@@ -2,9 +2,7 @@ package io.seatkeeper.testbed.stripe;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * The Stripe test cards that the fake supports.
- */
+/** The Stripe test cards that the fake supports. */
 public enum FakeStripeCard {
   GOOD("4242424242424242"),
   DECLINED("4000000000000002"),

@@ -18,9 +18,7 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The events of an account, stored for retrieval and delivered to a webhook.
- */
+/** The events of an account, stored for retrieval and delivered to a webhook. */
 final class FakeStripeEvents {
   private static final int PAGE = 100;
 

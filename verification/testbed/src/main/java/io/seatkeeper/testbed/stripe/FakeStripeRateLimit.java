@@ -4,9 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;
 
-/**
- * An account's per-second rate limit for each kind of call.
- */
+/** An account's per-second rate limit for each kind of call. */
 final class FakeStripeRateLimit {
   private static final long SECOND_NANOS = 1_000_000_000;
 

@@ -9,9 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A response of the fake Stripe: a status and an object to serialise as JSON.
- */
+/** A response of the fake Stripe: a status and an object to serialise as JSON. */
 record FakeStripeResponse(int status, Map<String, @Nullable Object> body) {
   private static final JsonFactory JSON = new JsonFactory();
 

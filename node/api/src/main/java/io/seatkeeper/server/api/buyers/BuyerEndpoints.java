@@ -149,7 +149,8 @@ public final class BuyerEndpoints {
           .thrown();
     }
     if (NormalizedText.hasControls(name)) {
-      throw Problem.of(ProblemCode.VALUE_INVALID, "Enter the name on one line, without control characters.")
+      throw Problem.of(
+              ProblemCode.VALUE_INVALID, "Enter the name on one line, without control characters.")
           .at("/name")
           .thrown();
     }

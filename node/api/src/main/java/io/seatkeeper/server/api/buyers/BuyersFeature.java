@@ -9,9 +9,7 @@ import io.seatkeeper.server.api.receipts.ReceiptsFeature;
 import io.seatkeeper.server.api.tickets.TicketsFeature;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 
-/**
- * The routes and tasks for buyers' personal data.
- */
+/** The routes and tasks for buyers' personal data. */
 public final class BuyersFeature extends ApiFeature {
   public BuyersFeature(
       ApiContext context,

@@ -66,7 +66,8 @@ public final class ConfirmationEndpoint {
             .isMailCode(metadata.group(), order, kept.buyer().mail(), code)) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
-              "This link does not match the order's email address. Use the link in the most recent email.")
+              "This link does not match the order's email address. Use the link in the most recent"
+                  + " email.")
           .at("/code")
           .thrown();
     }

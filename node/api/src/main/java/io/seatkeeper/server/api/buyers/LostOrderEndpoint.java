@@ -18,9 +18,7 @@ import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.ticketing.personaldata.MailAddress;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.Person;
 
-/**
- * Lets buyers request an email with links to their orders.
- */
+/** Lets buyers request an email with links to their orders. */
 public final class LostOrderEndpoint {
   /** So many addresses somebody may type in a minute: a whole school may be behind one network. */
   static final int MAX_ASKED = 10;

@@ -30,9 +30,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Exports all data stored about a person: names, addresses and orders.
- */
+/** Exports all data stored about a person: names, addresses and orders. */
 public final class PersonEndpoint {
   private static final JsonBody<Person> PERSON = JsonBody.of(Person.class);
   private static final JsonType<PersonsOrder> ORDER = Json.type(PersonsOrder.class);

@@ -8,9 +8,7 @@ import io.seatkeeper.server.json.ResponseSchema;
 import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.Receipts;
 import java.util.List;
 
-/**
- * The bodies of a personal data export, apart from names and addresses.
- */
+/** The bodies of a personal data export, apart from names and addresses. */
 public final class PersonExportBodies {
   private PersonExportBodies() {}
 
@@ -25,8 +23,7 @@ public final class PersonExportBodies {
       Order order,
       @ApiDoc("All payments captured for the order.") List<MadePayment> payments,
       Receipts receipts,
-      @ApiDoc("The check-in records of the order's tickets, oldest first.")
-          List<DoorNote> door) {}
+      @ApiDoc("The check-in records of the order's tickets, oldest first.") List<DoorNote> door) {}
 
   /** Money that was taken, in minor units. */
   @Json
@@ -42,9 +39,12 @@ public final class PersonExportBodies {
       @ApiDoc("The ticket's seat or standing area.") String label,
       @ApiDoc("The entrance.") String entrance,
       @ApiDoc("The time of the scan, by the scanner's clock.") String at,
-      @ApiDoc("Whether the ticket holder entered or left. `undone`: the previous step was a mistake.")
+      @ApiDoc(
+              "Whether the ticket holder entered or left. `undone`: the previous step was a"
+                  + " mistake.")
           @FieldLimits(words = {"in", "out", "undone"})
           String step,
-      @ApiDoc("Whether the person was admitted without a scan, or despite a rejection.") boolean byHand,
+      @ApiDoc("Whether the person was admitted without a scan, or despite a rejection.")
+          boolean byHand,
       @ApiDoc("Whether the scanner's clock was wrong.") boolean unsure) {}
 }

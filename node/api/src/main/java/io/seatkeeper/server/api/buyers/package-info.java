@@ -1,6 +1,4 @@
-/**
- * Buyer details of orders: submission, confirmation, search and erasure.
- */
+/** Buyer details of orders: submission, confirmation, search and erasure. */
 @NullMarked
 package io.seatkeeper.server.api.buyers;
 

@@ -17,9 +17,11 @@ public final class ChangeBodies {
       @ApiDoc("Stays the same when the change is delivered again. Use it to discard duplicates.")
           String id,
       @ApiDoc(
-              "The type of change, such as order.paid. docs/developers/shop-integration.md lists the types. Ignore types that you do not know.")
+              "The type of change, such as order.paid. docs/developers/shop-integration.md lists"
+                  + " the types. Ignore types that you do not know.")
           String type,
-      @ApiDoc(value = "The time of the change, by the node's clock.", format = "date-time") String timestamp,
+      @ApiDoc(value = "The time of the change, by the node's clock.", format = "date-time")
+          String timestamp,
       ChangeData data) {}
 
   /** What a change is about. */
@@ -28,7 +30,8 @@ public final class ChangeBodies {
   public record ChangeData(
       @ApiDoc("The event's key; the first event if the order spans several.") String event,
       @ApiDoc(
-              "Increases with each change to the event. Absent for scans and for changes to the event details.")
+              "Increases with each change to the event. Absent for scans and for changes to the"
+                  + " event details.")
           @Nullable Long version,
       @ApiDoc("The name of the secret key that made the request.") @Nullable String by,
       @ApiDoc("The order that changed, or that owns the seat.") @Nullable String order,
@@ -57,7 +60,9 @@ public final class ChangeBodies {
   @ResponseSchema
   public record ChangePage(
       @ApiDoc("The changes, oldest first.") List<WorkspaceChange> items,
-      @ApiDoc("Pass it as after to get the next changes. Always present, even when there are no items.")
+      @ApiDoc(
+              "Pass it as after to get the next changes. Always present, even when there are no"
+                  + " items.")
           String cursor,
       @ApiDoc("Whether more changes are available now.") boolean more) {}
 }

@@ -35,9 +35,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Endpoints that serve the change feed: paginated, by long polling, or as a stream.
- */
+/** Endpoints that serve the change feed: paginated, by long polling, or as a stream. */
 final class ChangeEndpoints implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ChangeEndpoints.class);
   private static final String EVENT_STREAM = "text/event-stream";
@@ -102,7 +100,8 @@ final class ChangeEndpoints implements AutoCloseable {
     if (!feed.knows(cursor)) {
       throw Problem.of(
               ProblemCode.CURSOR_FOREIGN,
-              "The cursor belongs to another cluster, or predates a restore from backup. Read from the start, without a cursor.")
+              "The cursor belongs to another cluster, or predates a restore from backup. Read from"
+                  + " the start, without a cursor.")
           .about("after")
           .thrown();
     }

@@ -88,7 +88,8 @@ record ChangeFeedCursor(long incarnation, List<Position> positions) {
     }
     throw Problem.of(
             ProblemCode.QUERY_INVALID,
-            "Invalid cursor. Send the unmodified cursor from an earlier response, the word now, or no cursor.")
+            "Invalid cursor. Send the unmodified cursor from an earlier response, the word now, or"
+                + " no cursor.")
         .about("after")
         .thrown();
   }

@@ -2,9 +2,7 @@ package io.seatkeeper.server.api.changes;
 
 import io.seatkeeper.core.state.EventView;
 
-/**
- * An event whose audit log feeds the change feed. It may be active, deleted or purged.
- */
+/** An event whose audit log feeds the change feed. It may be active, deleted or purged. */
 record ChangeFeedEvent(int number, String workspace, String key) {
   static ChangeFeedEvent of(EventView event) {
     return new ChangeFeedEvent(event.event(), event.workspace(), event.key());

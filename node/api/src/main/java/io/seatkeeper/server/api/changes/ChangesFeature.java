@@ -7,9 +7,7 @@ import io.seatkeeper.server.api.tickets.TicketsFeature;
 import io.seatkeeper.server.webhook.WebhookClient;
 import io.seatkeeper.server.webhook.WebhookUrlPolicy;
 
-/**
- * The change feed and webhooks.
- */
+/** The change feed and webhooks. */
 public final class ChangesFeature extends ApiFeature {
   private final WebhookEndpoints webhooks;
 

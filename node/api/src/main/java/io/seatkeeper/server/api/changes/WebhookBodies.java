@@ -8,9 +8,7 @@ import io.seatkeeper.server.json.ResponseSchema;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The request and response bodies of webhooks.
- */
+/** The request and response bodies of webhooks. */
 public final class WebhookBodies {
   private WebhookBodies() {}
 
@@ -18,17 +16,21 @@ public final class WebhookBodies {
   @Json
   @ApiDoc
   public record NewWebhook(
-      @ApiDoc("The URL that changes are posted to. Must use https, unless the configuration lists the host.")
+      @ApiDoc(
+              "The URL that changes are posted to. Must use https, unless the configuration lists"
+                  + " the host.")
           @FieldLimits(least = 1, most = 2000)
           String url,
       @ApiDoc(
-              "Change types such as order.paid, or order for all order changes. Defaults to all types except holds.")
+              "Change types such as order.paid, or order for all order changes. Defaults to all"
+                  + " types except holds.")
           @FieldLimits(most = 64, each = 32)
           @Nullable List<String> types,
       @ApiDoc("The keys of the events to receive changes for. Defaults to all events.")
           @FieldLimits(most = 100, each = 129)
           @Nullable List<String> events,
-      @ApiDoc("Whether delivery is paused. Changes are queued in the meantime.") @Nullable Boolean paused) {}
+      @ApiDoc("Whether delivery is paused. Changes are queued in the meantime.")
+          @Nullable Boolean paused) {}
 
   /** A webhook, and how its deliveries go. */
   @Json
@@ -39,9 +41,11 @@ public final class WebhookBodies {
       @ApiDoc("The subscribed change types; empty for all except holds.") List<String> types,
       @ApiDoc("The subscribed events; empty for all.") List<String> events,
       @ApiDoc("Whether delivery is paused.") boolean paused,
-      @ApiDoc("The signing secret. Verify signatures with any Standard Webhooks library.") String secret,
+      @ApiDoc("The signing secret. Verify signatures with any Standard Webhooks library.")
+          String secret,
       @ApiDoc(
-              "Pending deliveries, and the most recent abandoned and successful ones, newest first.")
+              "Pending deliveries, and the most recent abandoned and successful ones, newest"
+                  + " first.")
           List<Delivery> deliveries) {}
 
   /** The webhooks of a workspace. */
@@ -58,10 +62,14 @@ public final class WebhookBodies {
           String state,
       @ApiDoc("The number of delivery attempts.") int attempts,
       @ApiDoc("The HTTP status of the last attempt; 0 if there was no response.") int status,
-      @ApiDoc("Why there was no response: address, connection, certificate or silence; otherwise empty.")
+      @ApiDoc(
+              "Why there was no response: address, connection, certificate or silence; otherwise"
+                  + " empty.")
           String fault,
       @ApiDoc(value = "The time of the last attempt.", format = "date-time") String triedAt,
-      @ApiDoc(value = "The time of the next attempt, while the delivery is pending.", format = "date-time")
+      @ApiDoc(
+              value = "The time of the next attempt, while the delivery is pending.",
+              format = "date-time")
           @Nullable String nextAt) {}
 
   /** A delivery to be made once more. */
@@ -69,7 +77,8 @@ public final class WebhookBodies {
   @ApiDoc
   public record Redelivery(
       @ApiDoc(
-              "The id of a change among the webhook's deliveries. If omitted, sends a message of type test, which is not stored.")
+              "The id of a change among the webhook's deliveries. If omitted, sends a message of"
+                  + " type test, which is not stored.")
           @FieldLimits(least = 1, most = 64)
           @Nullable String change) {}
 }

@@ -24,9 +24,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/**
- * Delivers one webhook's changes in a loop while this node leads the catalogue.
- */
+/** Delivers one webhook's changes in a loop while this node leads the catalogue. */
 final class WebhookDeliveryLoop {
   /** A cursor that only passed what nobody wants is worth an entry in the log that seldom. */
   private static final long STORE_EVERY_MILLIS = Duration.ofMinutes(10).toMillis();

@@ -34,9 +34,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
 
-/**
- * Endpoints that create, read, test and delete webhooks.
- */
+/** Endpoints that create, read, test and delete webhooks. */
 final class WebhookEndpoints {
   private static final JsonBody<NewWebhook> NEW = JsonBody.of(NewWebhook.class);
   private static final JsonBody<Redelivery> AGAIN = JsonBody.of(Redelivery.class);
@@ -141,7 +139,8 @@ final class WebhookEndpoints {
     if (!NAME.matcher(name).matches()) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
-              "A webhook name must be 1 to 32 lower-case letters, digits and hyphens, such as shop.")
+              "A webhook name must be 1 to 32 lower-case letters, digits and hyphens, such as"
+                  + " shop.")
           .about("webhook")
           .thrown();
     }
@@ -165,7 +164,8 @@ final class WebhookEndpoints {
     if (hook.revision() == 0 || parcel.isEmpty()) {
       throw Problem.of(
               ProblemCode.WEBHOOK_UNKNOWN,
-              "Unknown webhook or delivery. Use one that GET /v1/webhooks lists. For older changes, use GET /v1/changes.")
+              "Unknown webhook or delivery. Use one that GET /v1/webhooks lists. For older changes,"
+                  + " use GET /v1/changes.")
           .thrown();
     }
     Parcel tried = store.send(hook.record(), store.secret(hook), parcel.get());

@@ -1,6 +1,4 @@
-/**
- * A workspace's change feed, which shops poll, stream or receive by webhook.
- */
+/** A workspace's change feed, which shops poll, stream or receive by webhook. */
 @NullMarked
 package io.seatkeeper.server.api.changes;
 

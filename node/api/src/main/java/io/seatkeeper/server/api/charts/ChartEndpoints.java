@@ -53,9 +53,7 @@ import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Endpoints that import and list seating charts, and serve a venue's drawing to the map.
- */
+/** Endpoints that import and list seating charts, and serve a venue's drawing to the map. */
 public final class ChartEndpoints {
   private static final Pattern KEY = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{0,63}");
   private static final String NO_GROUP = "";
@@ -209,7 +207,8 @@ public final class ChartEndpoints {
     if (!KEY.matcher(chart).matches()) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
-              "A chart key must be up to 64 letters, digits, _ and -, beginning with a letter or digit.")
+              "A chart key must be up to 64 letters, digits, _ and -, beginning with a letter or"
+                  + " digit.")
           .about("chart")
           .thrown();
     }

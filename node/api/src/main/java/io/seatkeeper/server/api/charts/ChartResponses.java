@@ -7,9 +7,7 @@ import io.seatkeeper.server.question.ListSample;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Response bodies for seating charts and their drawings.
- */
+/** Response bodies for seating charts and their drawings. */
 public final class ChartResponses {
   private ChartResponses() {}
 
@@ -24,10 +22,13 @@ public final class ChartResponses {
       @ApiDoc("The number of places: objects plus the capacities of areas.") long seats,
       @ApiDoc(
               value =
-                  "Differences between the chart and the imported drawing, such as omitted pictures.",
+                  "Differences between the chart and the imported drawing, such as omitted"
+                      + " pictures.",
               each = "A sentence.")
           @Nullable List<String> notes,
-      @ApiDoc("The prices found in the seat list that was just imported. The import does not set them.")
+      @ApiDoc(
+              "The prices found in the seat list that was just imported. The import does not set"
+                  + " them.")
           @Nullable List<ListedPrice> prices) {}
 
   /** A price in a seat list. */
@@ -71,5 +72,6 @@ public final class ChartResponses {
   /** What a drawing was saved as. */
   @Json
   @ResponseSchema
-  public record SavedDrawing(@ApiDoc("The revision to send in If-Match with the next save.") long revision) {}
+  public record SavedDrawing(
+      @ApiDoc("The revision to send in If-Match with the next save.") long revision) {}
 }

@@ -3,9 +3,7 @@ package io.seatkeeper.server.api.charts;
 import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.ApiFeature;
 
-/**
- * The routes for seating charts and their drawings.
- */
+/** The routes for seating charts and their drawings. */
 public final class ChartsFeature extends ApiFeature {
   public final ChartEndpoints charts;
   public final DraftDrawingStore drawings;

@@ -140,7 +140,8 @@ public final class DraftDrawingStore {
   private static ProblemException changed() {
     return Problem.of(
             ProblemCode.DRAWING_CHANGED,
-            "Someone else has saved this drawing since you read it. Read it again, or save yours under another key.")
+            "Someone else has saved this drawing since you read it. Read it again, or save yours"
+                + " under another key.")
         .thrown();
   }
 }

@@ -33,9 +33,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 
-/**
- * Endpoints that read, save and delete the chart editor's draft drawings.
- */
+/** Endpoints that read, save and delete the chart editor's draft drawings. */
 public final class DrawingEndpoints {
   private static final String PATH = "/v1/charts/{chart}/drawing";
   private static final String VERSION = "version";
@@ -173,7 +171,8 @@ public final class DrawingEndpoints {
     if (!matcher.matches()) {
       throw Problem.of(
               ProblemCode.REVISION_MISSING,
-              "The If-Match header is required, to avoid overwriting someone else's changes. Send the ETag that the drawing had when you read it, or \"0\" for a new drawing.")
+              "The If-Match header is required, to avoid overwriting someone else's changes. Send"
+                  + " the ETag that the drawing had when you read it, or \"0\" for a new drawing.")
           .about("If-Match")
           .thrown();
     }

@@ -8,8 +8,8 @@ import java.lang.management.MemoryType;
 import java.lang.management.MemoryUsage;
 
 /**
- * Rejects imports that would not fit in the heap. A node that runs out of heap exits and
- * interrupts all its sales, so a large import must be rejected before it starts.
+ * Rejects imports that would not fit in the heap. A node that runs out of heap exits and interrupts
+ * all its sales, so a large import must be rejected before it starts.
  */
 final class HeapGuard {
   private final Heap heap;
@@ -56,7 +56,8 @@ final class HeapGuard {
                   + (bytes >> 20)
                   + " MiB of memory, but the node has only "
                   + (free >> 20)
-                  + " MiB left. Nothing was executed. Give the node more memory, or split the venue.")
+                  + " MiB left. Nothing was executed. Give the node more memory, or split the"
+                  + " venue.")
           .thrown();
     }
   }

@@ -10,7 +10,6 @@ import java.util.concurrent.TimeUnit;
 /**
  * Limits how many imports of drawings and seat lists run at once, because each needs memory.
  *
- *
  * <p>Each import runs on its own thread. Requests share one thread per processor, so computing for
  * seconds on one of those would block other requests.
  */

@@ -6,9 +6,7 @@ import io.seatkeeper.server.charts.SeatkeeperWriter;
 import io.seatkeeper.server.json.Json;
 import java.io.ByteArrayOutputStream;
 
-/**
- * The preview of an import: the drawing, already serialised as JSON, with its notes.
- */
+/** The preview of an import: the drawing, already serialised as JSON, with its notes. */
 final class ImportPreview {
   private static final byte[] BEGINNING = {'{', '"', 'd', 'r', 'a', 'w', 'i', 'n', 'g', '"', ':'};
 

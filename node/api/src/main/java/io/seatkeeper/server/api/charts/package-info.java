@@ -1,6 +1,4 @@
-/**
- * Seating charts, their drawings, and the chart versions that events use.
- */
+/** Seating charts, their drawings, and the chart versions that events use. */
 @NullMarked
 package io.seatkeeper.server.api.charts;
 

@@ -4,9 +4,7 @@ import io.avaje.jsonb.Json;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An alert in Alertmanager's API v2 format, limited to the fields that are displayed.
- */
+/** An alert in Alertmanager's API v2 format, limited to the fields that are displayed. */
 @Json
 record AlertmanagerAlert(
     @Nullable Map<String, String> labels,

@@ -15,7 +15,8 @@ public final class BackupResponses {
   @ApiDoc
   public record BackupStep(
       @ApiDoc(
-              "false: the backup is starting, so write the snapshots to copy. true: the backup is complete, so record the time.")
+              "false: the backup is starting, so write the snapshots to copy. true: the backup is"
+                  + " complete, so record the time.")
           boolean whole) {}
 
   /** Whose logs a backup has, and what it copies; {@code last} is left out for never. */
@@ -25,9 +26,11 @@ public final class BackupResponses {
       @ApiDoc("The node's cluster.") String cluster,
       @ApiDoc("Identifies the history in the node's logs.") String incarnation,
       @ApiDoc("The number of shards.") int shards,
-      @ApiDoc("The snapshots written for the backup; empty when recording its completion.") List<LogSnapshot> snapshots,
+      @ApiDoc("The snapshots written for the backup; empty when recording its completion.")
+          List<LogSnapshot> snapshots,
       @ApiDoc(
-              value = "When the last backup reported to this node completed; absent if there was none.",
+              value =
+                  "When the last backup reported to this node completed; absent if there was none.",
               format = "date-time")
           @Nullable String last) {}
 
@@ -44,9 +47,12 @@ public final class BackupResponses {
   @Json
   @ResponseSchema
   public record BackupStatus(
-      @ApiDoc("The backup folder; absent if the node has no continuous backup.") @Nullable String folder,
+      @ApiDoc("The backup folder; absent if the node has no continuous backup.")
+          @Nullable String folder,
       @ApiDoc(
-              value = "The time up to which all sales are backed up; absent if nothing is backed up yet.",
+              value =
+                  "The time up to which all sales are backed up; absent if nothing is backed up"
+                      + " yet.",
               format = "date-time")
           @Nullable String copiedUntil,
       @ApiDoc("Why the last backup attempt failed.") @Nullable String fault) {}

@@ -37,9 +37,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Endpoints of the operator page: cluster status, alerts, leadership transfer and drain.
- */
+/** Endpoints of the operator page: cluster status, alerts, leadership transfer and drain. */
 public final class ClusterEndpoints implements AutoCloseable {
   /** What a node reports that is asked for all that it knows of its cluster. */
   public static final String WHOLE = "cluster";

@@ -55,7 +55,9 @@ final class ClusterHealthChecks {
           "no-leader",
           CRITICAL,
           name,
-          "There is no leader for " + name + ": it accepts no changes until a majority of its voters responds.");
+          "There is no leader for "
+              + name
+              + ": it accepts no changes until a majority of its voters responds.");
     }
     Map<Long, ClusterReplica> byIndex = new HashMap<>();
     for (ClusterReplica replica : shard.replicas()) {
@@ -68,7 +70,8 @@ final class ClusterHealthChecks {
             "replica-lags",
             WARNING,
             replica.node(),
-            String.format(Locale.ROOT, "%s is %,d entries behind on %s.", replica.node(), lag, name));
+            String.format(
+                Locale.ROOT, "%s is %,d entries behind on %s.", replica.node(), lag, name));
       }
       ClusterReplica same = byIndex.putIfAbsent(replica.appliedIndex(), replica);
       if (same != null && !same.stateHash().equals(replica.stateHash())) {
@@ -152,7 +155,8 @@ final class ClusterHealthChecks {
           node.name(),
           String.format(
               Locale.ROOT,
-              "%s has %,d MiB of %,d MiB left on its disk: the process exits when the disk is full.",
+              "%s has %,d MiB of %,d MiB left on its disk: the process exits when the disk is"
+                  + " full.",
               node.name(),
               free >> 20,
               size >> 20));

@@ -39,7 +39,8 @@ public final class ClusterResponses {
       @ApiDoc("Whether it is the responding node.") boolean self,
       @ApiDoc("Whether it was heard from in the last three seconds.") boolean alive,
       @ApiDoc("Time since it was last heard from.") long silentMillis,
-      @ApiDoc("Whether it is ready, so that it does not prevent stopping another node.") boolean ready,
+      @ApiDoc("Whether it is ready, so that it does not prevent stopping another node.")
+          boolean ready,
       @ApiDoc("Whether it is draining.") boolean draining,
       @ApiDoc("The shards that it leads.") List<String> leads,
       @ApiDoc("The other nodes' clock offsets, as this node measured them.") List<Clock> clocks,
@@ -71,10 +72,10 @@ public final class ClusterResponses {
       @ApiDoc("The shard's name.") String shard,
       @ApiDoc("The leader node; absent while there is no leader.") @Nullable String leader,
       @ApiDoc("The shard's replicas.") List<ClusterReplica> replicas,
-      @ApiDoc("How many more voters can fail before sales stop.")
-          @Nullable Integer lossesLeft,
+      @ApiDoc("How many more voters can fail before sales stop.") @Nullable Integer lossesLeft,
       @ApiDoc(
-              "The shard's voting and non-voting members, according to its leader; empty on a standalone node.")
+              "The shard's voting and non-voting members, according to its leader; empty on a"
+                  + " standalone node.")
           List<ClusterMember> members) {}
 
   /**
@@ -99,20 +100,22 @@ public final class ClusterResponses {
       @ApiDoc("leader, follower, candidate or listener.") String role,
       @ApiDoc("Its current term.") long term,
       @ApiDoc("The index of the last applied log entry.") long appliedIndex,
-      @ApiDoc("The hash of its state at that index. Replicas at the same index have the same hash.") String stateHash,
+      @ApiDoc("The hash of its state at that index. Replicas at the same index have the same hash.")
+          String stateHash,
       @ApiDoc("How many entries it is behind the leader; absent while there is no leader.")
           @Nullable Long lagEntries,
       @ApiDoc("Whether it is a voter.") @Nullable Boolean voter,
       @ApiDoc("Whether it accepts requests.") @Nullable Boolean ready,
       @ApiDoc("The active feature version of its log.") @Nullable Integer behaviour,
-      @ApiDoc("The index of the last entry that it knows to be committed.") @Nullable Long committedIndex,
+      @ApiDoc("The index of the last entry that it knows to be committed.")
+          @Nullable Long committedIndex,
       @ApiDoc("The index of the last entry in its log.") @Nullable Long lastIndex,
-      @ApiDoc("The index of its latest snapshot; 0 for none.")
-          @Nullable Long snapshotIndex,
+      @ApiDoc("The index of its latest snapshot; 0 for none.") @Nullable Long snapshotIndex,
       @ApiDoc("The age of that snapshot.") @Nullable Long snapshotAgeMillis,
       @ApiDoc("Commands waiting to be appended to the log.") @Nullable Integer queuedCommands,
       @ApiDoc("The size of the queued commands.") @Nullable Long queuedBytes,
-      @ApiDoc("Entries submitted to the log but not yet applied.") @Nullable Integer entriesInFlight,
+      @ApiDoc("Entries submitted to the log but not yet applied.")
+          @Nullable Integer entriesInFlight,
       @ApiDoc("Events that are fenced and have stopped selling.") @Nullable Integer fencedEvents) {}
 
   /** Something an operator should see to. */
@@ -120,7 +123,9 @@ public final class ClusterResponses {
   @ResponseSchema
   public record Check(
       @ApiDoc(
-              "The check that failed: no-leader, replica-lags, state-differs, no-loss-left, member-silent, node-not-ready, clock-not-trusted, disk-nearly-full, event-fenced.")
+              "The check that failed: no-leader, replica-lags, state-differs, no-loss-left,"
+                  + " member-silent, node-not-ready, clock-not-trusted, disk-nearly-full,"
+                  + " event-fenced.")
           String check,
       @ApiDoc("critical or warning.") String severity,
       @ApiDoc("The shard, node or event.") String subject,
@@ -136,7 +141,8 @@ public final class ClusterResponses {
       @ApiDoc("The committed commands that are holds.") List<Integer> holds,
       @ApiDoc("Commands that were rejected or got no reply.") List<Integer> refused,
       @ApiDoc(
-              "Latency from a command's submission to its durable reply: the median on the slowest node; 0 for none.")
+              "Latency from a command's submission to its durable reply: the median on the slowest"
+                  + " node; 0 for none.")
           List<Integer> medianMicros,
       @ApiDoc("The 99th percentile of that latency.") List<Integer> slowMicros) {}
 
@@ -146,7 +152,8 @@ public final class ClusterResponses {
   public record Alerts(
       @ApiDoc("The Alertmanager; absent if none is configured.") @Nullable String source,
       @ApiDoc("Whether it responded to the last request.") boolean reachable,
-      @ApiDoc("The age of the list; absent until the first one is fetched.") @Nullable Long ageMillis,
+      @ApiDoc("The age of the list; absent until the first one is fetched.")
+          @Nullable Long ageMillis,
       @ApiDoc("Why the request failed.") @Nullable String failure,
       @ApiDoc("The number of firing alerts that are not listed.") int more,
       @ApiDoc("The firing alerts, most severe first.") List<Alert> alerts) {}
@@ -179,7 +186,8 @@ public final class ClusterResponses {
   /** Whether a node is to hand its work over. */
   @Json
   @ApiDoc
-  public record Drain(@ApiDoc("true drains the node; false makes it accept work again.") boolean draining) {}
+  public record Drain(
+      @ApiDoc("true drains the node; false makes it accept work again.") boolean draining) {}
 
   /** How a node stands to that, and what it leads still. */
   @Json
@@ -187,5 +195,6 @@ public final class ClusterResponses {
   public record Drained(
       @ApiDoc("The node.") String node,
       @ApiDoc("Whether it is draining.") boolean draining,
-      @ApiDoc("The shards that it still leads because no other replica had caught up.") List<String> leads) {}
+      @ApiDoc("The shards that it still leads because no other replica had caught up.")
+          List<String> leads) {}
 }

@@ -1,6 +1,4 @@
-/**
- * HTTP endpoints for monitoring and operating the cluster.
- */
+/** HTTP endpoints for monitoring and operating the cluster. */
 @NullMarked
 package io.seatkeeper.server.api.cluster;
 

@@ -303,7 +303,8 @@ public final class CommandDispatcher {
     } catch (ExecutionException _) {
       throw Problems.of(
               new OutcomeUnknownException(
-                  "The request was executed, but the result is not visible on this node yet. Retry with the same idempotency key."))
+                  "The request was executed, but the result is not visible on this node yet. Retry"
+                      + " with the same idempotency key."))
           .thrown();
     }
   }

@@ -24,7 +24,6 @@ import java.util.concurrent.ConcurrentHashMap;
  * Holds back commands that a shard's feature version does not support: replicas on an older build
  * could not read them from their log, and would stop.
  *
- *
  * <p>A shard's version never decreases, so it is not checked again once it is high enough.
  */
 public final class CommandVersionGuard {

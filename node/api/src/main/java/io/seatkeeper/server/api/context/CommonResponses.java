@@ -25,6 +25,8 @@ public final class CommonResponses {
       @ApiDoc("The object's label.") String label,
       @ApiDoc("free, held, booked or a custom status; always free for areas.") String status,
       @ApiDoc("The Seatkeeper order that reserves it for its buyer.") @Nullable String keptByOrder,
-      @ApiDoc("Sentences that explain what the update does not do, such as release a seat that is taken.")
+      @ApiDoc(
+              "Sentences that explain what the update does not do, such as release a seat that is"
+                  + " taken.")
           @Nullable String note) {}
 }

@@ -8,9 +8,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.zip.GZIPOutputStream;
 
-/**
- * Compresses responses for phones on slow networks, where it is worthwhile.
- */
+/** Compresses responses for phones on slow networks, where it is worthwhile. */
 public final class CompressedResponse {
   private static final int WORTH_BYTES = 1024;
 

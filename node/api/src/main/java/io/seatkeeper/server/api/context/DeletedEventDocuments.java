@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Archives the documents of deleted events under the event's number, because another event may
- * reuse the key. For example, {@code show/gala} of event 17 becomes {@code deleted/17.show}, and
- * is restored with its event.
+ * reuse the key. For example, {@code show/gala} of event 17 becomes {@code deleted/17.show}, and is
+ * restored with its event.
  */
 public final class DeletedEventDocuments {
   private static final String ASIDE = "deleted/";

@@ -36,8 +36,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds events by key within a {@link WorkspaceScope}. All events are loaded at startup and kept
- * up to date; an event that is not cached yet is read on demand.
+ * Finds events by key within a {@link WorkspaceScope}. All events are loaded at startup and kept up
+ * to date; an event that is not cached yet is read on demand.
  */
 public final class EventDirectory implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(EventDirectory.class);

@@ -88,7 +88,8 @@ public record EventMetadata(
                   + key
                   + " is a "
                   + mode.name().toLowerCase(Locale.ROOT)
-                  + " event. Test and live keys are not interchangeable: use a key from the event's workspace.")
+                  + " event. Test and live keys are not interchangeable: use a key from the event's"
+                  + " workspace.")
           .about("Authorization")
           .thrown();
     }

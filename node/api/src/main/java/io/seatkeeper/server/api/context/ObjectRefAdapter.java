@@ -8,9 +8,7 @@ import io.avaje.jsonb.Jsonb;
 import io.seatkeeper.server.api.context.Requests.ObjectRef;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Parses an object reference: either a label string, or a JSON object with a quantity.
- */
+/** Parses an object reference: either a label string, or a JSON object with a quantity. */
 @CustomAdapter
 public final class ObjectRefAdapter implements JsonAdapter<ObjectRef> {
   private static final String LABEL = "label";

@@ -8,9 +8,7 @@ import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Rejects operations that a public key may not perform.
- */
+/** Rejects operations that a public key may not perform. */
 public final class PublicKeyRestrictions {
   /** The longest lease that a browser gets by itself: an hour. */
   public static final long LONGEST_HOLD_MILLIS = 3_600_000;
@@ -34,7 +32,8 @@ public final class PublicKeyRestrictions {
     if (credential.mode() != Mode.TEST) {
       throw Problem.of(
               ProblemCode.TEST_MODE_ONLY,
-              "In live workspaces, booking requires the shop's secret key. Send the hold token to the shop.")
+              "In live workspaces, booking requires the shop's secret key. Send the hold token to"
+                  + " the shop.")
           .about("Authorization")
           .thrown();
     }
@@ -50,7 +49,8 @@ public final class PublicKeyRestrictions {
   public static RuntimeException tooLong() {
     return Problem.of(
             ProblemCode.VALUE_INVALID,
-            "With a public key, a hold token lasts at most an hour. Request less time and extend it later, or have the shop create the token.")
+            "With a public key, a hold token lasts at most an hour. Request less time and extend it"
+                + " later, or have the shop create the token.")
         .at("/holdMillis")
         .thrown();
   }
@@ -67,7 +67,8 @@ public final class PublicKeyRestrictions {
     if (signature == null && !organiser && mode == Mode.LIVE) {
       throw Problem.of(
               ProblemCode.FIELD_MISSING,
-              "Only buyers signed by the shop may hold seats here. Have your server put buyer and buyerSignature into the page, or create the hold token itself.")
+              "Only buyers signed by the shop may hold seats here. Have your server put buyer and"
+                  + " buyerSignature into the page, or create the hold token itself.")
           .at("/buyerSignature")
           .thrown();
     }
@@ -94,7 +95,9 @@ public final class PublicKeyRestrictions {
     if (!vouchedFor) {
       throw Problem.of(
               ProblemCode.BUYER_SIGNATURE_INVALID,
-              "With a public key, a buyer's pseudonym needs the shop's signature: its HMAC-SHA-256 in hexadecimal, keyed with the SHA-256 of the secret key. Compute it on your server.")
+              "With a public key, a buyer's pseudonym needs the shop's signature: its HMAC-SHA-256"
+                  + " in hexadecimal, keyed with the SHA-256 of the secret key. Compute it on your"
+                  + " server.")
           .at("/buyerSignature")
           .thrown();
     }
@@ -117,7 +120,9 @@ public final class PublicKeyRestrictions {
   public static RuntimeException secretNeeded(String field) {
     return Problem.of(
             ProblemCode.SECRET_KEY_NEEDED,
-            "Only the secret key may set " + field + ". Omit it, or have the shop send the request.")
+            "Only the secret key may set "
+                + field
+                + ". Omit it, or have the shop send the request.")
         .at("/" + field)
         .thrown();
   }

@@ -8,9 +8,7 @@ import io.seatkeeper.server.json.StringShorthand;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Request bodies shared across API v1.
- */
+/** Request bodies shared across API v1. */
 public final class Requests {
   public static final int LABEL = 200;
   public static final int KEY = 129;

@@ -87,7 +87,8 @@ public record Taken(boolean area, int sold, int ordered, int held) {
       sentences.add(places(sold) + " already sold.");
     }
     if (ordered > 0) {
-      sentences.add(places(ordered) + " in an open order, and will be sold when the order is paid.");
+      sentences.add(
+          places(ordered) + " in an open order, and will be sold when the order is paid.");
     }
     if (held > 0) {
       sentences.add(

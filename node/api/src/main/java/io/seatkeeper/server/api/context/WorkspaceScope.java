@@ -8,8 +8,8 @@ import io.seatkeeper.server.problem.Problems;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The workspace in which an event is looked up. An event key alone does not identify the
- * workspace: it passes from the test workspace to the live one on going live.
+ * The workspace in which an event is looked up. An event key alone does not identify the workspace:
+ * it passes from the test workspace to the live one on going live.
  */
 public sealed interface WorkspaceScope {
   /**

@@ -1,6 +1,6 @@
 /**
- * Infrastructure shared by all endpoints: events and their shards, the caller, request and
- * response bodies, and documents attached to events.
+ * Infrastructure shared by all endpoints: events and their shards, the caller, request and response
+ * bodies, and documents attached to events.
  */
 @NullMarked
 package io.seatkeeper.server.api.context;

@@ -46,9 +46,7 @@ import java.util.Locale;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 
-/**
- * Serves an event's audit log, the paginated history of all its changes.
- */
+/** Serves an event's audit log, the paginated history of all its changes. */
 public final class AuditEndpoint {
   private static final int PAGE = 100;
   private static final int LARGEST_PAGE = 1000;
@@ -142,8 +140,7 @@ public final class AuditEndpoint {
     String label = exchange.query("object");
     String order = exchange.query("order");
     if (label != null && order != null) {
-      throw Problem.of(
-              ProblemCode.QUERY_INVALID, "Filter by object or by order, not both.")
+      throw Problem.of(ProblemCode.QUERY_INVALID, "Filter by object or by order, not both.")
           .about("order")
           .thrown();
     }

@@ -11,9 +11,7 @@ import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An event's audit log, or part of it, as a table with one row per change.
- */
+/** An event's audit log, or part of it, as a table with one row per change. */
 final class AuditLogRows implements TableRows {
   private final EventAuditLog auditLog;
   private final Function<AuditRecord, AuditItem> describe;

@@ -7,9 +7,7 @@ import io.seatkeeper.server.json.ResponseSchema;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The request and response bodies for deleted events.
- */
+/** The request and response bodies for deleted events. */
 public final class DeletionBodies {
   private DeletionBodies() {}
 

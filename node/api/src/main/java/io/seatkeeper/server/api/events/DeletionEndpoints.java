@@ -44,9 +44,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Endpoints that delete events, list deleted events and restore them.
- */
+/** Endpoints that delete events, list deleted events and restore them. */
 public final class DeletionEndpoints {
   private static final String DELETED = "/v1/deleted-events";
 
@@ -131,7 +129,8 @@ public final class DeletionEndpoints {
               ProblemCode.SHOW_TO_COME,
               "Event %s has paid orders and does not end until %s. If it will not"
                       .formatted(event.key(), end)
-                  + " take place, cancel it, which refunds the buyers. If only its date is wrong, correct that first.")
+                  + " take place, cancel it, which refunds the buyers. If only its date is wrong,"
+                  + " correct that first.")
           .thrown();
     }
     // Nobody buys any more what is over, though nobody ended the sale.

@@ -55,9 +55,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Endpoints that create, read, list and update events.
- */
+/** Endpoints that create, read, list and update events. */
 public final class EventEndpoints {
   private static final JsonBody<EventRequests.NewEvent> NEW =
       JsonBody.of(EventRequests.NewEvent.class);
@@ -120,7 +118,8 @@ public final class EventEndpoints {
     if (!KEY.matcher(body.key()).matches()) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
-              "An event key must be name or group.name. Each part has up to 64 lower-case letters, digits, _ and -, and begins with a letter or digit.")
+              "An event key must be name or group.name. Each part has up to 64 lower-case letters,"
+                  + " digits, _ and -, and begins with a letter or digit.")
           .at("/key")
           .thrown();
     }
@@ -217,7 +216,8 @@ public final class EventEndpoints {
     if (describes && body.chartVersion() != null) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
-              "The chart must be changed in a separate request. Send name and settings in another one.")
+              "The chart must be changed in a separate request. Send name and settings in another"
+                  + " one.")
           .at("/chartVersion")
           .thrown();
     }

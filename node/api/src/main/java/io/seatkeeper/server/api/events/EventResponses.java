@@ -8,9 +8,7 @@ import io.seatkeeper.server.json.ResponseSchema;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Response bodies for events.
- */
+/** Response bodies for events. */
 public final class EventResponses {
   private EventResponses() {}
 
@@ -33,17 +31,18 @@ public final class EventResponses {
           @FieldLimits(words = {"draft", "scheduled", "on-sale", "paused", "closed"})
           String saleState,
       @ApiDoc(
-              "Whether the sale is stopped for everyone, including the shop's servers. If so, the state is paused.")
+              "Whether the sale is stopped for everyone, including the shop's servers. If so, the"
+                  + " state is paused.")
           boolean saleStopped,
       @ApiDoc(
-              "Seats sold to an order while another order had them, as seen by this node since it started. Should always be 0.")
+              "Seats sold to an order while another order had them, as seen by this node since it"
+                  + " started. Should always be 0.")
           long soldTwice,
       EventRules settings,
       @ApiDoc(value = "The event's start time; absent if not set.", format = "date-time")
           @Nullable String startsAt,
       @ApiDoc("The time zone for displaying the start time.") @Nullable String timeZone,
-      @ApiDoc("True if the event is cancelled; otherwise absent.")
-          @Nullable Boolean calledOff) {}
+      @ApiDoc("True if the event is cancelled; otherwise absent.") @Nullable Boolean calledOff) {}
 
   /** An event as it stands, in places, in money, and as it went on this node. */
   @Json
@@ -58,19 +57,23 @@ public final class EventResponses {
       @ApiDoc("Places that would be available but are not for sale.") long notForSale,
       @ApiDoc("Available places.") long free,
       @ApiDoc(
-              "Seats sold to an order while another order had them, as seen by this node since it started. Should always be 0.")
+              "Seats sold to an order while another order had them, as seen by this node since it"
+                  + " started. Should always be 0.")
           long soldTwice,
       Money money,
       @ApiDoc("The number of clients watching on this node.") int watchers,
       Series series,
       @ApiDoc(
-              "Places that anyone can buy now: available and not assigned to a channel. 0 while the event is not on sale.")
+              "Places that anyone can buy now: available and not assigned to a channel. 0 while the"
+                  + " event is not on sale.")
           long onSale,
       @ApiDoc(
-              "How long sales have stalled although places are available and in demand. 0 while tickets are selling, when demand is low, and while the event is not on sale.")
+              "How long sales have stalled although places are available and in demand. 0 while"
+                  + " tickets are selling, when demand is low, and while the event is not on sale.")
           long standstillMillis,
       @ApiDoc(
-              "Totals for orders placed in a currency that the event used earlier. Absent if there are none.")
+              "Totals for orders placed in a currency that the event used earlier. Absent if there"
+                  + " are none.")
           @Nullable List<Money> otherMoney) {}
 
   /** Money of an event's orders, in minor units; the currency is empty in a free event. */
@@ -78,7 +81,8 @@ public final class EventResponses {
   @ResponseSchema
   public record Money(
       @ApiDoc("ISO 4217; empty for a free event.") String currency,
-      @ApiDoc("The currency's number of decimal places. Amounts are in minor units.") int currencyDigits,
+      @ApiDoc("The currency's number of decimal places. Amounts are in minor units.")
+          int currencyDigits,
       @ApiDoc("The total of open orders.") long open,
       @ApiDoc("The total of confirmed orders whose payment is not captured yet.") long authorised,
       @ApiDoc("The total of orders whose payment was captured.") long captured,
@@ -101,7 +105,8 @@ public final class EventResponses {
       @ApiDoc("Places held.") List<Integer> held,
       @ApiDoc("Places whose hold expired before payment.") List<Integer> expired,
       @ApiDoc(
-              "Hold requests that this node told to retry later because it was over its admission limit. Not included in any other count.")
+              "Hold requests that this node told to retry later because it was over its admission"
+                  + " limit. Not included in any other count.")
           List<Integer> askedToWait) {}
 
   /** An event's rules. */
@@ -109,7 +114,8 @@ public final class EventResponses {
   @ResponseSchema
   public record EventRules(
       @ApiDoc("The maximum number of places per buyer; 0 for no limit.") int purchaseLimit,
-      @ApiDoc("The maximum number of places that one hold token may hold at once.") int objectsPerToken,
+      @ApiDoc("The maximum number of places that one hold token may hold at once.")
+          int objectsPerToken,
       @ApiDoc("The maximum hold duration that the event accepts.") long maxHoldMillis,
       @ApiDoc("How many times a hold token may be extended.") int maxExtensions,
       @ApiDoc("The maximum total extension.") long maxExtendedMillis,
@@ -134,7 +140,8 @@ public final class EventResponses {
   @ResponseSchema
   public record Events(
       @ApiDoc("The events, sorted by key.") List<Event> items,
-      @ApiDoc("Pass it as after to get the next page; absent on the last page.") @Nullable String next) {}
+      @ApiDoc("Pass it as after to get the next page; absent on the last page.")
+          @Nullable String next) {}
 
   /** One change of an event's trail. */
   @Json
@@ -145,7 +152,9 @@ public final class EventResponses {
       @ApiDoc("The shard's elapsed time.") long logMillis,
       @ApiDoc(value = "The time of the change, for display.", format = "date-time") String at,
       @ApiDoc(
-              "held, booked, released, expired, status_changed, updated, or event-created, event-updated, event-deleted, event-fenced, event-moved_here (from then on, index and logMillis refer to another shard).")
+              "held, booked, released, expired, status_changed, updated, or event-created,"
+                  + " event-updated, event-deleted, event-fenced, event-moved_here (from then on,"
+                  + " index and logMillis refer to another shard).")
           String what,
       @ApiDoc("The object.") @Nullable String label,
       @ApiDoc("Its status before.") @Nullable String previousStatus,
@@ -159,7 +168,8 @@ public final class EventResponses {
       @ApiDoc("The order.") @Nullable String order,
       @ApiDoc("The event's key, or the violated invariant.") @Nullable String detail,
       @ApiDoc(
-              "The name of the secret key that made the change. Absent for buyers' actions, automatic changes, and changes before feature version 10.")
+              "The name of the secret key that made the change. Absent for buyers' actions,"
+                  + " automatic changes, and changes before feature version 10.")
           @Nullable String key) {}
 
   /** A page of a trail; {@code next} goes on from here, null at the end. */

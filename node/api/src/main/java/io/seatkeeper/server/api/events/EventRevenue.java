@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  * currency after an order was placed, that total mixes currencies, so the orders are summed
  * instead.
  *
- *
  * <p>Summing takes longer the more orders there are, so it is repeated only after {@value #REST}
  * times its last duration. Safe for concurrent use.
  */

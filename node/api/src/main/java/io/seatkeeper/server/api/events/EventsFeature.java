@@ -13,9 +13,7 @@ import io.seatkeeper.server.api.salesrules.SalesRulesFeature;
 import io.seatkeeper.server.api.shows.ShowsFeature;
 import java.util.List;
 
-/**
- * The routes for events as a whole, including the data that other features attach to them.
- */
+/** The routes for events as a whole, including the data that other features attach to them. */
 public final class EventsFeature extends ApiFeature {
   public final EventCopier copier;
   public final DeletedEventDocuments deleted;

@@ -26,9 +26,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Endpoints for an event's full seat map and its live updates.
- */
+/** Endpoints for an event's full seat map and its live updates. */
 public final class LiveEndpoints {
   private static final int WATCHERS_RETRY_SECONDS = 5;
 

@@ -25,9 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * Serves an event's report by status, category, section and channel.
- */
+/** Serves an event's report by status, category, section and channel. */
 public final class ReportEndpoint {
   private final EventArchive archive;
 

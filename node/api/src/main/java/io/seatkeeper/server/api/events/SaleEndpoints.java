@@ -26,9 +26,7 @@ import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
-/**
- * Endpoints that read, schedule, pause and stop an event's sale.
- */
+/** Endpoints that read, schedule, pause and stop an event's sale. */
 public final class SaleEndpoints {
   private static final JsonBody<SaleRequests.Schedule> SCHEDULE =
       JsonBody.of(SaleRequests.Schedule.class);

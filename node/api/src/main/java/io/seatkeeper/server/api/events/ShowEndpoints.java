@@ -37,9 +37,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Endpoints for an event's public details and for adding dates.
- */
+/** Endpoints for an event's public details and for adding dates. */
 public final class ShowEndpoints {
   private static final JsonBody<Copies> COPIES = JsonBody.of(Copies.class);
 
@@ -105,8 +103,7 @@ public final class ShowEndpoints {
   private static void check(Show show) {
     String website = show.website();
     if (website != null && !website.isEmpty() && !UrlInput.isPage(website)) {
-      throw Problem.of(
-              ProblemCode.VALUE_INVALID, "Enter the full URL, starting with https://.")
+      throw Problem.of(ProblemCode.VALUE_INVALID, "Enter the full URL, starting with https://.")
           .at("/website")
           .thrown();
     }

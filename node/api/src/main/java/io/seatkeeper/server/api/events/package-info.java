@@ -1,6 +1,4 @@
-/**
- * Endpoints that create, copy, delete, watch and report on events.
- */
+/** Endpoints that create, copy, delete, watch and report on events. */
 @NullMarked
 package io.seatkeeper.server.api.events;
 

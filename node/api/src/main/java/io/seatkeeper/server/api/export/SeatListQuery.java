@@ -12,9 +12,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The query parameters of a seat list upload.
- */
+/** The query parameters of a seat list upload. */
 public final class SeatListQuery {
   private static final String ENCODING = "encoding";
   private static final String SHEET = "sheet";
@@ -88,7 +86,8 @@ public final class SeatListQuery {
       if (!isKnown || !(column.isEmpty() || column.equals("section") || once.add(column))) {
         throw invalid(
             COLUMNS,
-            "List the columns from left to right, as in columns=section,row,seat. Leave unused columns empty. Only section may be repeated. Valid names are "
+            "List the columns from left to right, as in columns=section,row,seat. Leave unused"
+                + " columns empty. Only section may be repeated. Valid names are "
                 + String.join(", ", ListOptions.COLUMNS)
                 + ".");
       }

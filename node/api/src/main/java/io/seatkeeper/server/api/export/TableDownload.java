@@ -9,9 +9,7 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerResponse;
 
-/**
- * Streams a table to the client in chunks, generated as fast as the client reads them.
- */
+/** Streams a table to the client in chunks, generated as fast as the client reads them. */
 public final class TableDownload {
   private static final long STANDSTILL_MILLIS = 30_000;
 

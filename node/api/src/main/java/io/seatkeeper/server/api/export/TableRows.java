@@ -1,8 +1,6 @@
 package io.seatkeeper.server.api.export;
 
-/**
- * The rows of a table, read lazily during its download.
- */
+/** The rows of a table, read lazily during its download. */
 public interface TableRows {
   /** What the table is written in. */
   TableExport format();

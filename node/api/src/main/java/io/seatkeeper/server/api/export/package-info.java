@@ -1,6 +1,4 @@
-/**
- * Table downloads: lists, CSV and spreadsheets.
- */
+/** Table downloads: lists, CSV and spreadsheets. */
 @NullMarked
 package io.seatkeeper.server.api.export;
 

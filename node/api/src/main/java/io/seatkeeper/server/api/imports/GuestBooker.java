@@ -45,8 +45,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Books one party's order, using the same steps as a buyer. The order reference is derived from
- * the party's identity and location but not its size, so importing a list again books only what is
+ * Books one party's order, using the same steps as a buyer. The order reference is derived from the
+ * party's identity and location but not its size, so importing a list again books only what is
  * missing. Not for event loops.
  */
 final class GuestBooker {

@@ -150,7 +150,9 @@ final class GuestEndpoint {
     report.requireNoFault();
     large.note(
         report::note,
-        "An order for this event can have at most " + most + " people, so these are split into several orders");
+        "An order for this event can have at most "
+            + most
+            + " people, so these are split into several orders");
     return all;
   }
 
@@ -193,7 +195,11 @@ final class GuestEndpoint {
               - event.areaHeld(object)
               - event.areaBooked(object);
       return people > free
-          ? "This area has room for " + free + " more, and the list has " + people + " up to this row."
+          ? "This area has room for "
+              + free
+              + " more, and the list has "
+              + people
+              + " up to this row."
           : "";
     }
     return switch (event.statusCode(object)) {
@@ -235,10 +241,10 @@ final class GuestEndpoint {
       }
     }
     other.note(
-        report::note, "These orders already exist with a different number of people and were not changed");
+        report::note,
+        "These orders already exist with a different number of people and were not changed");
     cancelled.note(report::note, "These orders were cancelled here and are not booked again");
-    refused.note(
-        report::note, "These orders were not booked; import the list again to see why");
+    refused.note(report::note, "These orders were not booked; import the list again to see why");
   }
 
   @FunctionalInterface

@@ -42,9 +42,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads people and their seats from a guest list or another system's export.
- */
+/** Reads people and their seats from a guest list or another system's export. */
 final class GuestListReader {
   static final String WHICH_SHOW = "show";
 
@@ -119,7 +117,8 @@ final class GuestListReader {
       throw ListImportReport.refusal(
           "",
           ImportError.Code.MISSING_FIELD,
-          "No header row identifies the columns for people and seats. Add headers such as Name, Mail, Section, Row and Seat.",
+          "No header row identifies the columns for people and seats. Add headers such as Name,"
+              + " Mail, Section, Row and Seat.",
           null);
     }
     if (list.lines().isEmpty()) {
@@ -132,12 +131,14 @@ final class GuestListReader {
     unsure.note(report::note, "Booked although their status is not paid");
     inherited.note(report::note, "These rows have no name and were added to the row above");
     others.note(
-        report::note, "Each order uses the name and address in its first row, so these were ignored");
+        report::note,
+        "Each order uses the name and address in its first row, so these were ignored");
     ExampleCollector types = new ExampleCollector();
     strangeTypes.forEach(type -> types.add(() -> ExampleCollector.cut(type)));
     types.note(
         report::note,
-        "The event does not offer these ticket types for those seats, so the first one offered was used");
+        "The event does not offer these ticket types for those seats, so the first one offered was"
+            + " used");
     list.tellUnread(report);
     return List.copyOf(parties.values());
   }
@@ -273,7 +274,8 @@ final class GuestListReader {
       String unknown =
           named.isBlank()
               ? "This row has no seat. Enter a seat or a standing area."
-              : "This matches no seat in the venue, or more than one. Enter section, row and seat as in the seating chart, such as "
+              : "This matches no seat in the venue, or more than one. Enter section, row and seat"
+                    + " as in the seating chart, such as "
                   + venue.drawn(0).label()
                   + ".";
       fault(

@@ -5,9 +5,7 @@ import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.ResponseSchema;
 import java.util.List;
 
-/**
- * The response bodies of list imports.
- */
+/** The response bodies of list imports. */
 public final class ListImportBodies {
   static final String NOTES = "Notes on anything that was skipped, guessed or not read.";
   static final String NOTE = "A sentence.";
@@ -26,10 +24,12 @@ public final class ListImportBodies {
   @Json
   @ResponseSchema
   public record BroughtGuests(
-      @ApiDoc("Orders booked by this request; with `check`, orders that would be booked.") int orders,
+      @ApiDoc("Orders booked by this request; with `check`, orders that would be booked.")
+          int orders,
       @ApiDoc("The number of people in those orders.") int people,
       @ApiDoc("Orders in the list that already existed.") int known,
-      @ApiDoc("Orders whose tickets are being emailed; with `check`, those that would be.") int mails,
+      @ApiDoc("Orders whose tickets are being emailed; with `check`, those that would be.")
+          int mails,
       @ApiDoc("Orders that could not be booked because their places were taken in the meantime.")
           int failed,
       @ApiDoc(value = NOTES, each = NOTE) List<String> notes) {}

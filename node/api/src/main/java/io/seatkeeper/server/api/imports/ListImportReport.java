@@ -14,9 +14,7 @@ import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Collects the notes and a bounded number of errors from one list import.
- */
+/** Collects the notes and a bounded number of errors from one list import. */
 final class ListImportReport {
   private static final int MAX_FAULTS = 200;
 
@@ -50,8 +48,7 @@ final class ListImportReport {
       throw Problem.of(
               ProblemCode.LIST_FAULTY,
               "Nothing was imported. The errors (%d%s) are listed by line. Correct them and send the list again."
-                  .formatted(
-                      count, count > MAX_FAULTS ? ", first " + MAX_FAULTS + " shown" : ""))
+                  .formatted(count, count > MAX_FAULTS ? ", first " + MAX_FAULTS + " shown" : ""))
           .with(faults)
           .thrown();
     }

@@ -39,9 +39,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads members' existing codes, and the details of each, from the rows of a list.
- */
+/** Reads members' existing codes, and the details of each, from the rows of a list. */
 final class MemberCodeReader {
   static final int MAX_CODES = 50_000;
 
@@ -153,7 +151,8 @@ final class MemberCodeReader {
       throw ListImportReport.refusal(
           "line " + lines.getFirst().number(),
           ImportError.Code.MISSING_FIELD,
-          "No header row identifies the column with the codes. Add headers such as Code, Name, Uses and Until.",
+          "No header row identifies the column with the codes. Add headers such as Code, Name, Uses"
+              + " and Until.",
           null);
     }
     boolean haveDigits =
@@ -177,7 +176,8 @@ final class MemberCodeReader {
       return spoiled;
     }
     if (SHORTENED.matcher(code).matches()) {
-      return "The spreadsheet has shortened this number. Format the column as text and enter it again.";
+      return "The spreadsheet has shortened this number. Format the column as text and enter it"
+                 + " again.";
     }
     if (code.length() > SaleRequests.CODE
         || EventPromoCodes.plain(code).length() < SaleRequests.LEAST_CODE) {
@@ -218,7 +218,8 @@ final class MemberCodeReader {
           ImportError.Code.DUPLICATE_LABEL,
           (before.code().equals(code)
                   ? "Line %d also has %s, with different uses or dates. Keep only one of them."
-                  : "Line %d has %s, which is the same when case, spaces and hyphens are ignored. Add a letter or zeros to one of them.")
+                  : "Line %d has %s, which is the same when case, spaces and hyphens are ignored."
+                        + " Add a letter or zeros to one of them.")
               .formatted(firstLines.get(plain), before.code()));
     }
   }
@@ -231,7 +232,10 @@ final class MemberCodeReader {
     Instant until = time(row, UNTIL);
     if (from != null && until != null && !until.isAfter(from)) {
       report.fault(
-          row.number(), "", ImportError.Code.BAD_VALUE, "The code's end time must be after its start time.");
+          row.number(),
+          "",
+          ImportError.Code.BAD_VALUE,
+          "The code's end time must be after its start time.");
     } else if (until != null && until.isBefore(time.instant())) {
       over.add(() -> "line " + row.number());
     }

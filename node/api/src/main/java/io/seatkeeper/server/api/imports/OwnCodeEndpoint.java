@@ -32,9 +32,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 
-/**
- * Imports the codes of a promo code list from a spreadsheet, replacing its existing codes.
- */
+/** Imports the codes of a promo code list from a spreadsheet, replacing its existing codes. */
 final class OwnCodeEndpoint {
   /** What fits into one entry of the log, as nodes are usually set. */
   private static final int MAX_KEPT_BYTES = 1_000_000;
@@ -103,7 +101,8 @@ final class OwnCodeEndpoint {
     if (!list.isOwn()) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
-              "The codes of this list were generated and cannot be replaced. To import your own, create a list with 0 codes.")
+              "The codes of this list were generated and cannot be replaced. To import your own,"
+                  + " create a list with 0 codes.")
           .about("list")
           .thrown();
     }

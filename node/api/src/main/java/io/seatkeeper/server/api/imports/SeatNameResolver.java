@@ -14,9 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Resolves the seats named in a row's cells, in whichever format another system wrote them.
- */
+/** Resolves the seats named in a row's cells, in whichever format another system wrote them. */
 final class SeatNameResolver {
   private static final Pattern BETWEEN = Pattern.compile(" ?[,;/+&] ?| (?:and|und|et|y|e) ");
   private static final int NONE = -1;

@@ -100,7 +100,8 @@ final class UploadedList {
         throw ListImportReport.refusal(
             "",
             ImportError.Code.UNKNOWN_FORMAT,
-            "This file is a document, a picture or JSON, not a table. Send the list as .xlsx, .ods or CSV.",
+            "This file is a document, a picture or JSON, not a table. Send the list as .xlsx, .ods"
+                + " or CSV.",
             null);
       }
       return TableFile.read(bytes, SeatListQuery.encoding(exchange), _ -> RowInspector.NONE);

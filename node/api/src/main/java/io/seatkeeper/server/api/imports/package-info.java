@@ -1,6 +1,4 @@
-/**
- * Imports of an organiser's existing lists: members' codes, buyers and guests.
- */
+/** Imports of an organiser's existing lists: members' codes, buyers and guests. */
 @NullMarked
 package io.seatkeeper.server.api.imports;
 

@@ -23,9 +23,7 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.Map;
 
-/**
- * Sends buyers a reminder some hours before their event, if the organiser has enabled it.
- */
+/** Sends buyers a reminder some hours before their event, if the organiser has enabled it. */
 public final class EventReminders {
   private static final String KIND = "rules";
   private static final String KEY = "reminder";

@@ -26,9 +26,7 @@ import io.seatkeeper.server.ticketing.ticket.TicketEligibility;
 import io.vertx.core.http.HttpMethod;
 import java.util.List;
 
-/**
- * Endpoints for emails to buyers that the organiser requests.
- */
+/** Endpoints for emails to buyers that the organiser requests. */
 public final class MailEndpoints {
   private static final String REMINDER = "/v1/mails/reminder";
   private static final String SHOW_REMINDER = "/v1/events/{event}/mails/reminder";
@@ -86,8 +84,7 @@ public final class MailEndpoints {
     if (!service.write(found, kind, leastNumber(metadata, kind))) {
       throw Problem.of(
               ProblemCode.MAIL_NOT_POSSIBLE,
-              "Order %s has no email address. Add one first."
-                  .formatted(found.order().reference()))
+              "Order %s has no email address. Add one first.".formatted(found.order().reference()))
           .thrown();
     }
     return answer(1);

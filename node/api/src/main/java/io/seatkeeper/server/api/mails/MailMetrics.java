@@ -2,9 +2,7 @@ package io.seatkeeper.server.api.mails;
 
 import io.seatkeeper.server.metrics.MetricRegistry;
 
-/**
- * Metrics for emails to buyers.
- */
+/** Metrics for emails to buyers. */
 final class MailMetrics {
   private MailMetrics() {}
 

@@ -15,9 +15,7 @@ import io.seatkeeper.server.ticketing.personaldata.MailRequests.Reminder;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import java.time.Duration;
 
-/**
- * The routes and tasks for emails to buyers.
- */
+/** The routes and tasks for emails to buyers. */
 public final class MailsFeature extends ApiFeature {
   public final NotificationService desk;
   public final OrderLinkRecovery lost;

@@ -21,9 +21,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Queues emails to the buyers of orders. Not for event loops.
- */
+/** Queues emails to the buyers of orders. Not for event loops. */
 public final class NotificationService {
   static final String TICKETS = "tickets";
   static final String RESERVATION = "reservation";
@@ -73,7 +71,8 @@ public final class NotificationService {
     if (!sends()) {
       throw Problem.of(
               ProblemCode.MAIL_NOT_POSSIBLE,
-              "This node cannot send email. Set up a mail server in the box office's settings, or under 'mail' in the configuration.")
+              "This node cannot send email. Set up a mail server in the box office's settings, or"
+                  + " under 'mail' in the configuration.")
           .thrown();
     }
   }

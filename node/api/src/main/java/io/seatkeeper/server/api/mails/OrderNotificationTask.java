@@ -28,8 +28,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Queues the emails that changed orders need. Runs on the leader of the personal data log, which
- * is notified of every order and, on becoming leader, checks recently changed orders.
+ * Queues the emails that changed orders need. Runs on the leader of the personal data log, which is
+ * notified of every order and, on becoming leader, checks recently changed orders.
  */
 public final class OrderNotificationTask implements AutoCloseable {
   private static final long EVERY_MILLIS = 250;

@@ -248,7 +248,9 @@ public final class OutboxSender implements AutoCloseable {
       }
       case AWAY -> pause(answer.reason());
       case LATER -> {
-        LOG.info("The mail server temporarily rejected an email; will retry: {}", withoutAddress(answer.reason()));
+        LOG.info(
+            "The mail server temporarily rejected an email; will retry: {}",
+            withoutAddress(answer.reason()));
         mailOutbox.putOff(mail, answer.reason());
         return before.afterRefusal(time.nanos());
       }

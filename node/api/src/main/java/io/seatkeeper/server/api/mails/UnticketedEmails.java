@@ -27,9 +27,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Composes the emails about orders without tickets: reservations, and orders that have ended.
- */
+/** Composes the emails about orders without tickets: reservations, and orders that have ended. */
 final class UnticketedEmails {
   private final PaymentMethods methods;
   private final OrderEventDetails orderEventDetails;

@@ -1,6 +1,4 @@
-/**
- * Emails to buyers.
- */
+/** Emails to buyers. */
 @NullMarked
 package io.seatkeeper.server.api.mails;
 

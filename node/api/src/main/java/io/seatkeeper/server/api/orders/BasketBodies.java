@@ -11,9 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The request and response bodies of baskets.
- */
+/** The request and response bodies of baskets. */
 public final class BasketBodies {
   private BasketBodies() {}
 
@@ -25,7 +23,8 @@ public final class BasketBodies {
           @FieldLimits(least = 1, most = Requests.TOKEN)
           String holdToken,
       @ApiDoc(
-              "The tickets to order; defaults to everything that the token holds, with the first ticket type.")
+              "The tickets to order; defaults to everything that the token holds, with the first"
+                  + " ticket type.")
           @FieldLimits(least = 1, most = 100)
           @Nullable List<BasketTicket> items,
       @ApiDoc(OrderBodies.PAY_MILLIS) @FieldLimits(least = 1000, most = Limits.LONGEST_HOLD_MILLIS)
@@ -74,8 +73,7 @@ public final class BasketBodies {
   @ResponseSchema
   public record Basket(
       @ApiDoc("The basket's name.") String basket,
-      @ApiDoc("The state of its orders that are not free, or mixed if they differ.")
-          String state,
+      @ApiDoc("The state of its orders that are not free, or mixed if they differ.") String state,
       @ApiDoc("The total of all its orders, in minor units.") long total,
       @ApiDoc("ISO 4217; empty if all tickets are free.") String currency,
       @ApiDoc("The currency's number of decimal places.") int currencyDigits,

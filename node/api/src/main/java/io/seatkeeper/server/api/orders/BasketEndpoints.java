@@ -42,9 +42,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Endpoints for a basket that spans several events, for shops that process payments themselves.
- */
+/** Endpoints for a basket that spans several events, for shops that process payments themselves. */
 final class BasketEndpoints {
   private static final JsonBody<NewBasket> NEW = JsonBody.of(NewBasket.class);
   private static final String ONE = "/v1/baskets/{basket}";

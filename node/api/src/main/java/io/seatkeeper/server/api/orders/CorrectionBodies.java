@@ -8,9 +8,7 @@ import io.seatkeeper.server.json.ResponseSchema;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The request and response bodies of order corrections.
- */
+/** The request and response bodies of order corrections. */
 public final class CorrectionBodies {
   static final long MAX_MONEY = 1_000_000_000_000L;
 
@@ -22,11 +20,12 @@ public final class CorrectionBodies {
   public record OtherDate(
       @ApiDoc("The event's key.") String event,
       @ApiDoc("The event's name.") String name,
-      @ApiDoc(value = "The start time, if set.", format = "date-time")
-          @Nullable String startsAt,
+      @ApiDoc(value = "The start time, if set.", format = "date-time") @Nullable String startsAt,
       @ApiDoc("The venue's time zone.") @Nullable String timeZone,
       @ApiDoc(
-              "Why the order cannot be moved to this event: over, called-off, other-group, stopped, other-currency, or was-free (the order was free, but this event is not). Absent if it can be moved.")
+              "Why the order cannot be moved to this event: over, called-off, other-group, stopped,"
+                  + " other-currency, or was-free (the order was free, but this event is not)."
+                  + " Absent if it can be moved.")
           @Nullable String hindrance) {}
 
   /** All such events, by the time when they begin. */
@@ -39,7 +38,8 @@ public final class CorrectionBodies {
   @ApiDoc
   public record Correction(
       @ApiDoc(
-              "The order's current number of corrections. The request is rejected if the order has changed since. Omit it to skip this check.")
+              "The order's current number of corrections. The request is rejected if the order has"
+                  + " changed since. Omit it to skip this check.")
           @FieldLimits(most = 50)
           @Nullable Integer corrections,
       @ApiDoc("The places to return.") @FieldLimits(least = 1, most = 100)
@@ -58,7 +58,8 @@ public final class CorrectionBodies {
   @ApiDoc
   public record ReturnedPlace(
       @ApiDoc("The object's label.") @FieldLimits(least = 1, most = Requests.LABEL) String label,
-      @ApiDoc("The event's key; defaults to the event in the path.") @FieldLimits(least = 1, most = 64)
+      @ApiDoc("The event's key; defaults to the event in the path.")
+          @FieldLimits(least = 1, most = 64)
           @Nullable String event,
       @ApiDoc("For areas, the number of places; defaults to 1.") @FieldLimits(least = 1)
           @Nullable Integer quantity,
@@ -80,7 +81,8 @@ public final class CorrectionBodies {
           @FieldLimits(least = 1, most = 64)
           @Nullable String ticketType,
       @ApiDoc(
-              "The price of one ticket including all fees, in minor units; defaults to the event's current price.")
+              "The price of one ticket including all fees, in minor units; defaults to the event's"
+                  + " current price.")
           @FieldLimits(most = MAX_MONEY)
           @Nullable Long price) {}
 }

@@ -33,9 +33,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Endpoints that let the organiser change part of an order that is paid or is to be paid later.
- */
+/** Endpoints that let the organiser change part of an order that is paid or is to be paid later. */
 public final class CorrectionEndpoints {
   private static final JsonBody<Correction> CORRECTION = JsonBody.of(Correction.class);
 
@@ -100,7 +98,10 @@ public final class CorrectionEndpoints {
     try {
       buyers.follow(found);
     } catch (ProblemException e) {
-      LOG.debug("Could not update the buyer of {}; leaving it unchanged: {}", found.order().reference(), e.getMessage());
+      LOG.debug(
+          "Could not update the buyer of {}; leaving it unchanged: {}",
+          found.order().reference(),
+          e.getMessage());
     }
   }
 

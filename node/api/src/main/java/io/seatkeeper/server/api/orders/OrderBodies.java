@@ -11,18 +11,20 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The request and response bodies of orders.
- */
+/** The request and response bodies of orders. */
 public final class OrderBodies {
   static final int KEY = 64;
   static final int PAYMENT = 128;
   static final String REFERENCE =
-      "Your own reference, such as your cart number. Do not include personal data: the log keeps it permanently. Secret key only.";
+      "Your own reference, such as your cart number. Do not include personal data: the log keeps it"
+          + " permanently. Secret key only.";
   static final String METADATA =
-      "Your own key-value strings. Keys are 1 to 40 ASCII letters, digits, dots, _ and -. At most 2,048 characters in total, as JSON. Do not include personal data: the log keeps it permanently. Secret key only.";
+      "Your own key-value strings. Keys are 1 to 40 ASCII letters, digits, dots, _ and -. At most"
+          + " 2,048 characters in total, as JSON. Do not include personal data: the log keeps it"
+          + " permanently. Secret key only.";
   static final String PAY_MILLIS =
-      "The time allowed for payment, at most the event's maxHoldMillis; defaults to ten minutes. Secret key only.";
+      "The time allowed for payment, at most the event's maxHoldMillis; defaults to ten minutes."
+          + " Secret key only.";
 
   private OrderBodies() {}
 
@@ -60,17 +62,24 @@ public final class OrderBodies {
       @ApiDoc("The order total, in minor units.") long total,
       @ApiDoc("ISO 4217; empty if all tickets are free.") String currency,
       @ApiDoc("The currency's number of decimal places.") int currencyDigits,
-      @ApiDoc("Time until the order expires if unpaid; 0 once it is no longer open.") long remainingMillis,
-      @ApiDoc(value = "When the order was opened, for display.", format = "date-time") String openedAt,
-      @ApiDoc(value = "When the order entered its current state, for display.", format = "date-time")
+      @ApiDoc("Time until the order expires if unpaid; 0 once it is no longer open.")
+          long remainingMillis,
+      @ApiDoc(value = "When the order was opened, for display.", format = "date-time")
+          String openedAt,
+      @ApiDoc(
+              value = "When the order entered its current state, for display.",
+              format = "date-time")
           String changedAt,
       @ApiDoc("The refund currently due, in minor units, including any duplicate payment.")
           long refundDue,
       @ApiDoc("The amount refunded, in minor units.") long refunded,
-      @ApiDoc("The order key, which grants access to the order; empty for the reader role.") String key,
+      @ApiDoc("The order key, which grants access to the order; empty for the reader role.")
+          String key,
       @ApiDoc("The order's page. Includes the key, except for the reader role.") String link,
       @ApiDoc(
-              "The absolute URL of the order's page: link, resolved against the address of the buyers' pages (mail.pages in the configuration), or otherwise against the request's origin.")
+              "The absolute URL of the order's page: link, resolved against the address of the"
+                  + " buyers' pages (mail.pages in the configuration), or otherwise against the"
+                  + " request's origin.")
           String url,
       @ApiDoc("The provider's or the shop's own payment reference. Secret key only.")
           @Nullable String payment,
@@ -78,27 +87,28 @@ public final class OrderBodies {
           @Nullable String refund,
       @ApiDoc("The payments with a refund due. Secret key only.")
           @Nullable List<DuePayment> paymentsDue,
-      @ApiDoc("All refunds made. Secret key only.")
-          @Nullable List<Refund> refunds,
+      @ApiDoc("All refunds made. Secret key only.") @Nullable List<Refund> refunds,
       @ApiDoc("The buyer's pseudonym. Secret key only.") @Nullable String buyer,
       @ApiDoc("The idempotency id used in requests to the payment provider. Secret key only.")
           @Nullable String idempotencyId,
       @Nullable AwaitedPayment awaited,
       @ApiDoc(
-              "The secret for the provider's script. Only in responses to a payment that the buyer must approve.")
+              "The secret for the provider's script. Only in responses to a payment that the buyer"
+                  + " must approve.")
           @Nullable String approval,
       @Nullable Corrected corrected,
       @ApiDoc(
-              "The references of refunds that the buyer's bank sent back; absent if there are none. Secret key only.")
+              "The references of refunds that the buyer's bank sent back; absent if there are none."
+                  + " Secret key only.")
           @Nullable List<String> failedRefunds,
-      @ApiDoc("The promo code used for the order; absent if there is none, and for the reader role.")
+      @ApiDoc(
+              "The promo code used for the order; absent if there is none, and for the reader"
+                  + " role.")
           @Nullable String code,
       @ApiDoc("The discount from the promo code, in minor units.") @Nullable Long saved,
       @ApiDoc("The shop's own reference. Secret key only.") @Nullable String reference,
-      @ApiDoc("The shop's own metadata. Secret key only.")
-          @Nullable Map<String, String> metadata,
-      @ApiDoc("The basket that the order belongs to. Secret key only.")
-          @Nullable String basket,
+      @ApiDoc("The shop's own metadata. Secret key only.") @Nullable Map<String, String> metadata,
+      @ApiDoc("The basket that the order belongs to. Secret key only.") @Nullable String basket,
       @Nullable PaymentLine paymentLine) {
     /** The same for who pays it now and has to approve that. */
     public Order toApprove(@Nullable String secret) {
@@ -151,11 +161,14 @@ public final class OrderBodies {
   /** The payments that come before an order's own, where so many pay at once that they wait. */
   @Json
   @ResponseSchema(
-      "The order's position in the payment queue, when so many buyers pay at once that payments must wait. Its places stay reserved in the meantime.")
+      "The order's position in the payment queue, when so many buyers pay at once that payments"
+          + " must wait. Its places stay reserved in the meantime.")
   public record PaymentLine(
       @ApiDoc("The number of payments ahead.") int ahead,
       @ApiDoc("The estimated wait.") long waitSeconds,
-      @ApiDoc("Whether the order will still be open by then. If not, a payment is rejected immediately.")
+      @ApiDoc(
+              "Whether the order will still be open by then. If not, a payment is rejected"
+                  + " immediately.")
           boolean inTime) {}
 
   /** Money that is to come until a time: by bank transfer, or at the counter. */
@@ -190,7 +203,8 @@ public final class OrderBodies {
       @ApiDoc("The event's key.") String event,
       @ApiDoc("The object's label.") String label,
       @ApiDoc(
-              "The display label: the object's own label, unless the drawing defines another for buyers.")
+              "The display label: the object's own label, unless the drawing defines another for"
+                  + " buyers.")
           String displayedLabel,
       @ApiDoc("The kind of object: seat, table, booth or area.") String kind,
       @ApiDoc("The display name of the object's section; empty if there is none.") String section,
@@ -209,18 +223,21 @@ public final class OrderBodies {
   @ResponseSchema
   public record OrderPage(
       @ApiDoc(
-              "The orders. An event's are sorted by reference or newest first; a workspace's by the time of their last change; those with refunds due by placement group and reference.")
+              "The orders. An event's are sorted by reference or newest first; a workspace's by the"
+                  + " time of their last change; those with refunds due by placement group and"
+                  + " reference.")
           List<Order> items,
-      @ApiDoc("Pass it as after to get the next page; absent on the last page.") @Nullable String next,
-      @ApiDoc(
-              "The buyers' names, where stored; absent for the reader role, and if there are none.")
+      @ApiDoc("Pass it as after to get the next page; absent on the last page.")
+          @Nullable String next,
+      @ApiDoc("The buyers' names, where stored; absent for the reader role, and if there are none.")
           @Nullable List<BuyerName> names) {}
 
   /** Who bought an order. */
   @Json
   @ResponseSchema
   public record BuyerName(
-      @ApiDoc("The order's reference.") String order, @ApiDoc("The name as entered.") String name) {}
+      @ApiDoc("The order's reference.") String order,
+      @ApiDoc("The name as entered.") String name) {}
 
   /** An order to open; nothing named stands for all that the token holds. */
   @Json
@@ -230,13 +247,15 @@ public final class OrderBodies {
           @FieldLimits(least = 1, most = Requests.TOKEN)
           String holdToken,
       @ApiDoc(
-              "The tickets to order; defaults to everything that the token holds, with the first ticket type.")
+              "The tickets to order; defaults to everything that the token holds, with the first"
+                  + " ticket type.")
           @FieldLimits(least = 1, most = 100)
           @Nullable List<Ticket> items,
       @ApiDoc(Requests.PRESALE_CODE) @FieldLimits(least = 1, most = SaleRequests.CODE)
           @Nullable String presaleCode,
       @ApiDoc(
-              "A promo code that unlocks ticket types or gives a discount. Matched after normalisation.")
+              "A promo code that unlocks ticket types or gives a discount. Matched after"
+                  + " normalisation.")
           @FieldLimits(least = 1, most = SaleRequests.CODE)
           @Nullable String code,
       @ApiDoc("Whether to waive booking fees, as at a counter. Secret key only.")
@@ -278,7 +297,9 @@ public final class OrderBodies {
       @ApiDoc("The method for paying later instead. The places are booked immediately.")
           @FieldLimits(words = {"transfer", "counter"})
           @Nullable String way,
-      @ApiDoc("The approval from the earlier response, once the buyer has approved. The payment resumes immediately.")
+      @ApiDoc(
+              "The approval from the earlier response, once the buyer has approved. The payment"
+                  + " resumes immediately.")
           @FieldLimits(most = 255)
           @Nullable String approval) {}
 
@@ -312,7 +333,8 @@ public final class OrderBodies {
           @FieldLimits(least = 1, most = PAYMENT)
           String payment,
       @ApiDoc(
-              "The amount captured, in minor units. It counts towards the total of a changed order, and any excess is due for refund. Defaults to the order's original total.")
+              "The amount captured, in minor units. It counts towards the total of a changed order,"
+                  + " and any excess is due for refund. Defaults to the order's original total.")
           @FieldLimits(least = 1, most = 1_000_000_000_000L)
           @Nullable Long amount) {}
 
@@ -331,7 +353,8 @@ public final class OrderBodies {
           @FieldLimits(least = 1, most = PAYMENT)
           @Nullable String payment,
       @ApiDoc(
-              "The amount refunded, in minor units; defaults to the full amount due on the payment.")
+              "The amount refunded, in minor units; defaults to the full amount due on the"
+                  + " payment.")
           @FieldLimits(least = 1)
           @Nullable Long amount) {}
 
@@ -339,7 +362,8 @@ public final class OrderBodies {
   @Json
   @ResponseSchema("The corrections made to the order; absent if it is unchanged since payment.")
   public record Corrected(
-      @ApiDoc("The number of corrections so far. Send it as corrections with the next one.") int times,
+      @ApiDoc("The number of corrections so far. Send it as corrections with the next one.")
+          int times,
       @ApiDoc("The returned tickets, with their original prices.") List<Line> returned,
       @ApiDoc("The amount retained from their price, in minor units.") long kept,
       @ApiDoc("Goodwill refunds, without returned places, in minor units.") long allowance,

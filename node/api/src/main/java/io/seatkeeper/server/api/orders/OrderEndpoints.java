@@ -29,9 +29,7 @@ import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import java.util.List;
 
-/**
- * The buyer's endpoints for orders: open one with a hold token, read it, or cancel it.
- */
+/** The buyer's endpoints for orders: open one with a hold token, read it, or cancel it. */
 public final class OrderEndpoints {
   private static final JsonBody<NewOrder> NEW = JsonBody.of(NewOrder.class);
   private static final JsonBody<Shown> SHOWN = JsonBody.of(Shown.class);

@@ -46,9 +46,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Lists an event's orders, paginated or as a table, and a workspace's refunds due.
- */
+/** Lists an event's orders, paginated or as a table, and a workspace's refunds due. */
 public final class OrderLists {
   private static final int PAGE = 100;
   private static final int LARGEST_PAGE = 1000;

@@ -25,9 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Opens an order on a hold token, with a reference that stays the same across retries.
- */
+/** Opens an order on a hold token, with a reference that stays the same across retries. */
 final class OrderOpener {
   /** How long an order may be paid, where its event allows holds of that length. */
   private static final long PAY_MILLIS = 600_000;

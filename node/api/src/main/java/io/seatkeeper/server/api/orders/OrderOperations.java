@@ -36,9 +36,8 @@ import org.jspecify.annotations.Nullable;
  * The operations on an order, for every entry point: its own routes, a basket, a till, a guest
  * list, a cancelled event. Not for event loops.
  *
- *
- * <p>Each operation throws a {@link ProblemException} when it is rejected. Its {@code key} lets
- * the engine deduplicate a retry; pass null for idempotent steps.
+ * <p>Each operation throws a {@link ProblemException} when it is rejected. Its {@code key} lets the
+ * engine deduplicate a retry; pass null for idempotent steps.
  */
 public final class OrderOperations {
   private final OrderService orderService;

@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Orders as a table with one row per order line. Order-level values appear only in an order's
- * first row, so columns can be summed.
+ * Orders as a table with one row per order line. Order-level values appear only in an order's first
+ * row, so columns can be summed.
  */
 final class OrderRows implements TableRows {
   private static final int ORDERS_A_PART = 100;

@@ -171,7 +171,8 @@ public final class OrderService implements OrderSteps {
     }
     throw Problem.of(
             ProblemCode.ORDER_KEY_NEEDED,
-            "The order key is required. Take it from the order's link or from the response that opened the order, and send it as key. A shop needs only its secret key.")
+            "The order key is required. Take it from the order's link or from the response that"
+                + " opened the order, and send it as key. A shop needs only its secret key.")
         .about("key")
         .thrown();
   }

@@ -25,8 +25,7 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * One endpoint per order step, for shops that process payments themselves. Requires the secret
- * key.
+ * One endpoint per order step, for shops that process payments themselves. Requires the secret key.
  */
 public final class OrderStepEndpoints {
   private static final JsonBody<OwnPayment> PAYMENT = JsonBody.of(OwnPayment.class);

@@ -9,9 +9,7 @@ import io.seatkeeper.server.payment.PaymentProcessor;
 import io.seatkeeper.server.payment.ProviderPollTrigger;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.AskedOfBuyers;
 
-/**
- * The routes for orders and their payment steps.
- */
+/** The routes for orders and their payment steps. */
 public final class OrdersFeature extends ApiFeature {
   public final OrderService orders;
   public final PaymentProcessor payments;

@@ -3,9 +3,7 @@ package io.seatkeeper.server.api.orders;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.payment.OfflinePayment;
 
-/**
- * The API's name for an order's payment method.
- */
+/** The API's name for an order's payment method. */
 public final class PaymentMethodName {
   private PaymentMethodName() {}
 

@@ -1,6 +1,4 @@
-/**
- * Endpoints that create, find, list and correct orders.
- */
+/** Endpoints that create, find, list and correct orders. */
 @NullMarked
 package io.seatkeeper.server.api.orders;
 

@@ -7,9 +7,7 @@ import io.seatkeeper.server.json.ResponseSchema;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The stored form and the response bodies of payment disputes.
- */
+/** The stored form and the response bodies of payment disputes. */
 public final class DisputeBodies {
   private DisputeBodies() {}
 

@@ -142,7 +142,8 @@ public final class DisputeStore implements DisputeDesk {
     String workspace = workspaceOf(order);
     if (workspace == null) {
       LOG.warn(
-          "Payment {} is disputed, but its order {} is unknown; respond to dispute {} at the provider",
+          "Payment {} is disputed, but its order {} is unknown; respond to dispute {} at the"
+              + " provider",
           dispute.payment(),
           order,
           dispute.id());

@@ -25,9 +25,7 @@ import io.seatkeeper.server.json.JsonBody;
 import java.util.List;
 import java.util.Objects;
 
-/**
- * Endpoints that cancel an event, which cancels and refunds all its orders.
- */
+/** Endpoints that cancel an event, which cancels and refunds all its orders. */
 public final class EventCancellationEndpoints {
   private static final String PATH = "/v1/events/{event}/calling-off";
   private static final JsonBody<CallOff> BODY = JsonBody.of(CallOff.class);

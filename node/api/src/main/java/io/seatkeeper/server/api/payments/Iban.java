@@ -4,9 +4,7 @@ import java.math.BigInteger;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/**
- * International bank account numbers (ISO 13616).
- */
+/** International bank account numbers (ISO 13616). */
 final class Iban {
   private static final Pattern FORM = Pattern.compile("[A-Z]{2}\\d{2}[A-Z0-9]{11,30}");
   private static final BigInteger CHECK = BigInteger.valueOf(97);

@@ -48,7 +48,8 @@ final class PayLaterBooker {
     if (until == null) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
-              "This payment method is not currently available for this event. Read its payment-ways for the available methods.")
+              "This payment method is not currently available for this event. Read its payment-ways"
+                  + " for the available methods.")
           .at("/way")
           .thrown();
     }

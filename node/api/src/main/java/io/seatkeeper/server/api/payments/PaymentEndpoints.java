@@ -45,9 +45,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Endpoints for buyers' payments and shops' refunds through the workspace's payment provider.
- */
+/** Endpoints for buyers' payments and shops' refunds through the workspace's payment provider. */
 public final class PaymentEndpoints {
   /** How long a buyer's request waits for the payment; then the buyer looks at the order. */
   private static final long PATIENCE_MILLIS = 5_000;
@@ -134,7 +132,8 @@ public final class PaymentEndpoints {
       if (!exchange.credential().secret() && !methods.of(event).hasCard()) {
         throw Problem.of(
                 ProblemCode.VALUE_INVALID,
-                "This event does not accept cards. Read its payment-ways for the available methods.")
+                "This event does not accept cards. Read its payment-ways for the available"
+                    + " methods.")
             .at("/card")
             .thrown();
       }
@@ -223,7 +222,8 @@ public final class PaymentEndpoints {
     return problem.status() == 503
         ? Problem.of(
             ProblemCode.OUTCOME_UNKNOWN,
-            "The payment has stalled, and the card may or may not have been charged. Retry with the same idempotency key; it will be charged only once.")
+            "The payment has stalled, and the card may or may not have been charged. Retry with the"
+                + " same idempotency key; it will be charged only once.")
         : problem;
   }
 

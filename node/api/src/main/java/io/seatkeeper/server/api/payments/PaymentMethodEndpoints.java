@@ -120,8 +120,7 @@ public final class PaymentMethodEndpoints {
       throw wrong("/transfer/iban", "Enter the account's IBAN, or other account details.");
     }
     if (!iban.isEmpty() && !Iban.isRight(iban)) {
-      throw wrong(
-          "/transfer/iban", "Invalid IBAN. Check for a wrong, missing or extra character.");
+      throw wrong("/transfer/iban", "Invalid IBAN. Check for a wrong, missing or extra character.");
     }
     return new BankTransfer(
         transfer.days(),

@@ -43,8 +43,7 @@ public final class PaymentMethodRequests {
       @ApiDoc("The account's IBAN, with or without spaces.") @FieldLimits(most = 42)
           @Nullable String iban,
       @ApiDoc("The bank's BIC, if buyers need it.") @FieldLimits(most = 11) @Nullable String bic,
-      @ApiDoc("Details of an account without an IBAN, as multi-line text.")
-          @FieldLimits(most = 400)
+      @ApiDoc("Details of an account without an IBAN, as multi-line text.") @FieldLimits(most = 400)
           @Nullable String account,
       @ApiDoc("Additional payment instructions.") @FieldLimits(most = ShowRequests.NOTES)
           @Nullable String text) {}
@@ -53,9 +52,11 @@ public final class PaymentMethodRequests {
   @Json
   @ApiDoc("Specify hours, days or both. The earlier deadline applies.")
   public record Counter(
-      @ApiDoc("Unpaid reservations are released this many hours before the event.") @FieldLimits(most = 1000)
+      @ApiDoc("Unpaid reservations are released this many hours before the event.")
+          @FieldLimits(most = 1000)
           @Nullable Integer hoursBefore,
-      @ApiDoc("Unpaid reservations are released after this many days.") @FieldLimits(least = 1, most = MAX_DAYS)
+      @ApiDoc("Unpaid reservations are released after this many days.")
+          @FieldLimits(least = 1, most = MAX_DAYS)
           @Nullable Integer days,
       @ApiDoc("Where and when buyers can pay.") @FieldLimits(most = ShowRequests.NOTES)
           @Nullable String text) {}
@@ -74,7 +75,8 @@ public final class PaymentMethodRequests {
       @ApiDoc("The venue's time zone.") String timeZone,
       Seller seller,
       @ApiDoc(
-              "Whether the event's page requires an email address. False if the address is optional or the nodes cannot send email.")
+              "Whether the event's page requires an email address. False if the address is optional"
+                  + " or the nodes cannot send email.")
           boolean asksMail,
       @Nullable Ways ways) {}
 
@@ -82,7 +84,8 @@ public final class PaymentMethodRequests {
   @Json
   @ResponseSchema
   public record OfferedWay(
-      @ApiDoc("The payment method.") @FieldLimits(words = {"card", "transfer", "counter"}) String way,
+      @ApiDoc("The payment method.") @FieldLimits(words = {"card", "transfer", "counter"})
+          String way,
       @ApiDoc(value = "The payment deadline for an order placed now.", format = "date-time")
           @Nullable String until) {}
 
@@ -104,7 +107,8 @@ public final class PaymentMethodRequests {
       @ApiDoc("The account holder.") @Nullable String holder,
       @ApiDoc("The IBAN, in groups of four.") @Nullable String iban,
       @ApiDoc("The bank's BIC.") @Nullable String bic,
-      @ApiDoc("Details of an account without an IBAN, as multi-line text.") @Nullable String account,
+      @ApiDoc("Details of an account without an IBAN, as multi-line text.")
+          @Nullable String account,
       @ApiDoc("The organiser's additional payment instructions.") @Nullable String text,
       @Nullable GiroCode giroCode) {}
 

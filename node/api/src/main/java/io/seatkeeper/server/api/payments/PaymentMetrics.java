@@ -10,9 +10,7 @@ import io.seatkeeper.server.metrics.MetricRegistry;
 import io.seatkeeper.server.payment.PaymentProcessor;
 import io.seatkeeper.server.payment.PaymentReconciler;
 
-/**
- * Metrics for payments that need attention. Every node reports the same values.
- */
+/** Metrics for payments that need attention. Every node reports the same values. */
 public final class PaymentMetrics {
   private PaymentMetrics() {}
 

@@ -12,9 +12,7 @@ import io.seatkeeper.server.api.payments.PaymentMethodRequests.GiroCode;
 import java.math.BigDecimal;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Generates EPC069-12 QR codes, from which banking apps prefill a transfer in euros.
- */
+/** Generates EPC069-12 QR codes, from which banking apps prefill a transfer in euros. */
 final class SepaQrCodes {
   private static final String EURO = "EUR";
   private static final int MAX_BYTES = 331;

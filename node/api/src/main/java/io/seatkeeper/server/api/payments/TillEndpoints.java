@@ -39,8 +39,7 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Endpoints that open a till with a float, record its payments, and close it with the counted
- * cash.
+ * Endpoints that open a till with a float, record its payments, and close it with the counted cash.
  */
 public final class TillEndpoints {
   private static final String PATH = "/v1/tills";

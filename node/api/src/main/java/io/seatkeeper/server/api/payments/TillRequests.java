@@ -8,9 +8,7 @@ import io.seatkeeper.server.json.ResponseSchema;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The request and response bodies of tills.
- */
+/** The request and response bodies of tills. */
 public final class TillRequests {
   static final int NAME = 60;
   static final long MAX_CASH = 1_000_000_000_000L;
@@ -22,10 +20,8 @@ public final class TillRequests {
   @ApiDoc
   public record NewTill(
       @ApiDoc("The till's name.") @FieldLimits(least = 1, most = NAME) String name,
-      @ApiDoc("The till's currency, ISO 4217.") @FieldLimits(least = 3, most = 3)
-          String currency,
-      @ApiDoc("The opening float, in minor units.") @FieldLimits(most = MAX_CASH)
-          long change) {}
+      @ApiDoc("The till's currency, ISO 4217.") @FieldLimits(least = 3, most = 3) String currency,
+      @ApiDoc("The opening float, in minor units.") @FieldLimits(most = MAX_CASH) long change) {}
 
   /** Money for an order that somebody at a till has taken. */
   @Json

@@ -32,9 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * Stores the tills of workspaces, from opening to cashing up.
- */
+/** Stores the tills of workspaces, from opening to cashing up. */
 public final class TillStore implements EventAttachedData {
   private static final Duration CATCH_UP = Duration.ofSeconds(5);
 

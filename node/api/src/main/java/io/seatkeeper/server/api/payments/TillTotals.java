@@ -22,8 +22,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sums the payments and refunds of tills from the orders themselves, which are the single source
- * of truth.
+ * Sums the payments and refunds of tills from the orders themselves, which are the single source of
+ * truth.
  */
 final class TillTotals {
   /** States in which the money of a till's own sale was not returned, or not all of it. */

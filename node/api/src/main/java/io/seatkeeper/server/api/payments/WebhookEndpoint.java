@@ -15,9 +15,7 @@ import java.io.InputStream;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * Receives webhooks from payment providers, authenticated by their signature.
- */
+/** Receives webhooks from payment providers, authenticated by their signature. */
 public final class WebhookEndpoint {
   private final Providers providers;
 

@@ -1,6 +1,4 @@
-/**
- * Payments (by card, at a till or later) and refunds.
- */
+/** Payments (by card, at a till or later) and refunds. */
 @NullMarked
 package io.seatkeeper.server.api.payments;
 

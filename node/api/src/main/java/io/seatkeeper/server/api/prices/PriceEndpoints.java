@@ -43,15 +43,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/**
- * Endpoints for an event's ticket prices, which anyone can read and the organiser sets.
- */
+/** Endpoints for an event's ticket prices, which anyone can read and the organiser sets. */
 public final class PriceEndpoints {
   private static final String PATH = "/v1/events/{event}/prices";
   private static final JsonBody<NewPriceList> NEW = JsonBody.of(NewPriceList.class);
   private static final JsonBody<TypedCode> TYPED = JsonBody.of(TypedCode.class);
-  private static final List<String> ORDERS_KEEP_PRICES =
-      List.of("Open orders keep their prices.");
+  private static final List<String> ORDERS_KEEP_PRICES = List.of("Open orders keep their prices.");
 
   private final TimeSource time;
   private final EventDirectory events;
@@ -194,7 +191,10 @@ public final class PriceEndpoints {
     if (fault != null) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
-              "With promo code " + code + ", a ticket would cost too little. End the code first. " + fault)
+              "With promo code "
+                  + code
+                  + ", a ticket would cost too little. End the code first. "
+                  + fault)
           .at("/prices")
           .thrown();
     }

@@ -131,7 +131,9 @@ public final class PromoCodeEndpoints {
     if (brought != null && !brought.ended()) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
-              "The list " + brought.name() + " already contains this code. Change it there, or choose another.")
+              "The list "
+                  + brought.name()
+                  + " already contains this code. Change it there, or choose another.")
           .about("code")
           .thrown();
     }
@@ -149,7 +151,10 @@ public final class PromoCodeEndpoints {
           requireSameNumbers(first, text);
           EventPromoCodes codes = kept.with(new KeptCode(first, plain, terms, false));
           if (codes.codes().size() > MAX_CODES) {
-            throw full("An event can have at most " + MAX_CODES + " promo codes. For more, create a list.");
+            throw full(
+                "An event can have at most "
+                    + MAX_CODES
+                    + " promo codes. For more, create a list.");
           }
           return codes;
         });
@@ -163,7 +168,8 @@ public final class PromoCodeEndpoints {
               ProblemCode.VALUE_INVALID,
               "The event already has the promo code "
                   + first
-                  + ", which is the same when spaces and hyphens are ignored. To change it, use that spelling. To create another code, add a letter or zeros.")
+                  + ", which is the same when spaces and hyphens are ignored. To change it, use"
+                  + " that spelling. To create another code, add a letter or zeros.")
           .about("code")
           .thrown();
     }
@@ -225,7 +231,8 @@ public final class PromoCodeEndpoints {
                       ? "The codes of this list are imported. Set codes to 0."
                       : "This list has "
                           + list.codes()
-                          + " codes, which cannot be changed. For other codes, create another list.")
+                          + " codes, which cannot be changed. For other codes, create another"
+                          + " list.")
               .at("/codes")
               .thrown();
         }

@@ -27,9 +27,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Exports all promo codes of a list, each with a link to the event's page that applies it.
- */
+/** Exports all promo codes of a list, each with a link to the event's page that applies it. */
 public final class PromoCodeExport {
   private final PromoCodeStore store;
   private final CodeHolderStore codeHolderStore;
@@ -70,7 +68,8 @@ public final class PromoCodeExport {
     String key = exchange.param("list");
     KeptList list = kept.named(key);
     if (list == null) {
-      throw Problem.of(ProblemCode.CODE_UNKNOWN, "The event has no promo code list named " + key + ".")
+      throw Problem.of(
+              ProblemCode.CODE_UNKNOWN, "The event has no promo code list named " + key + ".")
           .thrown();
     }
     return list;

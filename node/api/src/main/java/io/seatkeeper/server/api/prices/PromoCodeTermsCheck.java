@@ -42,7 +42,8 @@ final class PromoCodeTermsCheck {
     if (terms.opened().isEmpty() && !terms.takesOff()) {
       throw wrong(
           place + "/opens",
-          "This promo code has no effect. Specify the ticket types that it unlocks, or a discount.");
+          "This promo code has no effect. Specify the ticket types that it unlocks, or a"
+              + " discount.");
     }
     long from =
         terms.from() == null ? 0 : SaleScheduleBuilder.millis(terms.from(), place + "/from");

@@ -1,6 +1,4 @@
-/**
- * Endpoints for ticket prices and promo codes.
- */
+/** Endpoints for ticket prices and promo codes. */
 @NullMarked
 package io.seatkeeper.server.api.prices;
 

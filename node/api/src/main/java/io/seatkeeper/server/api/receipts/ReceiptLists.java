@@ -22,9 +22,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/**
- * Lists all receipts of an event or a month, for bookkeeping.
- */
+/** Lists all receipts of an event or a month, for bookkeeping. */
 public final class ReceiptLists {
   private static final String MONTH = "month";
   private static final Pattern MONTHS = Pattern.compile("\\d{4}-(0[1-9]|1[0-2])");

@@ -24,8 +24,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Receipts as a table for bookkeeping: one row each, by event and then by number. Each tax rate
- * has two columns, so columns can be summed.
+ * Receipts as a table for bookkeeping: one row each, by event and then by number. Each tax rate has
+ * two columns, so columns can be summed.
  */
 final class ReceiptRows implements TableRows {
   private static final int ORDERS_A_PART = 100;

@@ -26,8 +26,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Generates order receipts on demand: all their data is already stored, and none of it changes.
- * Not for event loops.
+ * Generates order receipts on demand: all their data is already stored, and none of it changes. Not
+ * for event loops.
  */
 public final class ReceiptService {
   private final EventArchive archive;

@@ -20,9 +20,7 @@ import io.seatkeeper.server.text.UrlInput;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Endpoints for the seller's details, which apply to all events of a workspace.
- */
+/** Endpoints for the seller's details, which apply to all events of a workspace. */
 public final class SellerEndpoints {
   static final String FOLDER = "seller/";
   private static final String PATH = "/v1/seller";
@@ -63,8 +61,7 @@ public final class SellerEndpoints {
 
   private static void check(String place, @Nullable String address) {
     if (address != null && !address.isEmpty() && !UrlInput.isPage(address)) {
-      throw Problem.of(
-              ProblemCode.VALUE_INVALID, "Enter the full URL, starting with https://.")
+      throw Problem.of(ProblemCode.VALUE_INVALID, "Enter the full URL, starting with https://.")
           .at(place)
           .thrown();
     }

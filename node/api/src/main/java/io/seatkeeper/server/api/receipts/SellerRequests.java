@@ -6,9 +6,7 @@ import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The request bodies for the seller's details.
- */
+/** The request bodies for the seller's details. */
 public final class SellerRequests {
   private SellerRequests() {}
 
@@ -18,14 +16,17 @@ public final class SellerRequests {
   public record Seller(
       @ApiDoc("The company or person.") @FieldLimits(most = ShowRequests.LINE)
           @Nullable String name,
-      @ApiDoc("The URL of the terms of sale, with https://.") @FieldLimits(most = ShowRequests.ADDRESS)
+      @ApiDoc("The URL of the terms of sale, with https://.")
+          @FieldLimits(most = ShowRequests.ADDRESS)
           @Nullable String terms,
       @ApiDoc("The URL of the privacy policy, with https://.")
           @FieldLimits(most = ShowRequests.ADDRESS)
           @Nullable String privacy,
-      @ApiDoc("The URL of the legal notice, with https://.") @FieldLimits(most = ShowRequests.ADDRESS)
+      @ApiDoc("The URL of the legal notice, with https://.")
+          @FieldLimits(most = ShowRequests.ADDRESS)
           @Nullable String imprint,
-      @ApiDoc("Street, town and country, on separate lines. Printed on receipts.") @FieldLimits(most = 400)
+      @ApiDoc("Street, town and country, on separate lines. Printed on receipts.")
+          @FieldLimits(most = 400)
           @Nullable String address,
       @ApiDoc("The seller's tax number, for receipts.") @FieldLimits(most = 40)
           @Nullable String taxNumber,

@@ -93,14 +93,16 @@ public final class TaxEndpoints {
     if (!TaxRate.isPercent(percent)) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
-              "The rate must be a percentage below 100, as a string with at most three decimal places, such as 7 or 8.875.")
+              "The rate must be a percentage below 100, as a string with at most three decimal"
+                  + " places, such as 7 or 8.875.")
           .at(place + "/percent")
           .thrown();
     }
     if (TaxRate.isZero(percent) && (reason == null || reason.isBlank())) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
-              "Specify why no tax is due, such as the law that exempts the ticket. The reason is printed on receipts.")
+              "Specify why no tax is due, such as the law that exempts the ticket. The reason is"
+                  + " printed on receipts.")
           .at(place + "/reason")
           .thrown();
     }

@@ -13,9 +13,9 @@ import io.seatkeeper.server.ticketing.receipt.TaxRequests.Taxes;
 import java.util.List;
 
 /**
- * Stores the tax rates of events. Rates are append-only, so each order keeps the rates that
- * applied at the time. The documents are keyed by event number and outlive a deleted event,
- * because its receipts can still be requested.
+ * Stores the tax rates of events. Rates are append-only, so each order keeps the rates that applied
+ * at the time. The documents are keyed by event number and outlive a deleted event, because its
+ * receipts can still be requested.
  */
 public final class TaxStore implements EventAttachedData {
   private static final int MAX_VERSIONS = 500;
@@ -56,7 +56,9 @@ public final class TaxStore implements EventAttachedData {
     if (kept.record().versions().size() == MAX_VERSIONS) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
-              "This event's tax rates have been changed " + MAX_VERSIONS + " times, which is the maximum.")
+              "This event's tax rates have been changed "
+                  + MAX_VERSIONS
+                  + " times, which is the maximum.")
           .thrown();
     }
     TaxHistory before =

@@ -1,6 +1,4 @@
-/**
- * Receipts, taxes and the seller's details.
- */
+/** Receipts, taxes and the seller's details. */
 @NullMarked
 package io.seatkeeper.server.api.receipts;
 

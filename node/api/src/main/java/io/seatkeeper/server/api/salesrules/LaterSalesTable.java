@@ -14,9 +14,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Writes a CSV of the orders, with their buyers, that a point-in-time recovery would lose.
- */
+/** Writes a CSV of the orders, with their buyers, that a point-in-time recovery would lose. */
 public final class LaterSalesTable {
   private static final String[] HEAD = {
     "event", "order", "places", "total", "currency", "payment", "opened", "name", "mail"

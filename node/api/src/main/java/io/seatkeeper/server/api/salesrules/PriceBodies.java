@@ -50,10 +50,9 @@ public final class PriceBodies {
       @ApiDoc("Booking fee for each ticket, in minor units.") long feePerTicket,
       @ApiDoc("Booking fee for each order, in minor units.") long feePerOrder,
       @ApiDoc("The ticket types. The first is the default.") List<TypeOfTicket> ticketTypes,
-      @ApiDoc("The prices. Combinations that are not listed are not offered.") List<PriceOfTicket> prices,
-      @ApiDoc(
-              value = "Notes on the change made by this request.",
-              each = "A sentence.")
+      @ApiDoc("The prices. Combinations that are not listed are not offered.")
+          List<PriceOfTicket> prices,
+      @ApiDoc(value = "Notes on the change made by this request.", each = "A sentence.")
           @Nullable List<String> notes,
       @ApiDoc("Whether the event has promo codes that a buyer could enter; absent if not.")
           @Nullable Boolean takesCodes,
@@ -147,7 +146,8 @@ public final class PriceBodies {
   public record TakenCode(
       @ApiDoc("The code as the organiser entered it.") String code,
       @ApiDoc("The hidden ticket types that it unlocks.") List<String> opens,
-      @ApiDoc("The maximum number of orders that may use it; absent if unlimited.") @Nullable Integer mostOrders,
+      @ApiDoc("The maximum number of orders that may use it; absent if unlimited.")
+          @Nullable Integer mostOrders,
       @ApiDoc("The maximum number of tickets per order that it applies to; absent if unlimited.")
           @Nullable Integer mostTickets) {}
 
@@ -163,7 +163,8 @@ public final class PriceBodies {
       @ApiDoc("The ticket types. The first is the default.")
           @FieldLimits(most = Limits.TICKET_TYPES)
           List<TypeOfTicket> ticketTypes,
-      @ApiDoc("The prices. Combinations that are not listed are not offered.") @FieldLimits(most = Limits.PRICES)
+      @ApiDoc("The prices. Combinations that are not listed are not offered.")
+          @FieldLimits(most = Limits.PRICES)
           List<PriceOfTicket> prices) {
     /**
      * What the log is told.
@@ -176,7 +177,8 @@ public final class PriceBodies {
                 ProblemCode.VALUE_INVALID,
                 "Unsupported currency "
                     + currency
-                    + ". Use an ISO 4217 code of three capital letters, such as EUR, or an empty string for a free event.")
+                    + ". Use an ISO 4217 code of three capital letters, such as EUR, or an empty"
+                    + " string for a free event.")
             .at("/currency")
             .thrown();
       }
@@ -213,7 +215,8 @@ public final class PriceBodies {
   /** The currencies that prices may be in. */
   @io.avaje.jsonb.Json
   @ResponseSchema
-  public record CurrencyList(@ApiDoc("The currencies, sorted by code.") List<CurrencyDigits> items) {
+  public record CurrencyList(
+      @ApiDoc("The currencies, sorted by code.") List<CurrencyDigits> items) {
     /** All of ISO 4217 that somebody can pay in, by their codes. */
     public static CurrencyList all() {
       return new CurrencyList(

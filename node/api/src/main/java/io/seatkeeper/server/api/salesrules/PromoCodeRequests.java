@@ -33,7 +33,8 @@ public final class PromoCodeRequests {
       @ApiDoc("The keys of the discounted ticket types; defaults to all.")
           @FieldLimits(most = Limits.TICKET_TYPES, each = 64)
           @Nullable List<String> ticketTypes,
-      @ApiDoc("The maximum number of orders that may use it.") @FieldLimits(least = 1, most = Limits.ORDERS)
+      @ApiDoc("The maximum number of orders that may use it.")
+          @FieldLimits(least = 1, most = Limits.ORDERS)
           @Nullable Integer mostOrders,
       @ApiDoc("The maximum number of tickets per order that it applies to.")
           @FieldLimits(least = 1, most = Limits.OBJECTS_PER_TOKEN)
@@ -81,7 +82,8 @@ public final class PromoCodeRequests {
       @ApiDoc("The list's name; not shown to buyers.") @FieldLimits(least = 1, most = LIST_NAME)
           String name,
       @ApiDoc(
-              "The number of codes to generate; cannot be changed later. Use 0 for a list of imported codes.")
+              "The number of codes to generate; cannot be changed later. Use 0 for a list of"
+                  + " imported codes.")
           @FieldLimits(least = 0, most = MAX_IN_LIST)
           int codes,
       @ApiDoc("The terms of each code.") CodeTerms terms) {}

@@ -99,7 +99,8 @@ public final class PromoCodeValidator {
     if (presaleCode != null) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
-              "Presale codes are for buyers using the public key. With the secret key, specify the channels instead.")
+              "Presale codes are for buyers using the public key. With the secret key, specify the"
+                  + " channels instead.")
           .at(PRESALE_CODE)
           .thrown();
     }
@@ -192,7 +193,8 @@ public final class PromoCodeValidator {
               ProblemCode.TICKET_TYPE_NEEDS_CODE,
               "The ticket type "
                   + ticket.ticketType()
-                  + " requires a promo code that unlocks it. Provide the code, or choose another type.")
+                  + " requires a promo code that unlocks it. Provide the code, or choose another"
+                  + " type.")
           .thrown();
     }
   }

@@ -18,9 +18,7 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The public status of an event's sale. Contains neither presale codes nor their hashes.
- */
+/** The public status of an event's sale. Contains neither presale codes nor their hashes. */
 public final class SaleBodies {
   /** The time zone of venues that name none. */
   public static final String UTC = "UTC";
@@ -56,10 +54,12 @@ public final class SaleBodies {
       @ApiDoc("The venue's IANA time zone.") String timeZone,
       @ApiDoc("The presales, which require a code.") List<Presale> presales,
       @ApiDoc(value = "The node's time at this response.", format = "date-time") String now,
-      @ApiDoc("Whether sales are also stopped for the shop's servers and the box office.") boolean stopped,
+      @ApiDoc("Whether sales are also stopped for the shop's servers and the box office.")
+          boolean stopped,
       @ApiDoc(
               value =
-                  "Notes on the change made by this request, such as a presale whose channel has no seats.",
+                  "Notes on the change made by this request, such as a presale whose channel has no"
+                      + " seats.",
               each = "A sentence.")
           List<String> notes) {}
 
@@ -67,7 +67,8 @@ public final class SaleBodies {
   @io.avaje.jsonb.Json
   @ResponseSchema(as = "PresaleState")
   record Presale(
-      @ApiDoc("The channel that its code unlocks; empty for seats without a channel.") String channel,
+      @ApiDoc("The channel that its code unlocks; empty for seats without a channel.")
+          String channel,
       @ApiDoc(value = "When the presale starts.", format = "date-time") String from,
       @ApiDoc(value = "When the presale ends.", format = "date-time") String until,
       @ApiDoc("Whether it is running now.") boolean running,

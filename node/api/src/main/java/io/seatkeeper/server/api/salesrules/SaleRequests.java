@@ -6,9 +6,7 @@ import io.seatkeeper.server.json.FieldLimits;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The request bodies that control when an event is on sale.
- */
+/** The request bodies that control when an event is on sale. */
 public final class SaleRequests {
   public static final int TIME = 40;
   public static final int LEAST_CODE = 4;
@@ -25,7 +23,8 @@ public final class SaleRequests {
           @Nullable String onSaleAt,
       @ApiDoc("The venue's IANA time zone; defaults to UTC.") @FieldLimits(most = 64)
           @Nullable String timeZone,
-      @ApiDoc("The presales. A presale may continue after the general sale starts.") @FieldLimits(most = 32)
+      @ApiDoc("The presales. A presale may continue after the general sale starts.")
+          @FieldLimits(most = 32)
           @Nullable List<Presale> presales) {}
 
   /**
@@ -42,7 +41,8 @@ public final class SaleRequests {
       @ApiDoc("The code that buyers enter; defaults to the code of the channel's existing presale.")
           @FieldLimits(least = LEAST_CODE, most = CODE)
           @Nullable String code,
-      @ApiDoc("When the presale starts, in ISO 8601.") @FieldLimits(least = 1, most = TIME) String from,
+      @ApiDoc("When the presale starts, in ISO 8601.") @FieldLimits(least = 1, most = TIME)
+          String from,
       @ApiDoc("When the presale ends.") @FieldLimits(least = 1, most = TIME) String until) {}
 
   /** A step of a sale. */

@@ -88,7 +88,8 @@ public final class SaleScheduleBuilder {
     }
     throw Problem.of(
             ProblemCode.VALUE_INVALID,
-            "The time must be after 1970, in ISO 8601 with an offset, such as 2026-12-01T10:00:00Z.")
+            "The time must be after 1970, in ISO 8601 with an offset, such as"
+                + " 2026-12-01T10:00:00Z.")
         .at(place)
         .thrown();
   }

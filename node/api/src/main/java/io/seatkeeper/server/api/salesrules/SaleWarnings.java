@@ -31,7 +31,8 @@ public final class SaleWarnings {
       emptyChannels(event).forEach(channel -> notes.add(emptyChannel(channel)));
       if (losesCode(before.schedule(), sale, now)) {
         notes.add(
-            "A presale code that was in use has been removed. Buyers who hold places with it cannot order them until the sale opens.");
+            "A presale code that was in use has been removed. Buyers who hold places with it cannot"
+                + " order them until the sale opens.");
       }
     } else if ((sale.state() == SaleState.PAUSED || sale.state() == SaleState.CLOSED)
         && event.counts().held() > 0) {
@@ -50,14 +51,16 @@ public final class SaleWarnings {
       notes.add(
           "The pause affects "
               + (room.people() - room.called())
-              + " people in the queue. They keep their positions, and the timers of those already admitted are paused.");
+              + " people in the queue. They keep their positions, and the timers of those already"
+              + " admitted are paused.");
     } else if (announced
         && !room.draw().closed()
         && room.drawClosesAtWallMillis(sale.opensAtWallMillis()) <= now) {
       notes.add("The waiting room's draw closes now. Later arrivals join the back of the queue.");
     } else if (announced && !room.draw().closed() && room.draws().size() > 1) {
       notes.add(
-          "People in the queue keep their positions. Those who join from now on enter a separate draw and queue behind them.");
+          "People in the queue keep their positions. Those who join from now on enter a separate"
+              + " draw and queue behind them.");
     }
   }
 

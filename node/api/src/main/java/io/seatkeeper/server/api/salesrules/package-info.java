@@ -1,6 +1,4 @@
-/**
- * The rules under which tickets are sold: sale schedules, prices, and presale and promo codes.
- */
+/** The rules under which tickets are sold: sale schedules, prices, and presale and promo codes. */
 @NullMarked
 package io.seatkeeper.server.api.salesrules;
 

@@ -22,9 +22,7 @@ import io.seatkeeper.server.json.JsonBody;
 import java.util.HexFormat;
 import java.util.List;
 
-/**
- * Endpoints that book held or available objects.
- */
+/** Endpoints that book held or available objects. */
 public final class BookingEndpoints {
   private static final JsonBody<SeatRequests.Book> BOOK = JsonBody.of(SeatRequests.Book.class);
   private static final JsonBody<SeatRequests.BookAcross> BOOK_ACROSS =

@@ -28,8 +28,8 @@ import io.seatkeeper.server.problem.ProblemException;
 import java.util.List;
 
 /**
- * Extends a hold token by the same duration on every shard that knows it. The duration is capped
- * by the strictest event in which the token has holds.
+ * Extends a hold token by the same duration on every shard that knows it. The duration is capped by
+ * the strictest event in which the token has holds.
  */
 public final class ExtensionEndpoint {
   private static final JsonBody<SeatRequests.Extension> EXTENSION =
@@ -115,7 +115,8 @@ public final class ExtensionEndpoint {
       checkNotMoving(token.lease().token());
       throw Problem.of(
               ProblemCode.HOLD_TOKEN_UNUSED,
-              "The hold token has not held anything yet, so there is nothing to extend. Hold something first, or create a new token when this one expires.")
+              "The hold token has not held anything yet, so there is nothing to extend. Hold"
+                  + " something first, or create a new token when this one expires.")
           .about("holdToken")
           .thrown();
     }

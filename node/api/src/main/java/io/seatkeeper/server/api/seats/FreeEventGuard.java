@@ -78,7 +78,8 @@ public final class FreeEventGuard implements ChangeListener, AutoCloseable {
               ProblemCode.ORDER_NEEDED,
               "Tickets for event "
                   + event.key()
-                  + " cost money. Order the held places with POST /v1/events/{event}/orders, then pay for the order. Only the secret key can book directly.")
+                  + " cost money. Order the held places with POST /v1/events/{event}/orders, then"
+                  + " pay for the order. Only the secret key can book directly.")
           .naming(List.of(event.key()))
           .thrown();
     }

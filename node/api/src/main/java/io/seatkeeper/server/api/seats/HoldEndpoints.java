@@ -31,9 +31,7 @@ import io.seatkeeper.server.problem.ProblemCode;
 import java.util.List;
 import java.util.function.Function;
 
-/**
- * Endpoints that hold specific objects or the best available.
- */
+/** Endpoints that hold specific objects or the best available. */
 public final class HoldEndpoints {
   private static final JsonBody<SeatRequests.Hold> HOLD = JsonBody.of(SeatRequests.Hold.class);
   private static final JsonBody<SeatRequests.HoldAcross> HOLD_ACROSS =
@@ -81,8 +79,7 @@ public final class HoldEndpoints {
       return;
     }
     if (body.objects() == null) {
-      throw Problem.of(
-              ProblemCode.FIELD_MISSING, "Provide objects, or bestAvailable with a count.")
+      throw Problem.of(ProblemCode.FIELD_MISSING, "Provide objects, or bestAvailable with a count.")
           .at("/objects")
           .thrown();
     }

@@ -31,9 +31,7 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Endpoints that create, read and end hold tokens.
- */
+/** Endpoints that create, read and end hold tokens. */
 public final class HoldTokenEndpoints {
   private static final JsonBody<SeatRequests.NewHoldToken> NEW =
       JsonBody.of(SeatRequests.NewHoldToken.class);

@@ -35,7 +35,6 @@ import org.jspecify.annotations.Nullable;
  * Endpoints that list the objects of an event that are reserved for others, so that maps do not
  * offer them. They do not reveal for whom.
  *
- *
  * <p>Every open map sends a request after the organiser changes something, so the response is
  * computed at most once a second for all callers with the same access.
  */

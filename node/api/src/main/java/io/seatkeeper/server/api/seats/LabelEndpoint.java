@@ -17,9 +17,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/**
- * Finds the objects in a pasted list: a spreadsheet column, or several labels on one line.
- */
+/** Finds the objects in a pasted list: a spreadsheet column, or several labels on one line. */
 public final class LabelEndpoint {
   private static final JsonBody<SeatRequests.Pasted> PASTED =
       JsonBody.of(SeatRequests.Pasted.class);

@@ -32,9 +32,7 @@ import java.util.Locale;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Endpoints for the details and owners of individual objects.
- */
+/** Endpoints for the details and owners of individual objects. */
 public final class ObjectEndpoints {
   private static final int PAGE = 1000;
   private static final int LARGEST_PAGE = 10_000;

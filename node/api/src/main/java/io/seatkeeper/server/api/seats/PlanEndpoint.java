@@ -24,9 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * Serves an event's allocations: its channels and blocks, object by object.
- */
+/** Serves an event's allocations: its channels and blocks, object by object. */
 public final class PlanEndpoint {
   private final EventDirectory events;
 

@@ -20,9 +20,7 @@ import io.seatkeeper.server.json.JsonBody;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Endpoints that release objects held by a token or booked by an order.
- */
+/** Endpoints that release objects held by a token or booked by an order. */
 public final class ReleaseEndpoints {
   private static final JsonBody<SeatRequests.Release> RELEASE =
       JsonBody.of(SeatRequests.Release.class);

@@ -10,13 +10,12 @@ import io.seatkeeper.server.json.FieldLimits;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Request bodies for holding, booking, releasing and updating seats.
- */
+/** Request bodies for holding, booking, releasing and updating seats. */
 public final class SeatRequests {
   static final String SELECTIONS = "Objects by event. The events must share a placement group.";
   static final String CHANNELS =
-      "Channels whose objects may be taken, in addition to objects without a channel. An area's allotments are used in this order. Secret key only.";
+      "Channels whose objects may be taken, in addition to objects without a channel. An area's"
+          + " allotments are used in this order. Secret key only.";
   static final String IGNORE_CHANNELS = "Whether channels are ignored; secret key only.";
 
   private SeatRequests() {}
@@ -51,12 +50,13 @@ public final class SeatRequests {
   @ApiDoc
   public record Means(
       @ApiDoc(
-              value = "Channels whose objects the buyer may take, in addition to objects without a channel.",
+              value =
+                  "Channels whose objects the buyer may take, in addition to objects without a"
+                      + " channel.",
               each = "A channel's key.")
           @FieldLimits(most = 32, each = Requests.CHANNEL)
           @Nullable List<String> channels,
-      @ApiDoc("A presale code.") @FieldLimits(least = 1, most = 64)
-          @Nullable String presaleCode) {}
+      @ApiDoc("A presale code.") @FieldLimits(least = 1, most = 64) @Nullable String presaleCode) {}
 
   /** What the best places must be like. */
   @Json
@@ -71,7 +71,8 @@ public final class SeatRequests {
       @ApiDoc("Only this section.") @Nullable String section,
       @ApiDoc("Only this zone.") @Nullable String zone,
       @ApiDoc(
-              "If true, only accessible places; otherwise they are excluded. Companion seats are never chosen.")
+              "If true, only accessible places; otherwise they are excluded. Companion seats are"
+                  + " never chosen.")
           @Nullable Boolean accessible,
       @ApiDoc("The fallbacks allowed when no adjacent seats are left.")
           @FieldLimits(
@@ -104,7 +105,8 @@ public final class SeatRequests {
           @FieldLimits(least = 1, most = Requests.TOKEN)
           @Nullable String holdToken,
       @ApiDoc(
-              "The order's reference. Booking the same objects with it again never has any effect. Defaults to a reference derived from the idempotency key.")
+              "The order's reference. Booking the same objects with it again never has any effect."
+                  + " Defaults to a reference derived from the idempotency key.")
           @FieldLimits(least = 1, most = Requests.ORDER)
           @Nullable String order,
       @ApiDoc(
@@ -128,7 +130,8 @@ public final class SeatRequests {
           @FieldLimits(least = 1, most = Requests.TOKEN)
           @Nullable String holdToken,
       @ApiDoc(
-              "The order's reference. Booking the same objects with it again never has any effect. Defaults to a reference derived from the idempotency key.")
+              "The order's reference. Booking the same objects with it again never has any effect."
+                  + " Defaults to a reference derived from the idempotency key.")
           @FieldLimits(least = 1, most = Requests.ORDER)
           @Nullable String order,
       @ApiDoc(
@@ -146,7 +149,8 @@ public final class SeatRequests {
   /** Objects of one event to free. */
   @Json
   @ApiDoc(
-      "Without a token or order, the object is released whoever has it (secret key only). Areas require one of the two.")
+      "Without a token or order, the object is released whoever has it (secret key only). Areas"
+          + " require one of the two.")
   public record Release(
       @ApiDoc(Requests.OBJECTS) @FieldLimits(most = Limits.OBJECTS_PER_COMMAND, later = true)
           List<ObjectRef> objects,
@@ -204,7 +208,8 @@ public final class SeatRequests {
           @FieldLimits(least = 1000, most = 86_400_000)
           @Nullable Long holdMillis,
       @ApiDoc(
-              "The shop's pseudonym for the buyer, counted against purchase limits. If omitted, limits apply to the token itself.")
+              "The shop's pseudonym for the buyer, counted against purchase limits. If omitted,"
+                  + " limits apply to the token itself.")
           @FieldLimits(least = 1, most = 64)
           @Nullable String buyer,
       @ApiDoc(

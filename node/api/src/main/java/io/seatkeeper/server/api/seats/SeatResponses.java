@@ -9,9 +9,7 @@ import io.seatkeeper.server.json.ResponseSchema;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Response bodies for seats.
- */
+/** Response bodies for seats. */
 public final class SeatResponses {
   private SeatResponses() {}
 
@@ -96,7 +94,8 @@ public final class SeatResponses {
   @ResponseSchema
   public record Kept(
       @ApiDoc(
-              "Pairs of first index and length, one for each run of objects. An area is included if the buyer may take none of its places.")
+              "Pairs of first index and length, one for each run of objects. An area is included if"
+                  + " the buyer may take none of its places.")
           List<Integer> ranges,
       @ApiDoc("Whether the submitted presale code unlocks a presale now; absent if none was sent.")
           @Nullable Boolean codeOpens) {}
@@ -118,14 +117,17 @@ public final class SeatResponses {
   @Json
   @ResponseSchema
   public record BlockedShare(
-      @ApiDoc("The reason for the block.") String reason, @ApiDoc("The blocked objects.") List<String> labels) {}
+      @ApiDoc("The reason for the block.") String reason,
+      @ApiDoc("The blocked objects.") List<String> labels) {}
 
   /** How an area's capacity is shared among channels; the first, without a name, is the rest. */
   @Json
   @ResponseSchema
   public record AreaShares(
       @ApiDoc("The area.") String label,
-      @ApiDoc("How its capacity is allotted. The first allotment, without a name, is the remainder.")
+      @ApiDoc(
+              "How its capacity is allotted. The first allotment, without a name, is the"
+                  + " remainder.")
           List<AllotmentState> allotments) {}
 
   /** An object, as everybody may see it; what only the shop may see is null to others. */
@@ -133,27 +135,31 @@ public final class SeatResponses {
   @ResponseSchema
   public record ObjectState(
       @ApiDoc("The label.") String label,
-      @ApiDoc("The kind of object.") @FieldLimits(words = {"seat", "table", "booth", "area"}) String kind,
+      @ApiDoc("The kind of object.") @FieldLimits(words = {"seat", "table", "booth", "area"})
+          String kind,
       @ApiDoc("The category's key.") String category,
       @ApiDoc("The section's label; empty for none.") String section,
       @ApiDoc("free, held, booked or a custom status.") String status,
       @ApiDoc("Whether it may be held and booked.") boolean forSale,
       @ApiDoc("Whether it is blocked from sale.") boolean blocked,
       @ApiDoc("Whether it is accessible.") boolean accessible,
-      @ApiDoc("Whether it is a seat for a wheelchair user's companion.")
-          boolean companion,
+      @ApiDoc("Whether it is a seat for a wheelchair user's companion.") boolean companion,
       @ApiDoc("Whether it has a restricted view.") boolean restrictedView,
       @ApiDoc("The number of places.") int capacity,
       @Nullable AreaState area,
       @ApiDoc("The order that booked it. Secret key only.") @Nullable String order,
-      @ApiDoc("The Seatkeeper order that reserves it; cancel that order to release it. Secret key only.")
+      @ApiDoc(
+              "The Seatkeeper order that reserves it; cancel that order to release it. Secret key"
+                  + " only.")
           @Nullable String keptByOrder,
-      @ApiDoc("An identifier that distinguishes hold tokens. Secret key only.") @Nullable String token,
+      @ApiDoc("An identifier that distinguishes hold tokens. Secret key only.")
+          @Nullable String token,
       @ApiDoc("Why it is blocked. Secret key only.") @Nullable String blockReason,
       @ApiDoc("Its channel. Secret key only.") @Nullable String channel,
       @ApiDoc("The organiser's own text. Secret key only.") @Nullable String extraData,
       @ApiDoc("An area's allotments. Secret key only.") @Nullable List<AllotmentState> allotments,
-      @ApiDoc("The owners of an area's places, with their quantities. Secret key only.") @Nullable List<Owner> owners) {}
+      @ApiDoc("The owners of an area's places, with their quantities. Secret key only.")
+          @Nullable List<Owner> owners) {}
 
   /** How full an area is. */
   @Json
@@ -178,10 +184,12 @@ public final class SeatResponses {
   @ResponseSchema
   public record Owner(
       @ApiDoc("The object's label.") String label,
-      @ApiDoc("Whether it is held or booked.") @FieldLimits(words = {"held", "booked"}) String status,
+      @ApiDoc("Whether it is held or booked.") @FieldLimits(words = {"held", "booked"})
+          String status,
       @ApiDoc("The quantity.") int quantity,
       @ApiDoc("The order that booked it.") @Nullable String order,
-      @ApiDoc("An identifier that distinguishes hold tokens. It cannot be used to hold.") @Nullable String token,
+      @ApiDoc("An identifier that distinguishes hold tokens. It cannot be used to hold.")
+          @Nullable String token,
       @ApiDoc("The area allotment that it comes from.") @Nullable String channel) {}
 
   /** A page of owners; {@code next} goes on from here, null at the end. */
@@ -190,5 +198,6 @@ public final class SeatResponses {
   public record Owners(
       @ApiDoc("The event version that this response reflects.") long version,
       @ApiDoc("Objects with an owner, sorted by index.") List<Owner> items,
-      @ApiDoc("Pass it as after to get the next page; absent on the last page.") @Nullable Long next) {}
+      @ApiDoc("Pass it as after to get the next page; absent on the last page.")
+          @Nullable Long next) {}
 }

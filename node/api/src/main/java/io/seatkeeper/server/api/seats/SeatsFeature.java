@@ -5,9 +5,7 @@ import io.seatkeeper.server.api.context.ApiFeature;
 import io.seatkeeper.server.api.salesrules.SaleRequestSupport;
 import io.seatkeeper.server.api.salesrules.SalesRulesFeature;
 
-/**
- * The routes that hold, book, release and read seats.
- */
+/** The routes that hold, book, release and read seats. */
 public final class SeatsFeature extends ApiFeature {
   public SeatsFeature(ApiContext context, SalesRulesFeature terms) {
     SaleRequestSupport sale = terms.sale;

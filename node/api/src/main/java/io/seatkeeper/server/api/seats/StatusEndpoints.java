@@ -17,9 +17,7 @@ import io.seatkeeper.server.json.JsonBody;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Endpoints that set objects to free or to a custom status.
- */
+/** Endpoints that set objects to free or to a custom status. */
 public final class StatusEndpoints {
   private static final JsonBody<SeatRequests.ChangeStatus> STATUS =
       JsonBody.of(SeatRequests.ChangeStatus.class);

@@ -30,9 +30,7 @@ import io.seatkeeper.server.problem.Problems;
 import io.vertx.core.http.HttpMethod;
 import java.util.List;
 
-/**
- * Updates the organiser's settings for objects, and reports the effect on their buyers.
- */
+/** Updates the organiser's settings for objects, and reports the effect on their buyers. */
 public final class UpdateEndpoint {
   private static final JsonBody<SeatRequests.ObjectsPatch> PATCH =
       JsonBody.of(SeatRequests.ObjectsPatch.class);

@@ -1,6 +1,4 @@
-/**
- * Endpoints that hold, book, release, block and read seats and standing places.
- */
+/** Endpoints that hold, book, release, block and read seats and standing places. */
 @NullMarked
 package io.seatkeeper.server.api.seats;
 

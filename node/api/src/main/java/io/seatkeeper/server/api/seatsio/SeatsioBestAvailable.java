@@ -38,7 +38,8 @@ record SeatsioBestAvailable(
     }
     if (accessible != 0 && accessible != number) {
       throw SeatsioRequest.refusal(
-          "Seatkeeper cannot mix accessible and other seats in one best available request. Send a separate request for each.");
+          "Seatkeeper cannot mix accessible and other seats in one best available request. Send a"
+              + " separate request for each.");
     }
     List<String> named = request.texts("categories");
     List<String> keys =

@@ -185,7 +185,8 @@ final class SeatsioCommandMapper {
           || its.tokenNumber() != change.tokenNumber()
           || !its.access().equals(change.access())) {
         throw SeatsioRequest.refusal(
-            "A batch that holds objects must contain only holds, with one token and the same channels. Send the rest in another request.");
+            "A batch that holds objects must contain only holds, with one token and the same"
+                + " channels. Send the rest in another request.");
       }
       SeatsioObjectState now = SeatsioObjectState.of(target.event(), target.object());
       if ((!its.allowedPrevious().isEmpty() && !its.allowedPrevious().contains(now.status()))
@@ -256,7 +257,8 @@ final class SeatsioCommandMapper {
       throw refused.problem().status() == 503
           ? Problem.of(
                   ProblemCode.OUTCOME_UNKNOWN,
-                  "The objects are held, but their extra data may not have been saved. Read them again.")
+                  "The objects are held, but their extra data may not have been saved. Read them"
+                      + " again.")
               .thrown()
           : refused;
     }

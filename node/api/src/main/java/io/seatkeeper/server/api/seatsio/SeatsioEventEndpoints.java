@@ -31,9 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
-/**
- * The event routes of the Seats.io API: create, read, rename and delete.
- */
+/** The event routes of the Seats.io API: create, read, rename and delete. */
 final class SeatsioEventEndpoints {
   private static final int MAX_AT_ONCE = 100;
   private static final int KEY_CHARACTERS = 256;
@@ -199,7 +197,8 @@ final class SeatsioEventEndpoints {
     requireSupported(request);
     if (request.has("eventKey") && !request.text("eventKey").equals(outer.key())) {
       throw SeatsioRequest.refusal(
-          "An event's key cannot be changed, because tickets and links contain it. Change its name instead.");
+          "An event's key cannot be changed, because tickets and links contain it. Change its name"
+              + " instead.");
     }
     if (request.has("date")) {
       events.keep(metadata.workspace(), metadata.key(), new Outer(outer.key(), date(request)));

@@ -5,9 +5,7 @@ import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.ApiFeature;
 import io.seatkeeper.server.api.events.EventsFeature;
 
-/**
- * The Seats.io-compatible API.
- */
+/** The Seats.io-compatible API. */
 public final class SeatsioFeature extends ApiFeature {
   public SeatsioFeature(ApiContext context, ChartsFeature houses, EventsFeature whole) {
     SeatsioEvents events = new SeatsioEvents(context);

@@ -8,9 +8,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
-/**
- * Paginates lists as Seats.io clients expect: by descending id.
- */
+/** Paginates lists as Seats.io clients expect: by descending id. */
 final class SeatsioPagination {
   private static final int LARGEST = 1000;
 

@@ -22,8 +22,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request body, or an object in it, parsed as Seats.io does: unknown fields are ignored, and
- * null counts as absent.
+ * A request body, or an object in it, parsed as Seats.io does: unknown fields are ignored, and null
+ * counts as absent.
  */
 record SeatsioRequest(JsonObject json) {
   /** A route below the prefix. Some clients send a body with whatever is no GET. */

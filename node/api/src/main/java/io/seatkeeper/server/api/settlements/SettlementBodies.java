@@ -8,9 +8,7 @@ import io.seatkeeper.server.json.ResponseSchema;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The response bodies of settlements. All amounts are in minor units and include tax.
- */
+/** The response bodies of settlements. All amounts are in minor units and include tax. */
 public final class SettlementBodies {
   static final String WAY =
       "The payment method; `shop` means that your server took the payment. Empty for free orders.";
@@ -30,16 +28,21 @@ public final class SettlementBodies {
   public record BooksSheet(
       @ApiDoc("ISO 4217; empty for events without prices.") String currency,
       @ApiDoc("The currency's number of decimal places.") int currencyDigits,
-      @ApiDoc("Rows by category, ticket type, price and payment method, followed by order-level amounts.")
+      @ApiDoc(
+              "Rows by category, ticket type, price and payment method, followed by order-level"
+                  + " amounts.")
           List<BooksRow> rows,
       BooksSums sums,
       @ApiDoc("Tax by rate, highest first.") List<BooksTax> taxes,
-      @ApiDoc("Amounts by payment method. Their sum plus toPay and otherDates, minus toReturn, equals the total.")
+      @ApiDoc(
+              "Amounts by payment method. Their sum plus toPay and otherDates, minus toReturn,"
+                  + " equals the total.")
           List<BooksMoney> money,
       @ApiDoc("Additional charges on changed orders that are not paid yet.") long toPay,
       @ApiDoc("Refunds that are due but not made yet.") long toReturn,
       @ApiDoc(
-              "For a single event: the amount paid through orders for other dates; negative if this event's orders paid for other dates.")
+              "For a single event: the amount paid through orders for other dates; negative if this"
+                  + " event's orders paid for other dates.")
           long otherDates,
       @ApiDoc("Totals by event, earliest first.") List<BooksEvening> evenings) {}
 
@@ -47,7 +50,9 @@ public final class SettlementBodies {
   @Json
   @ResponseSchema(as = "SettlementRow")
   public record BooksRow(
-      @ApiDoc("`kept`: the amount retained for returned tickets. `allowance`: a goodwill refund without a returned ticket.")
+      @ApiDoc(
+              "`kept`: the amount retained for returned tickets. `allowance`: a goodwill refund"
+                  + " without a returned ticket.")
           @FieldLimits(words = {"ticket", "order-fee", "kept", "allowance"})
           String kind,
       @ApiDoc("The category's display name; empty for other kinds.") String category,

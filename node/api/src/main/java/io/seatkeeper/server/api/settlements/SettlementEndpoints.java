@@ -35,9 +35,7 @@ import java.util.concurrent.Semaphore;
 import java.util.function.IntPredicate;
 import java.util.function.LongPredicate;
 
-/**
- * Endpoints for the settlement of an event or a date range, as JSON or as a workbook.
- */
+/** Endpoints for the settlement of an event or a date range, as JSON or as a workbook. */
 final class SettlementEndpoints {
   private static final String OF_EVENT = "/v1/events/{event}/settlement";
   private static final String OF_DAYS = "/v1/settlement";

@@ -27,9 +27,7 @@ import java.util.function.IntPredicate;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Sums the receipts of one currency for a settlement, so that the two match to the cent.
- */
+/** Sums the receipts of one currency for a settlement, so that the two match to the cent. */
 final class SettlementTotals {
   private static final List<String> KINDS = List.of("ticket", "order-fee", "kept", "allowance");
   private static final List<String> WAYS =

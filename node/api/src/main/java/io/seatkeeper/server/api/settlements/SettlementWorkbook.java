@@ -16,9 +16,7 @@ import java.util.Arrays;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/**
- * Writes a settlement to one worksheet, with its tables in the same order as on its page.
- */
+/** Writes a settlement to one worksheet, with its tables in the same order as on its page. */
 final class SettlementWorkbook {
   private static final int COLUMNS = 11;
 

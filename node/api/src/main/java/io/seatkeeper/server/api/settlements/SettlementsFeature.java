@@ -6,9 +6,7 @@ import io.seatkeeper.server.api.receipts.ReceiptsFeature;
 import io.seatkeeper.server.api.shows.ShowsFeature;
 import io.seatkeeper.server.api.texts.CustomTextsFeature;
 
-/**
- * The routes for settlements.
- */
+/** The routes for settlements. */
 public final class SettlementsFeature extends ApiFeature {
   public SettlementsFeature(
       ShowsFeature shows,

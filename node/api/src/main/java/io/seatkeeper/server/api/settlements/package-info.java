@@ -1,6 +1,4 @@
-/**
- * Settlements of an event or a period, for bookkeeping.
- */
+/** Settlements of an event or a period, for bookkeeping. */
 @NullMarked
 package io.seatkeeper.server.api.settlements;
 

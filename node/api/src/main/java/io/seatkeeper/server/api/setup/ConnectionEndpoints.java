@@ -42,9 +42,7 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Endpoints with which the owner configures the mail server, Stripe and the public address.
- */
+/** Endpoints with which the owner configures the mail server, Stripe and the public address. */
 final class ConnectionEndpoints {
   static final String PATH = "/v1/connections";
   private static final JsonBody<MailAccount> MAIL = JsonBody.of(MailAccount.class);
@@ -107,7 +105,8 @@ final class ConnectionEndpoints {
         ConnectionStore.text(account.user()).isEmpty()
             == ConnectionStore.text(account.password()).isEmpty(),
         "/password",
-        "Enter both user and password, or neither. Changing the server or user requires the password again.");
+        "Enter both user and password, or neither. Changing the server or user requires the"
+            + " password again.");
     requireUnfixed(context.mail().isFixed(), "mail");
     if (context.mail().pages().isEmpty()) {
       // Mails have links: they lead to where the owner is, until somebody says otherwise.
@@ -151,7 +150,8 @@ final class ConnectionEndpoints {
         "/secret",
         keys.mode() == Mode.LIVE
             ? "These are live keys, but this workspace is in test mode. Add them after you go live."
-            : "These are sandbox keys, which cannot take real payments. A live workspace needs live keys.");
+            : "These are sandbox keys, which cannot take real payments. A live workspace needs live"
+                  + " keys.");
     return keepCards(exchange, typed);
   }
 
@@ -170,7 +170,9 @@ final class ConnectionEndpoints {
             ? AcmeSettings.nameOf(text)
             : UrlInput.origin(text.contains("://") ? text : "https://" + text);
     require(
-        address != null, "/address", "Enter only the site's host name, such as tickets.example.org.");
+        address != null,
+        "/address",
+        "Enter only the site's host name, such as tickets.example.org.");
     // Who names what the configuration names asks for another try.
     boolean again = typed.wantsCertificate() && acme.name().equals(address);
     requireUnfixed(!again && !acme.name().isEmpty(), "https");

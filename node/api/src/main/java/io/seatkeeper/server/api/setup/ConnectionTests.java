@@ -36,9 +36,7 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Tests the mail server and the card keys before buyers depend on them.
- */
+/** Tests the mail server and the card keys before buyers depend on them. */
 final class ConnectionTests {
   private static final JsonBody<TestMail> MAIL = JsonBody.of(TestMail.class);
   private static final JsonBody<TestPayment> PAYMENT = JsonBody.of(TestPayment.class);

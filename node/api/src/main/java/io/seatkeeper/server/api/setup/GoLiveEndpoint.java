@@ -40,8 +40,8 @@ import java.util.List;
 import java.util.concurrent.Semaphore;
 
 /**
- * Creates the live workspace and copies the test workspace's data to it, except its sales.
- * Progress is stored in a document, so a retry resumes where it stopped.
+ * Creates the live workspace and copies the test workspace's data to it, except its sales. Progress
+ * is stored in a document, so a retry resumes where it stopped.
  */
 final class GoLiveEndpoint {
   private static final JsonBody<RealStart> START = JsonBody.of(RealStart.class);
@@ -102,7 +102,8 @@ final class GoLiveEndpoint {
     if (!exchange.body(START).endTrial()) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
-              "Going live ends the test workspace's events and orders. Confirm with endTrial: true.")
+              "Going live ends the test workspace's events and orders. Confirm with endTrial:"
+                  + " true.")
           .at("/endTrial")
           .thrown();
     }
@@ -138,7 +139,8 @@ final class GoLiveEndpoint {
     if (founded && !isUnderWay(trial)) {
       throw Problem.of(
               ProblemCode.REAL_WORKSPACE_EXISTS,
-              "Log in with the live workspace's key. If it is lost, create a new one with seatkeeper admin keys on a node's machine.")
+              "Log in with the live workspace's key. If it is lost, create a new one with"
+                  + " seatkeeper admin keys on a node's machine.")
           .thrown();
     }
     if (!done.copied()) {

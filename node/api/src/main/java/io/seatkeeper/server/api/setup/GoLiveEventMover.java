@@ -22,9 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Turns the test workspace's events into drafts in the live workspace, keeping their keys.
- */
+/** Turns the test workspace's events into drafts in the live workspace, keeping their keys. */
 final class GoLiveEventMover {
   private static final Duration CATCH_UP = Duration.ofSeconds(5);
 

@@ -7,9 +7,7 @@ import io.seatkeeper.server.json.ResponseSchema;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The bodies of the owner's connection settings. Responses never contain their secrets.
- */
+/** The bodies of the owner's connection settings. Responses never contain their secrets. */
 public final class SetupBodies {
   static final String BY =
       "Who set it: nobody, the owner, or the configuration file, which takes precedence.";
@@ -23,12 +21,13 @@ public final class SetupBodies {
   public record MailAccount(
       @ApiDoc("The mail server.") @FieldLimits(least = 1, most = LINE) String host,
       @ApiDoc("Its port.") @FieldLimits(least = 1, most = 65_535) int port,
-      @ApiDoc("How the connection is encrypted.")
-          @FieldLimits(words = {"starttls", "tls", "none"})
+      @ApiDoc("How the connection is encrypted.") @FieldLimits(words = {"starttls", "tls", "none"})
           String security,
-      @ApiDoc("The user name; omit it for no authentication.") @FieldLimits(most = LINE) @Nullable String user,
+      @ApiDoc("The user name; omit it for no authentication.") @FieldLimits(most = LINE)
+          @Nullable String user,
       @ApiDoc(
-              "Write-only. If omitted, the existing password is kept, provided that server, port, security and user are unchanged.")
+              "Write-only. If omitted, the existing password is kept, provided that server, port,"
+                  + " security and user are unchanged.")
           @FieldLimits(most = 1000)
           @Nullable String password,
       @ApiDoc("The sender's address.") @FieldLimits(least = 1, most = LINE) String from,
@@ -72,11 +71,14 @@ public final class SetupBodies {
   @Json
   @ApiDoc
   public record WebAddress(
-      @ApiDoc("For example https://tickets.example. With a certificate, the host name alone is enough.")
+      @ApiDoc(
+              "For example https://tickets.example. With a certificate, the host name alone is"
+                  + " enough.")
           @FieldLimits(least = 1, most = LINE)
           String address,
       @ApiDoc(
-              "Whether the nodes obtain a certificate for it, accepting the certificate authority's terms, and serve HTTPS.")
+              "Whether the nodes obtain a certificate for it, accepting the certificate authority's"
+                  + " terms, and serve HTTPS.")
           @Nullable Boolean certificate) {
     static final WebAddress NONE = new WebAddress("", null);
 
@@ -118,7 +120,8 @@ public final class SetupBodies {
   @ResponseSchema
   public record Tried(
       @ApiDoc(
-              "`approve`: the cardholder must approve the payment; then repeat the request with the approval.")
+              "`approve`: the cardholder must approve the payment; then repeat the request with the"
+                  + " approval.")
           @FieldLimits(words = {"works", "unreachable", "refused", "declined", "approve"})
           String result,
       @ApiDoc("The remote service's message, in English; may be empty.") String detail,
@@ -132,7 +135,8 @@ public final class SetupBodies {
       CardState cards,
       AddressState address,
       @ApiDoc("Whether a live workspace exists.") boolean real,
-      @ApiDoc("Whether this test workspace has started going live and must finish.") boolean moving) {}
+      @ApiDoc("Whether this test workspace has started going live and must finish.")
+          boolean moving) {}
 
   /** How mail is sent. */
   @Json
@@ -155,7 +159,9 @@ public final class SetupBodies {
   public record AddressState(
       @ApiDoc(BY) @FieldLimits(words = {"nobody", "owner", "configuration"}) String setBy,
       @ApiDoc("Empty if not set.") String address,
-      @ApiDoc("`forbidden`: disallowed by the configuration. `asked`: requested but not issued yet.")
+      @ApiDoc(
+              "`forbidden`: disallowed by the configuration. `asked`: requested but not issued"
+                  + " yet.")
           @FieldLimits(words = {"forbidden", "unwanted", "asked", "valid"})
           String certificate,
       @ApiDoc(value = "When the certificate expires.", format = "date-time")
@@ -170,7 +176,8 @@ public final class SetupBodies {
   @ApiDoc
   public record RealStart(
       @ApiDoc(
-              "Must be true. The test workspace's events end, with all their orders, and become drafts in the live workspace.")
+              "Must be true. The test workspace's events end, with all their orders, and become"
+                  + " drafts in the live workspace.")
           boolean endTrial) {}
 
   /** The workspace for real sales. */
@@ -182,7 +189,9 @@ public final class SetupBodies {
           String secretKey,
       @ApiDoc("For browsers.") String publicKey,
       @ApiDoc(
-              value = "The data that was not copied. Webhooks are copied, but paused and with new secrets.",
+              value =
+                  "The data that was not copied. Webhooks are copied, but paused and with new"
+                      + " secrets.",
               each =
                   "`sales`, `schedules`, `tills`, `door`, `keys`, `card-keys` or `ended-events`.")
           List<String> staysBehind) {

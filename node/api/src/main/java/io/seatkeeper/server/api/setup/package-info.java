@@ -1,6 +1,4 @@
-/**
- * The owner's setup for going live: the live workspace, mail server, card keys and address.
- */
+/** The owner's setup for going live: the live workspace, mail server, card keys and address. */
 @NullMarked
 package io.seatkeeper.server.api.setup;
 

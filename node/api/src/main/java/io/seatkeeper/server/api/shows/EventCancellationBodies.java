@@ -19,7 +19,8 @@ public final class EventCancellationBodies {
       @ApiDoc("Shown to buyers on the event's page.") @FieldLimits(most = NOTE)
           @Nullable String note,
       @ApiDoc(
-              "Whether to refund automatically through the node's payment provider; defaults to true. Otherwise refunds are only listed as due.")
+              "Whether to refund automatically through the node's payment provider; defaults to"
+                  + " true. Otherwise refunds are only listed as due.")
           @Nullable Boolean returnMoney) {}
 
   /**
@@ -36,7 +37,8 @@ public final class EventCancellationBodies {
   public record CallOffProgress(
       @ApiDoc("When the event was cancelled, in UTC.") @Nullable String at,
       @ApiDoc("The note shown to buyers on the event's page.") String note,
-      @ApiDoc("Whether refunds are made automatically through the payment provider.") boolean returnMoney,
+      @ApiDoc("Whether refunds are made automatically through the payment provider.")
+          boolean returnMoney,
       @ApiDoc("Orders that are still to be cancelled.") int left,
       @ApiDoc("Cancelled orders with no captured payment.") int cancelled,
       @ApiDoc("Cancelled orders with a refund still due.") int refundDue,

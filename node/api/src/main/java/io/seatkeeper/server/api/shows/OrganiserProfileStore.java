@@ -23,9 +23,7 @@ import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Stores organisers' public profiles, one document per workspace.
- */
+/** Stores organisers' public profiles, one document per workspace. */
 public final class OrganiserProfileStore {
   private static final String PATH = "/v1/profile";
   private static final String NAME = "workspace";
@@ -103,7 +101,8 @@ public final class OrganiserProfileStore {
             ? PictureSize.ofPng(bytes.toArray())
             : logo.endsWith(".jpeg") ? PictureSize.ofJpeg(bytes.toArray()) : null;
     if (size == null) {
-      throw wrongLogo("Tickets support only JPEG and PNG pictures. Save it in one of these formats.");
+      throw wrongLogo(
+          "Tickets support only JPEG and PNG pictures. Save it in one of these formats.");
     }
     if (bytes.length() > MAX_LOGO_BYTES
         || Math.max(size.width(), size.height()) > MAX_LOGO_POINTS) {

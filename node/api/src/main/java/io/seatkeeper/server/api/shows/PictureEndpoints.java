@@ -14,9 +14,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 
-/**
- * Endpoints that upload event pictures and serve them publicly.
- */
+/** Endpoints that upload event pictures and serve them publicly. */
 public final class PictureEndpoints {
   private final PictureStore pictures;
 

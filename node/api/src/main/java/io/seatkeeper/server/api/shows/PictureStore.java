@@ -90,7 +90,8 @@ public final class PictureStore {
               ProblemCode.VALUE_INVALID,
               "This picture has "
                   + size
-                  + " pixels, more than a phone can display. Make it smaller: a width of 2,000 pixels is enough.")
+                  + " pixels, more than a phone can display. Make it smaller: a width of 2,000"
+                  + " pixels is enough.")
           .thrown();
     }
     String hash = HexFormat.of().formatHex(WorkspaceKeys.sha256().digest(bytes), 0, NAME_BYTES);

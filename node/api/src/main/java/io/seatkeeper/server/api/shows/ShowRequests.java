@@ -9,9 +9,7 @@ import io.seatkeeper.server.json.ResponseSchema;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The request and response bodies of event details.
- */
+/** The request and response bodies of event details. */
 public final class ShowRequests {
   static final int TIME = SaleRequests.TIME;
   public static final int LINE = 200;
@@ -30,7 +28,8 @@ public final class ShowRequests {
       @ApiDoc("The end time.") @FieldLimits(least = 1, most = TIME) @Nullable String endsAt,
       @ApiDoc("When the doors open.") @FieldLimits(least = 1, most = TIME) @Nullable String doorsAt,
       @ApiDoc(
-              "The venue's IANA time zone; defaults to that of the sale schedule, or else to the offset of startsAt.")
+              "The venue's IANA time zone; defaults to that of the sale schedule, or else to the"
+                  + " offset of startsAt.")
           @FieldLimits(most = 64)
           @Nullable String timeZone,
       @Nullable Place place,
@@ -38,8 +37,7 @@ public final class ShowRequests {
       @ApiDoc("The organiser's name.") @FieldLimits(most = LINE) @Nullable String organiser,
       @ApiDoc("The organiser's website, with https://.") @FieldLimits(most = ADDRESS)
           @Nullable String website,
-      @ApiDoc("The minimum age.") @FieldLimits(most = 99)
-          @Nullable Integer ageLimit,
+      @ApiDoc("The minimum age.") @FieldLimits(most = 99) @Nullable Integer ageLimit,
       @ApiDoc("Access information and a contact for disabled visitors.") @FieldLimits(most = NOTES)
           @Nullable String access,
       @ApiDoc("A picture name returned by POST /v1/pictures.") @FieldLimits(most = 80)
@@ -103,10 +101,12 @@ public final class ShowRequests {
       @ApiDoc("One event per date, at most 100 per request.") @FieldLimits(least = 1, most = 100)
           List<CopyDate> dates,
       @ApiDoc(
-              "Whether the copies are on sale or scheduled like the original event. By default they are drafts.")
+              "Whether the copies are on sale or scheduled like the original event. By default they"
+                  + " are drafts.")
           @Nullable Boolean sameSale,
       @ApiDoc(
-              "Whether the copies join the event's placement group, so that buyers can be moved between dates. One shard then sells them all.")
+              "Whether the copies join the event's placement group, so that buyers can be moved"
+                  + " between dates. One shard then sells them all.")
           @Nullable Boolean sameGroup) {}
 
   /** A date of a show. */
@@ -128,10 +128,10 @@ public final class ShowRequests {
       @ApiDoc("Increases with each change; 0 if never set.") long revision,
       Show show,
       @ApiDoc(
-              "The organiser's message to buyers, which may be empty. Present only if the event is cancelled.")
+              "The organiser's message to buyers, which may be empty. Present only if the event is"
+                  + " cancelled.")
           @Nullable String calledOff,
-      @ApiDoc("The name in the organiser's profile; absent if not set.")
-          @Nullable String house,
+      @ApiDoc("The name in the organiser's profile; absent if not set.") @Nullable String house,
       @ApiDoc("The picture name of the organiser's logo.") @Nullable String logo,
       @ApiDoc("Upcoming listed events with the same name; absent if there are none.")
           @Nullable List<FurtherDate> otherDates) {}

@@ -6,9 +6,7 @@ import io.seatkeeper.server.api.salesrules.SalesRulesFeature;
 import io.seatkeeper.server.api.shows.ShowRequests.Profile;
 import io.seatkeeper.server.api.shows.ShowRequests.Show;
 
-/**
- * Events' public details: time, venue and cancellation.
- */
+/** Events' public details: time, venue and cancellation. */
 public final class ShowsFeature extends ApiFeature {
   public final ShowStore book;
   public final EventCancellationStore calledOff;

@@ -1,6 +1,4 @@
-/**
- * An event's public details: its times, venue, picture and cancellation.
- */
+/** An event's public details: its times, venue, picture and cancellation. */
 @NullMarked
 package io.seatkeeper.server.api.shows;
 

@@ -53,10 +53,12 @@ final class CustomTextCheck {
       throw refused(
           original.containsKey(TextFiles.ONLY)
               ? "This text has no plural forms. Send it as \"text\", without \"one\" and \"other\"."
-              : "This text has singular and plural forms. Send \"one\" and \"other\", without \"text\".");
+              : "This text has singular and plural forms. Send \"one\" and \"other\", without"
+                    + " \"text\".");
     }
     if (forms.values().stream().anyMatch(String::isBlank)) {
-      throw refused("The text must not be blank. To restore the original, delete your custom text.");
+      throw refused(
+          "The text must not be blank. To restore the original, delete your custom text.");
     }
     Set<String> known = places(original);
     for (String place : places(forms)) {

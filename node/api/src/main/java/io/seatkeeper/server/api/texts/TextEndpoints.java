@@ -21,9 +21,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Endpoints that list the texts of the buyers' pages and let an organiser override them.
- */
+/** Endpoints that list the texts of the buyers' pages and let an organiser override them. */
 public final class TextEndpoints {
   private static final String PATH = "/v1/texts/{language}/{text}";
   private static final JsonBody<Wording> WORDING = JsonBody.of(Wording.class);

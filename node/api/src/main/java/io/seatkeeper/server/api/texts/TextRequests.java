@@ -7,9 +7,7 @@ import io.seatkeeper.server.json.ResponseSchema;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The request and response bodies of custom page texts.
- */
+/** The request and response bodies of custom page texts. */
 public final class TextRequests {
   static final int LONGEST = 2000;
 
@@ -20,8 +18,7 @@ public final class TextRequests {
   @ApiDoc("Either `text`, or `one` and `other` if the text has singular and plural forms.")
   public record Wording(
       @ApiDoc("The text.") @FieldLimits(least = 1, most = LONGEST) @Nullable String text,
-      @ApiDoc("The singular form.") @FieldLimits(least = 1, most = LONGEST)
-          @Nullable String one,
+      @ApiDoc("The singular form.") @FieldLimits(least = 1, most = LONGEST) @Nullable String one,
       @ApiDoc("The form for any other number.") @FieldLimits(least = 1, most = LONGEST)
           @Nullable String other) {}
 

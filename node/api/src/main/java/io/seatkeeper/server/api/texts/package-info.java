@@ -1,6 +1,4 @@
-/**
- * Organisers' custom texts for the buyers' pages.
- */
+/** Organisers' custom texts for the buyers' pages. */
 @NullMarked
 package io.seatkeeper.server.api.texts;
 

@@ -36,10 +36,13 @@ public final class CheckInBodies {
           @FieldLimits(least = 1, most = MAX_EVENTS, each = Requests.KEY)
           List<String> events,
       @ApiDoc(
-              "The entrance's name. If it matches an entrance of the chart's sections, tickets for other entrances are redirected to theirs.")
+              "The entrance's name. If it matches an entrance of the chart's sections, tickets for"
+                  + " other entrances are redirected to theirs.")
           @FieldLimits(least = 1, most = ENTRANCE)
           String entrance,
-      @ApiDoc("When the scanner token expires, in ISO 8601; defaults to some hours after the last event.")
+      @ApiDoc(
+              "When the scanner token expires, in ISO 8601; defaults to some hours after the last"
+                  + " event.")
           @FieldLimits(least = 1, most = SaleRequests.TIME)
           @Nullable String until) {}
 
@@ -47,7 +50,8 @@ public final class CheckInBodies {
   @Json
   @ResponseSchema
   record MadeDoorPass(
-      @ApiDoc("The scanner token that the check-in page sends. Share it only with staff.") String pass,
+      @ApiDoc("The scanner token that the check-in page sends. Share it only with staff.")
+          String pass,
       String entrance,
       @ApiDoc("When the scanner token expires.") String until,
       @ApiDoc("The path of the check-in page on this node.") String link,
@@ -87,7 +91,8 @@ public final class CheckInBodies {
   @Json
   @ApiDoc
   public record AskPlaces(
-      @ApiDoc("The scanner token.") @FieldLimits(least = 1, most = ScannerTokenSigner.MAX_CHARACTERS)
+      @ApiDoc("The scanner token.")
+          @FieldLimits(least = 1, most = ScannerTokenSigner.MAX_CHARACTERS)
           String pass,
       @ApiDoc("The event's key.") @FieldLimits(least = 1, most = Requests.KEY) String event,
       @ApiDoc("The chart version that the scanner has; defaults to 0, meaning none.")
@@ -105,7 +110,8 @@ public final class CheckInBodies {
   @ResponseSchema
   record Places(
       @ApiDoc(
-              "The time of this list, in Unix time. An unlisted ticket is cancelled if it is older, and was sold since if it is newer.")
+              "The time of this list, in Unix time. An unlisted ticket is cancelled if it is older,"
+                  + " and was sold since if it is newer.")
           long seconds,
       @ApiDoc("The number of people who may be admitted.") int people,
       @ApiDoc("The names of the ticket types.") List<String> ticketTypes,
@@ -113,7 +119,9 @@ public final class CheckInBodies {
       @ApiDoc("The parts that have changed. An order's part is its number modulo 64.")
           List<PlacePart> parts,
       @ApiDoc(
-              value = "When scanners must erase the buyers' names; absent while names are not provided.",
+              value =
+                  "When scanners must erase the buyers' names; absent while names are not"
+                      + " provided.",
               format = "date-time")
           @Nullable String namesUntil) {}
 
@@ -129,10 +137,12 @@ public final class CheckInBodies {
       @ApiDoc("The number of people that each order line admits.") List<Integer> people,
       @ApiDoc("Indexes into ticketTypes; 255 for none.") List<Integer> ticketTypes,
       @ApiDoc(
-              "The buyers' names, empty where unknown; absent if there are none. Provided from a day before the event until the end of that night.")
+              "The buyers' names, empty where unknown; absent if there are none. Provided from a"
+                  + " day before the event until the end of that night.")
           @Nullable List<String> names,
       @ApiDoc(
-              "The ordinal of each order line's first ticket; the rest are consecutive. Absent if an order's tickets are simply numbered from 0 within each object.")
+              "The ordinal of each order line's first ticket; the rest are consecutive. Absent if"
+                  + " an order's tickets are simply numbered from 0 within each object.")
           @Nullable List<Integer> ordinals,
       @ApiDoc("Tickets whose holders have since moved to another place; absent if there are none.")
           @Nullable List<FormerTicket> former) {}
@@ -147,7 +157,8 @@ public final class CheckInBodies {
       @ApiDoc("The new place; absent if it is at another event.") @Nullable Integer toObject,
       @ApiDoc("The new ticket's ordinal.") @Nullable Integer toOrdinal,
       @ApiDoc(
-              "A ticket with the same identity issued since this Unix time is for the new place; 0 for none.")
+              "A ticket with the same identity issued since this Unix time is for the new place; 0"
+                  + " for none.")
           long reusedSeconds) {}
 
   /** What people call an event's places. */
@@ -171,7 +182,8 @@ public final class CheckInBodies {
   @Json
   @ApiDoc
   public record SendScans(
-      @ApiDoc("The scanner token.") @FieldLimits(least = 1, most = ScannerTokenSigner.MAX_CHARACTERS)
+      @ApiDoc("The scanner token.")
+          @FieldLimits(least = 1, most = ScannerTokenSigner.MAX_CHARACTERS)
           String pass,
       @ApiDoc("The event's key.") @FieldLimits(least = 1, most = Requests.KEY) String event,
       @ApiDoc("The scanner's own random id: 12 characters of 0-9 and a-f.")
@@ -183,7 +195,8 @@ public final class CheckInBodies {
       @ApiDoc(each = "A scan: 15 bytes in base64url.")
           @FieldLimits(most = MAX_SCANS, each = Scan.CHARACTERS)
           List<String> scans,
-      @ApiDoc("How many of the other scanners' scans this scanner already has.") @FieldLimits(most = 1000)
+      @ApiDoc("How many of the other scanners' scans this scanner already has.")
+          @FieldLimits(most = 1000)
           List<Heard> heard) {}
 
   /** How many scans of a phone somebody has. */
@@ -199,9 +212,11 @@ public final class CheckInBodies {
   record Scans(
       @ApiDoc("The node's clock, in Unix milliseconds.") long now,
       @ApiDoc(
-              "The number of this scanner's scans that are stored, counting from its first. It should send the rest.")
+              "The number of this scanner's scans that are stored, counting from its first. It"
+                  + " should send the rest.")
           int kept,
-      @ApiDoc("Other scanners' scans that this scanner did not have yet.") List<OtherScans> others) {}
+      @ApiDoc("Other scanners' scans that this scanner did not have yet.")
+          List<OtherScans> others) {}
 
   /** Scans of another phone. */
   @Json
@@ -219,7 +234,8 @@ public final class CheckInBodies {
       @ApiDoc("People who may be admitted.") int expected,
       @ApiDoc("People who are inside.") int inside,
       List<EntranceFigures> entrances,
-      @ApiDoc("Tickets used to enter while their holder was already inside.") List<TwiceIn> twice) {}
+      @ApiDoc("Tickets used to enter while their holder was already inside.")
+          List<TwiceIn> twice) {}
 
   /** An entrance. */
   @Json
@@ -235,11 +251,14 @@ public final class CheckInBodies {
   /** A ticket with which somebody came in who was in already. */
   @Json
   @ResponseSchema
-  record TwiceIn(@ApiDoc("The seat or standing area.") String label, Entered first, Entered second) {}
+  record TwiceIn(
+      @ApiDoc("The seat or standing area.") String label, Entered first, Entered second) {}
 
   /** When and where somebody came in. */
   @Json
   @ResponseSchema
   record Entered(
-      String entrance, String at, @ApiDoc("Whether the scanner's clock was wrong.") boolean unsure) {}
+      String entrance,
+      String at,
+      @ApiDoc("Whether the scanner's clock was wrong.") boolean unsure) {}
 }

@@ -220,7 +220,8 @@ public final class CheckInEndpoints {
       if (scan == null) {
         throw Problem.of(
                 ProblemCode.VALUE_INVALID,
-                "A scan must be 20 characters of base64url, as described in docs/organisers/check-in.md.")
+                "A scan must be 20 characters of base64url, as described in"
+                    + " docs/organisers/check-in.md.")
             .at("/scans/" + scans.size())
             .thrown();
       }

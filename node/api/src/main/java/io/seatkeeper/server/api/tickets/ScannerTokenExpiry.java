@@ -41,7 +41,8 @@ public final class ScannerTokenExpiry {
     Instant until = Instant.ofEpochMilli(SaleScheduleBuilder.millis(wanted, "/until"));
     if (!until.isAfter(now) || until.isAfter(now.plus(AT_MOST))) {
       throw Problem.of(
-              ProblemCode.VALUE_INVALID, "A scanner token must expire in the future, within two years.")
+              ProblemCode.VALUE_INVALID,
+              "A scanner token must expire in the future, within two years.")
           .at("/until")
           .thrown();
     }

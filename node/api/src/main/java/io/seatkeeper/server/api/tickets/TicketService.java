@@ -44,9 +44,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Generates the tickets of orders on demand. Not for event loops.
- */
+/** Generates the tickets of orders on demand. Not for event loops. */
 public final class TicketService {
   /** So many are made for one request at most: each is signed. */
   static final int MOST = 500;

@@ -1,6 +1,4 @@
-/**
- * Tickets and check-in.
- */
+/** Tickets and check-in. */
 @NullMarked
 package io.seatkeeper.server.api.tickets;
 

@@ -25,9 +25,7 @@ import java.util.List;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Endpoints that publish everything needed to reproduce a draw and verify who was admitted.
- */
+/** Endpoints that publish everything needed to reproduce a draw and verify who was admitted. */
 public final class DrawEndpoints {
   private static final String PATH = "/v1/events/{event}/line";
   private static final long MAX_BATCHES = 10_000;
@@ -70,7 +68,10 @@ public final class DrawEndpoints {
       @ApiDoc("The queue's hash when the draw closed; absent until then.") @Nullable String line,
       @ApiDoc(MILESTONES) @Nullable String milestones,
       @ApiDoc("Everyone with a queue position below this number may enter.") long called,
-      @ApiDoc("The key that verifies receipts: ECDSA on P-256, as SubjectPublicKeyInfo in base64url.") String key,
+      @ApiDoc(
+              "The key that verifies receipts: ECDSA on P-256, as SubjectPublicKeyInfo in"
+                  + " base64url.")
+          String key,
       @ApiDoc("Whether people who join now enter a draw that has not closed yet.") boolean open,
       @ApiDoc("The beacon configured for that draw.") @Nullable DrandBeacon beacon,
       @ApiDoc(CLOSED) @Nullable Long closedAtMillis,
@@ -83,7 +84,9 @@ public final class DrawEndpoints {
   record Mixed(
       @ApiDoc("The beacon that was configured when the draw closed.") DrandBeacon beacon,
       @ApiDoc("Its first round at least 10 s after the draw closed.") long round,
-      @ApiDoc("That round's signature, in base64url. If there is a seed without it, the beacon was skipped.")
+      @ApiDoc(
+              "That round's signature, in base64url. If there is a seed without it, the beacon was"
+                  + " skipped.")
           @Nullable String value) {
 
     static @Nullable Mixed of(QueueDraw draw) {

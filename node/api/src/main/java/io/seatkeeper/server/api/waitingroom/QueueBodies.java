@@ -23,9 +23,7 @@ import java.util.List;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The public status of an event's queue, which is the same for every caller.
- */
+/** The public status of an event's queue, which is the same for every caller. */
 public final class QueueBodies {
   private static final int MAX_RANGES = 20;
 
@@ -36,7 +34,8 @@ public final class QueueBodies {
   @ResponseSchema
   record Line(
       @ApiDoc(
-              "soon: the queue is not open yet. open: people who join now enter a draw. drawn: the sale opens soon.")
+              "soon: the queue is not open yet. open: people who join now enter a draw. drawn: the"
+                  + " sale opens soon.")
           @FieldLimits(
               words = {
                 "off",
@@ -56,14 +55,17 @@ public final class QueueBodies {
       @ApiDoc("Time until the draw closes.") @Nullable Long drawInMillis,
       @ApiDoc("Time until the sale opens.") @Nullable Long doorsInMillis,
       @ApiDoc(
-              "The proof of work needed to join. Find as many numbers as answers specifies, such that for each, the SHA-256 of value, slip, its index (one byte) and the number (8 bytes) begins with the given number of zero bits.")
+              "The proof of work needed to join. Find as many numbers as answers specifies, such"
+                  + " that for each, the SHA-256 of value, slip, its index (one byte) and the"
+                  + " number (8 bytes) begins with the given number of zero bits.")
           @Nullable PuzzleToSolve puzzle,
       @ApiDoc("Present once the draw has closed. Later batches were not in it.")
           @Nullable Draw draw,
       @ApiDoc("The range of people admitted per minute.") QueueSpeedEstimator.@Nullable Range pace,
       @ApiDoc("Places available to everyone.") long free,
       String currency,
-      @ApiDoc("Available places by category; empty if there are more than 20 categories.") List<Left> left,
+      @ApiDoc("Available places by category; empty if there are more than 20 categories.")
+          List<Left> left,
       @ApiDoc("Places that are held or being paid for, and may become available again.") long held,
       @ApiDoc("The event's name.") String name,
       @ApiDoc("Additional draws for those who joined after the sale was postponed.")
@@ -103,7 +105,9 @@ public final class QueueBodies {
   /** Places of a category. */
   @Json
   record Left(
-      String category, @ApiDoc("The lowest price, in minor units.") @Nullable Long price, long free) {}
+      String category,
+      @ApiDoc("The lowest price, in minor units.") @Nullable Long price,
+      long free) {}
 
   /**
    * The line of an event as it stands.

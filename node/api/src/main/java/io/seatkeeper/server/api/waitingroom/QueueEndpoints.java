@@ -28,8 +28,7 @@ import java.security.SecureRandom;
 import java.util.List;
 
 /**
- * Endpoints that serve the public status of an event's queue, and admit buyers from it to the
- * sale.
+ * Endpoints that serve the public status of an event's queue, and admit buyers from it to the sale.
  */
 public final class QueueEndpoints {
   private static final String PATH = "/v1/events/{event}/line";

@@ -74,7 +74,8 @@ public final class QueueJoinEndpoint {
       @ApiDoc("How many people had joined before the batch.") long before,
       @ApiDoc("Whether the draw had already closed. If so, the queue position is before plus leaf.")
           boolean late,
-      @ApiDoc("The secret of a signed or registered buyer; required for admission.") @Nullable String secret,
+      @ApiDoc("The secret of a signed or registered buyer; required for admission.")
+          @Nullable String secret,
       @ApiDoc("Proof that you joined. Keep it.") PlaceInLine.Receipt receipt) {}
 
   private void join(Exchange exchange) {
@@ -128,7 +129,8 @@ public final class QueueJoinEndpoint {
     if (notice.registrations().buyerOf(secret) == null) {
       throw Problem.of(
               ProblemCode.REGISTRATION_NEEDED,
-              "This registration is not valid for this event. Open the full link, or register again.")
+              "This registration is not valid for this event. Open the full link, or register"
+                  + " again.")
           .at("/registration")
           .thrown();
     }
@@ -180,8 +182,7 @@ public final class QueueJoinEndpoint {
       PublicKeyRestrictions.requireSignature(credential, event.mode(), null);
     }
     if (body.slip() == null) {
-      throw Problem.of(
-              ProblemCode.FIELD_MISSING, "Send a slip, or a buyer signed by your shop.")
+      throw Problem.of(ProblemCode.FIELD_MISSING, "Send a slip, or a buyer signed by your shop.")
           .at("/slip")
           .thrown();
     }
@@ -190,7 +191,8 @@ public final class QueueJoinEndpoint {
     if (!ProofOfWork.isSolved(notice.plan(), slip, answers)) {
       throw Problem.of(
               ProblemCode.PUZZLE_NOT_SOLVED,
-              "These answers are not a valid proof of work for this slip. Read the queue's puzzle again and solve it.")
+              "These answers are not a valid proof of work for this slip. Read the queue's puzzle"
+                  + " again and solve it.")
           .at("/answers")
           .thrown();
     }
@@ -204,7 +206,8 @@ public final class QueueJoinEndpoint {
   private static RuntimeException closing(long leftMillis) {
     return Problem.of(
             ProblemCode.DRAW_CLOSING,
-            "The draw is about to close. Retry once it has closed; you will queue behind those in the draw.")
+            "The draw is about to close. Retry once it has closed; you will queue behind those in"
+                + " the draw.")
         .retryAfter((int) Math.ceilDiv(leftMillis, 1000) + 1)
         .thrown();
   }

@@ -31,7 +31,9 @@ public final class QueueRequests {
     try {
       return Base64.getUrlDecoder().decode(text.getBytes(UTF_8));
     } catch (IllegalArgumentException e) {
-      throw Problem.of(ProblemCode.VALUE_INVALID, "The value is not valid base64url. Send it exactly as you received it.")
+      throw Problem.of(
+              ProblemCode.VALUE_INVALID,
+              "The value is not valid base64url. Send it exactly as you received it.")
           .at(at)
           .thrown();
     }
@@ -51,7 +53,9 @@ public final class QueueRequests {
       @ApiDoc("How long admitted buyers have to choose places; defaults to ten minutes.")
           @FieldLimits(least = 10_000, most = 86_400_000)
           @Nullable Long insideMillis,
-      @ApiDoc("The difficulty of the proof of work needed to join. Each additional bit doubles it; 0 for none.")
+      @ApiDoc(
+              "The difficulty of the proof of work needed to join. Each additional bit doubles it;"
+                  + " 0 for none.")
           @FieldLimits(most = 24)
           @Nullable Integer puzzleBits,
       @ApiDoc("A public randomness beacon that is mixed into the seed; none by default.")
@@ -60,7 +64,8 @@ public final class QueueRequests {
   /** A beacon. */
   @Json
   @ApiDoc(
-      "A drand network with the scheme bls-unchained-g1-rfc9380. Omitted fields default to those of quicknet.")
+      "A drand network with the scheme bls-unchained-g1-rfc9380. Omitted fields default to those of"
+          + " quicknet.")
   public record BeaconWish(
       @ApiDoc("The base URL of its rounds, without /public/ and the round number.")
           @FieldLimits(least = 1, most = 500)
@@ -87,15 +92,19 @@ public final class QueueRequests {
   @Json
   @ApiDoc
   public record MorePeople(
-      @ApiDoc("The number of people to admit.") @FieldLimits(least = 1, most = 100_000) int people) {}
+      @ApiDoc("The number of people to admit.") @FieldLimits(least = 1, most = 100_000)
+          int people) {}
 
   /** How people register. */
   @Json
   @ApiDoc(
-      "If any method is enabled, only registered and signed buyers can join; otherwise anyone can. Omitted fields are unchanged.")
+      "If any method is enabled, only registered and signed buyers can join; otherwise anyone can."
+          + " Omitted fields are unchanged.")
   public record RegistrationWays(
       @ApiDoc("Registration by a link in an email.") @Nullable Boolean mail,
-      @ApiDoc("Registration by a link in a text message, sent by your service at this URL; empty to disable.")
+      @ApiDoc(
+              "Registration by a link in a text message, sent by your service at this URL; empty to"
+                  + " disable.")
           @FieldLimits(most = 500)
           @Nullable String smsUrl,
       @ApiDoc("Registration with a code that you distribute.") @Nullable Boolean code) {}
@@ -117,9 +126,12 @@ public final class QueueRequests {
           @Nullable String phone,
       @ApiDoc("A registration code from the organiser.") @FieldLimits(least = 1, most = 40)
           @Nullable String code,
-      @ApiDoc("The two-letter language code for the message.") @FieldLimits(most = 35) @Nullable String language,
+      @ApiDoc("The two-letter language code for the message.") @FieldLimits(most = 35)
+          @Nullable String language,
       @ApiDoc(
-              "The shop page that the link leads to after the queue. Ignored unless http.allowed-origins lists its origin; above 200 characters, only the origin is kept.")
+              "The shop page that the link leads to after the queue. Ignored unless"
+                  + " http.allowed-origins lists its origin; above 200 characters, only the origin"
+                  + " is kept.")
           @FieldLimits(most = 1000)
           @Nullable String shop) {}
 
@@ -128,17 +140,19 @@ public final class QueueRequests {
   @ApiDoc
   public record Door(
       @ApiDoc("Whether admission is paused.") boolean paused,
-      @ApiDoc("The maximum number of people admitted per minute; defaults to as many as the sale can serve.")
+      @ApiDoc(
+              "The maximum number of people admitted per minute; defaults to as many as the sale"
+                  + " can serve.")
           @FieldLimits(least = 1, most = 1_000_000)
           @Nullable Integer perMinute) {}
 
   /** Joins a line. */
   @Json
-  @ApiDoc(
-      "A slip with its proof of work, a buyer signed by your shop, or a registration.")
+  @ApiDoc("A slip with its proof of work, a buyer signed by your shop, or a registration.")
   public record Join(
       @ApiDoc(
-              "The hashed queue entry, in base64url: the SHA-256 of the line \"seatkeeper slip\", a line with the event's key, and 16 bytes that only you know.")
+              "The hashed queue entry, in base64url: the SHA-256 of the line \"seatkeeper slip\", a"
+                  + " line with the event's key, and 16 bytes that only you know.")
           @FieldLimits(least = HASH, most = HASH)
           @Nullable String slip,
       @ApiDoc(value = "The solutions to the proof of work.", each = "A number.")
@@ -149,8 +163,7 @@ public final class QueueRequests {
       @ApiDoc(SIGNATURE)
           @FieldLimits(least = BuyerSignatures.CHARACTERS, most = BuyerSignatures.CHARACTERS)
           @Nullable String buyerSignature,
-      @ApiDoc("The secret of a registered buyer.")
-          @FieldLimits(least = SECRET, most = SECRET)
+      @ApiDoc("The secret of a registered buyer.") @FieldLimits(least = SECRET, most = SECRET)
           @Nullable String registration) {}
 
   /** Comes in. */

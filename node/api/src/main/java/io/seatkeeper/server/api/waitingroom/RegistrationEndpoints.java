@@ -95,8 +95,11 @@ public final class RegistrationEndpoints {
   record Ways(
       boolean mail,
       @ApiDoc("Whether links are sent by text message.") boolean phone,
-      @ApiDoc("The URL that sends the text messages; only in the response to an update.") @Nullable String smsUrl,
-      @ApiDoc("The Standard Webhooks signing secret for requests to that URL; only in the response to an update.")
+      @ApiDoc("The URL that sends the text messages; only in the response to an update.")
+          @Nullable String smsUrl,
+      @ApiDoc(
+              "The Standard Webhooks signing secret for requests to that URL; only in the response"
+                  + " to an update.")
           @Nullable String smsSecret,
       boolean code,
       @ApiDoc("The number of codes generated.") int codes) {
@@ -164,7 +167,9 @@ public final class RegistrationEndpoints {
   @io.avaje.jsonb.Json
   @ResponseSchema
   record LineCodes(
-      @ApiDoc(value = "Each code is valid for one queue position. The codes are not shown again.", each = "A code.")
+      @ApiDoc(
+              value = "Each code is valid for one queue position. The codes are not shown again.",
+              each = "A code.")
           List<String> codes) {}
 
   private ApiResponse makeCodes(Exchange exchange) throws InterruptedException {
@@ -202,14 +207,17 @@ public final class RegistrationEndpoints {
   @io.avaje.jsonb.Json
   @ResponseSchema
   record Registered(
-      @ApiDoc("When registering with a code: the value to join the queue with. A link carries it after #registration=.")
+      @ApiDoc(
+              "When registering with a code: the value to join the queue with. A link carries it"
+                  + " after #registration=.")
           @Nullable String registration) {}
 
   private ApiResponse register(Exchange exchange) throws InterruptedException {
     QueueRequests.Registering person = exchange.body(PERSON);
     if (Stream.of(person.mail(), person.phone(), person.code()).filter(Objects::nonNull).count()
         != 1) {
-      throw Problem.of(ProblemCode.FIELDS_IN_CONFLICT, "Provide exactly one of mail, phone and code.")
+      throw Problem.of(
+              ProblemCode.FIELDS_IN_CONFLICT, "Provide exactly one of mail, phone and code.")
           .at("/mail")
           .thrown();
     }
@@ -222,7 +230,9 @@ public final class RegistrationEndpoints {
     if (!notes.ways().contains(way)) {
       throw Problem.of(
               ProblemCode.REGISTRATION_NOT_OFFERED,
-              "Registration by " + way + " is not enabled. The queue's status lists the available methods.")
+              "Registration by "
+                  + way
+                  + " is not enabled. The queue's status lists the available methods.")
           .at("/" + way)
           .thrown();
     }
@@ -274,8 +284,7 @@ public final class RegistrationEndpoints {
     int number = SignedPromoCodes.number(plain);
     if (number < 0 || number >= notes.codes() || !registrations.codes().isCode(plain)) {
       limiter.wrong(caller, context.time().nanos());
-      throw Problem.of(
-              ProblemCode.CODE_UNKNOWN, "This queue has no such code. Check the spelling.")
+      throw Problem.of(ProblemCode.CODE_UNKNOWN, "This queue has no such code. Check the spelling.")
           .at("/code")
           .thrown();
     }

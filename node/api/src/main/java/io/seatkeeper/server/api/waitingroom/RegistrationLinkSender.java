@@ -99,7 +99,8 @@ final class RegistrationLinkSender implements AutoCloseable {
     if (activeMailServer.pages().isEmpty()) {
       throw Problem.of(
               ProblemCode.REGISTRATION_NOT_OFFERED,
-              "A link needs the address of your pages. Set it in the box office's settings, or as mail.pages in the configuration.")
+              "A link needs the address of your pages. Set it in the box office's settings, or as"
+                  + " mail.pages in the configuration.")
           .thrown();
     }
     return activeMailServer.pages();
@@ -108,7 +109,9 @@ final class RegistrationLinkSender implements AutoCloseable {
   /** Refuses what needs a mail server, where there is none. */
   MailSettings requireMail(String workspace) {
     if (!activeMailServer.serves(workspace)) {
-      throw Problem.of(ProblemCode.MAIL_NOT_POSSIBLE, "This test workspace has ended and no longer sends email.")
+      throw Problem.of(
+              ProblemCode.MAIL_NOT_POSSIBLE,
+              "This test workspace has ended and no longer sends email.")
           .thrown();
     }
     MailSettings now = activeMailServer.settings();
@@ -176,7 +179,8 @@ final class RegistrationLinkSender implements AutoCloseable {
 
   static RuntimeException noAddress() {
     return Problem.of(
-            ProblemCode.VALUE_INVALID, "Email cannot be delivered to this address. Check the spelling.")
+            ProblemCode.VALUE_INVALID,
+            "Email cannot be delivered to this address. Check the spelling.")
         .at("/mail")
         .thrown();
   }

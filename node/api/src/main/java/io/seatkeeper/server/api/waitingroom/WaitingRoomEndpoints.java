@@ -229,7 +229,8 @@ public final class WaitingRoomEndpoints {
     if (!beacon.hasKey()) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
-              "This is not a valid public key for such a drand network. Use public_key from its /info.")
+              "This is not a valid public key for such a drand network. Use public_key from its"
+                  + " /info.")
           .at("/beacon/publicKey")
           .thrown();
     }

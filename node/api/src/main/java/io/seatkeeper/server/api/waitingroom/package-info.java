@@ -1,6 +1,4 @@
-/**
- * Buyer and organiser endpoints for the waiting room and its draw.
- */
+/** Buyer and organiser endpoints for the waiting room and its draw. */
 @NullMarked
 package io.seatkeeper.server.api.waitingroom;
 

@@ -37,14 +37,17 @@ final class AccountErrorCounter {
   /** A call was refused because of the key. */
   void key(StripeException e) {
     tell(
-        "Stripe rejects this node's key, so nobody can pay by card. Enter a valid key in the box office, or correct the file that payments.stripe-keys names and restart the nodes one by one",
+        "Stripe rejects this node's key, so nobody can pay by card. Enter a valid key in the box"
+            + " office, or correct the file that payments.stripe-keys names and restart the nodes"
+            + " one by one",
         e);
   }
 
   /** A payment could not even be begun. */
   void payment(InvalidRequestException e) {
     tell(
-        "Stripe rejects a payment request as invalid, regardless of the buyer. Its minimum amount depends on the account's payout currency: correct the prices",
+        "Stripe rejects a payment request as invalid, regardless of the buyer. Its minimum amount"
+            + " depends on the account's payout currency: correct the prices",
         e);
   }
 

@@ -98,7 +98,8 @@ final class MissedWebhookPoller {
       } catch (InvalidRequestException e) {
         // The last one was forgotten meanwhile.
         last = "";
-        LOG.info("Could not resume reading Stripe events; starting from the beginning: {}", e.getCode());
+        LOG.info(
+            "Could not resume reading Stripe events; starting from the beginning: {}", e.getCode());
       } catch (StripeException | RuntimeException e) {
         if (Thread.interrupted()) {
           throw new InterruptedException();
@@ -120,7 +121,8 @@ final class MissedWebhookPoller {
             throw new InterruptedException();
           }
           done = false;
-          LOG.info("Could not process Stripe event {}; will retry: {}", event.text("id"), e.toString());
+          LOG.info(
+              "Could not process Stripe event {}; will retry: {}", event.text("id"), e.toString());
         }
       }
       return done;
@@ -159,7 +161,8 @@ final class MissedWebhookPoller {
     if (!forbidden) {
       forbidden = true;
       LOG.warn(
-          "The Stripe key is not permitted to read events, so failed refunds and disputes may go unnoticed. Give it read access to Events: {}",
+          "The Stripe key is not permitted to read events, so failed refunds and disputes may go"
+              + " unnoticed. Give it read access to Events: {}",
           e.getMessage());
     }
   }

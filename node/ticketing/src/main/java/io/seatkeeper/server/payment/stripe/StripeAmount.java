@@ -4,9 +4,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Amounts in Stripe's units, which differ from ISO 4217 for some currencies.
- */
+/** Amounts in Stripe's units, which differ from ISO 4217 for some currencies. */
 final class StripeAmount {
   private static final int HUNDRED = 100;
   private static final int TEN = 10;
@@ -80,7 +78,9 @@ final class StripeAmount {
       return "Stripe only accepts whole amounts in " + currency + ", fees included.";
     }
     if (OF_TENS.contains(currency) && minorUnits % TEN != 0) {
-      return "Stripe does not accept a third decimal in " + currency + ": it must be 0, fees included.";
+      return "Stripe does not accept a third decimal in "
+          + currency
+          + ": it must be 0, fees included.";
     }
     long amount = of(currency, minorUnits);
     if (amount < LEAST.getOrDefault(currency, 1L)) {

@@ -37,9 +37,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The Stripe API calls that payments need, each kind paced to the account's rate limit.
- */
+/** The Stripe API calls that payments need, each kind paced to the account's rate limit. */
 final class StripeApiClient {
   static final String EVENT = "seatkeeper_event";
   static final String ORDER = "seatkeeper_order";

@@ -99,7 +99,9 @@ final class StripeEvents {
                 Thread.currentThread().interrupt();
               } catch (StripeException | RuntimeException e) {
                 LOG.info(
-                    "Could not process Stripe event {}; will retry: {}", event.text("id"), e.toString());
+                    "Could not process Stripe event {}; will retry: {}",
+                    event.text("id"),
+                    e.toString());
               } finally {
                 slots.release();
               }

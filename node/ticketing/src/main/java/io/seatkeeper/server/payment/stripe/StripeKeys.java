@@ -33,7 +33,8 @@ public record StripeKeys(String secret, String publishable, List<String> signing
     check(PUBLISHABLE, publishable, "pk");
     if (secret.contains(LIVE) != publishable.contains(LIVE)) {
       throw new IllegalArgumentException(
-          "One key is for live mode and the other for test mode. Copy both from the same place in Stripe's Dashboard.");
+          "One key is for live mode and the other for test mode. Copy both from the same place in"
+              + " Stripe's Dashboard.");
     }
     signing = List.copyOf(signing);
     if (!signing.stream().allMatch(each -> each.startsWith(SIGNING))) {
@@ -93,7 +94,8 @@ public record StripeKeys(String secret, String publishable, List<String> signing
         throw new IllegalArgumentException(
             "Line "
                 + number
-                + " is not valid. Each line must have a name (secret, publishable or webhook) and a key, such as \"secret: sk_live_...\".");
+                + " is not valid. Each line must have a name (secret, publishable or webhook) and a"
+                + " key, such as \"secret: sk_live_...\".");
       }
       read.computeIfAbsent(name, _ -> new ArrayList<>()).add(unquoted(text.substring(colon + 1)));
     }

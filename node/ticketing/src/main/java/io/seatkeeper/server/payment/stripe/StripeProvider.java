@@ -127,7 +127,8 @@ public final class StripeProvider implements PaymentProvider {
   public @Nullable String fault(Card card) {
     return card.number().startsWith(TOKEN)
         ? null
-        : "Card payments are made on the order's page. Send the token that Stripe's script created there, never the card number.";
+        : "Card payments are made on the order's page. Send the token that Stripe's script created"
+              + " there, never the card number.";
   }
 
   @Override
@@ -144,7 +145,8 @@ public final class StripeProvider implements PaymentProvider {
   /** Whatever goes wrong leaves the payment unknown, and the next who asks has to ask Stripe. */
   private <T> T ask(Charge charge, Asked<T> asked) throws InterruptedException {
     if (charge.mode() != mode) {
-      throw new IllegalArgumentException("keys for " + mode + " cannot be used for " + charge.name());
+      throw new IllegalArgumentException(
+          "keys for " + mode + " cannot be used for " + charge.name());
     }
     try {
       return asked.now();
@@ -247,7 +249,8 @@ public final class StripeProvider implements PaymentProvider {
         return learn(charge, now);
       }
       LOG.error(
-          "Stripe rejects card payment requests as invalid ({}, request {}); this may affect every buyer",
+          "Stripe rejects card payment requests as invalid ({}, request {}); this may affect every"
+              + " buyer",
           e.getCode(),
           e.getRequestId());
       return decline(charge, payment);
@@ -411,7 +414,10 @@ public final class StripeProvider implements PaymentProvider {
         learn(charge, shown);
       }
     } catch (StripeException e) {
-      LOG.debug("Could not look up the approval of {}; treating it as a new payment: {}", charge.name(), e.toString());
+      LOG.debug(
+          "Could not look up the approval of {}; treating it as a new payment: {}",
+          charge.name(),
+          e.toString());
     }
   }
 

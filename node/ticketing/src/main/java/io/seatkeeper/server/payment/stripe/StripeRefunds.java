@@ -11,9 +11,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Refunds payments with Stripe, always checking earlier refunds first.
- */
+/** Refunds payments with Stripe, always checking earlier refunds first. */
 final class StripeRefunds {
   private final StripeApiClient client;
 

@@ -12,9 +12,7 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Verifies the signature of a message that claims to come from Stripe.
- */
+/** Verifies the signature of a message that claims to come from Stripe. */
 final class StripeSignature {
   static final String HEADER = "stripe-signature";
 
@@ -56,7 +54,8 @@ final class StripeSignature {
       }
     }
     if (!right) {
-      return "The signature matches none of this node's signing secrets, or the body was changed in transit.";
+      return "The signature matches none of this node's signing secrets, or the body was changed in"
+                 + " transit.";
     }
     return nowSeconds - Long.parseLong(time) > MAX_AGE_SECONDS
         ? "The message was signed more than five minutes ago. Check this node's clock."

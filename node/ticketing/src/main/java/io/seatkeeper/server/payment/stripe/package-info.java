@@ -1,6 +1,4 @@
-/**
- * Live payments through Stripe.
- */
+/** Live payments through Stripe. */
 @NullMarked
 package io.seatkeeper.server.payment.stripe;
 

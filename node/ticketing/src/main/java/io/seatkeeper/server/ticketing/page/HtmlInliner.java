@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Inlines an HTML document's icon, styles and {@code page-start.js}: a phone would wait as long
- * for each of them as for all the modules.
+ * Inlines an HTML document's icon, styles and {@code page-start.js}: a phone would wait as long for
+ * each of them as for all the modules.
  *
  * @param inlined what stands for {@code @name@} in the template as it is
  * @param policy the Content-Security-Policy that lets it run

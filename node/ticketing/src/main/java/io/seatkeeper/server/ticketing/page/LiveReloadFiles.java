@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves the pages' files from a developer's folder, reread for each request so that a reload
- * shows changes. Generated files come from the build. Serves nothing until a folder is set.
+ * Serves the pages' files from a developer's folder, reread for each request so that a reload shows
+ * changes. Generated files come from the build. Serves nothing until a folder is set.
  */
 final class LiveReloadFiles {
   private static final Logger LOG = LoggerFactory.getLogger(LiveReloadFiles.class);
@@ -80,7 +80,8 @@ final class LiveReloadFiles {
       try {
         texts.readFrom(this);
       } catch (IllegalStateException e) {
-        LOG.warn("Could not reload the page texts; keeping the previous ones: {}", e.getMessage(), e);
+        LOG.warn(
+            "Could not reload the page texts; keeping the previous ones: {}", e.getMessage(), e);
       }
     }
   }

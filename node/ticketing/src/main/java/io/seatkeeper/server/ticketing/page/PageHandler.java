@@ -28,13 +28,12 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves every path outside the API: {@code /} (the listed events, or a pointer to the box
- * office), {@code /e/{event}} (the buyer's page, or the waiting room in front of it or of a shop's
- * own page, {@code ?shop=}), {@code /o/{event}/{order}} (an order, with its ticket and receipt
- * pages below it), {@code /orders} (order lookup for buyers), {@code /admin} (the box office),
- * {@code /admin/cluster} (its section for operators), {@code /door} (check-in), and {@code
- * /page/…}, {@code /map/1/…} and {@code /webjars/…} (static files). Anything else gets 404.
- *
+ * Serves every path outside the API: {@code /} (the listed events, or a pointer to the box office),
+ * {@code /e/{event}} (the buyer's page, or the waiting room in front of it or of a shop's own page,
+ * {@code ?shop=}), {@code /o/{event}/{order}} (an order, with its ticket and receipt pages below
+ * it), {@code /orders} (order lookup for buyers), {@code /admin} (the box office), {@code
+ * /admin/cluster} (its section for operators), {@code /door} (check-in), and {@code /page/…},
+ * {@code /map/1/…} and {@code /webjars/…} (static files). Anything else gets 404.
  *
  * <p>All files are read at construction; a request only looks one up. Safe for concurrent use;
  * never blocks, except when serving a developer's edits.
@@ -63,7 +62,8 @@ public final class PageHandler implements Handler<HttpServerRequest> {
       "Page not found. An event's page is at /e/{event}, the box office at /admin.\n"
           .getBytes(UTF_8);
   private static final byte[] ONLY_READ = "This resource is read-only.\n".getBytes(UTF_8);
-  private static final byte[] SEE_SHOP = "There is no queue: continue to the shop.\n".getBytes(UTF_8);
+  private static final byte[] SEE_SHOP =
+      "There is no queue: continue to the shop.\n".getBytes(UTF_8);
 
   private final LiveReloadFiles edited = new LiveReloadFiles();
   private final PageTexts texts;

@@ -3,9 +3,7 @@ package io.seatkeeper.server.ticketing.page;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/**
- * Looks up the public key that the page may use.
- */
+/** Looks up the public key that the page may use. */
 @FunctionalInterface
 public interface PageKeyLookup {
   /** Gives no key: the page shows the map and sells nothing. */

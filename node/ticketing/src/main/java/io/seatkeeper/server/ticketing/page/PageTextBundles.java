@@ -3,9 +3,7 @@ package io.seatkeeper.server.ticketing.page;
 import java.util.List;
 import java.util.Locale;
 
-/**
- * The texts that a document's modules need up front, by part, bundled in one file.
- */
+/** The texts that a document's modules need up front, by part, bundled in one file. */
 enum PageTextBundles {
   SEATS("common map order shop"),
   LINE("common line"),

@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  * The pages' texts in each language. A browser loads only the parts that its page needs; a text's
  * part is the prefix before the dot in its name. Missing translations fall back to English.
  *
- *
  * <p>Safe for concurrent use.
  */
 public final class PageTexts {

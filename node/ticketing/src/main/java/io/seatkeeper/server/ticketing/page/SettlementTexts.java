@@ -5,9 +5,7 @@ import java.time.ZoneId;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The texts of a settlement workbook in one language, matching its page.
- */
+/** The texts of a settlement workbook in one language, matching its page. */
 public final class SettlementTexts {
   private final PageTexts texts;
   private final String language;

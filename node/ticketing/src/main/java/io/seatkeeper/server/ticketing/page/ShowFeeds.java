@@ -10,9 +10,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 
-/**
- * Renders events for calendars (RFC 5545) and feed readers (RFC 4287).
- */
+/** Renders events for calendars (RFC 5545) and feed readers (RFC 4287). */
 final class ShowFeeds {
   private static final DateTimeFormatter STAMP =
       DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);

@@ -4,9 +4,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/**
- * Supplies the events that the pages list. Must not block, and never fails.
- */
+/** Supplies the events that the pages list. Must not block, and never fails. */
 @FunctionalInterface
 public interface ShowList {
   /** Knows of no show. */

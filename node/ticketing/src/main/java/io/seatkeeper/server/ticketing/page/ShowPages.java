@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the public event listings: the list at {@code /}, {@code /shows.ics} for calendars,
- * {@code /shows.atom} for feed readers, and {@code /e/{event}/show.ics} for a single event.
+ * Serves the public event listings: the list at {@code /}, {@code /shows.ics} for calendars, {@code
+ * /shows.atom} for feed readers, and {@code /e/{event}/show.ics} for a single event.
  */
 final class ShowPages {
   private static final String LIST = "/";

@@ -4,22 +4,25 @@ import io.avaje.jsonb.Json;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.ResponseSchema;
 
-/**
- * The delivery status of an email to a buyer.
- */
+/** The delivery status of an email to a buyer. */
 @Json
 @ResponseSchema
 public record BuyerMail(
     @ApiDoc(
-            "The reason for the email: `tickets`, `reservation` (instructions for paying later), `updated` (the order was changed), `cancelled`, `changed`, `reminder`, `confirmation` (verifies the buyer's address) or `orders` (links to all orders for the address).")
+            "The reason for the email: `tickets`, `reservation` (instructions for paying later),"
+                + " `updated` (the order was changed), `cancelled`, `changed`, `reminder`,"
+                + " `confirmation` (verifies the buyer's address) or `orders` (links to all orders"
+                + " for the address).")
         String kind,
     @ApiDoc("Distinguishes emails of the same kind; a later one has a higher number.") long number,
     @ApiDoc(
-            "`waiting`, `sent`, `refused` (permanently rejected by the mail server) or `dropped` (no longer needed, or see `reason`).")
+            "`waiting`, `sent`, `refused` (permanently rejected by the mail server) or `dropped`"
+                + " (no longer needed, or see `reason`).")
         String state,
     @ApiDoc("When the email entered this state.") String at,
     @ApiDoc(
-            "The mail server's response to a permanent rejection, or to a temporary one while the email is waiting; or a note that too many emails were sent; otherwise empty.")
+            "The mail server's response to a permanent rejection, or to a temporary one while the"
+                + " email is waiting; or a note that too many emails were sent; otherwise empty.")
         String reason) {
   public static final String WAITING = "waiting";
   public static final String SENT = "sent";

@@ -3,9 +3,7 @@ package io.seatkeeper.server.ticketing.personaldata;
 import io.seatkeeper.server.text.NormalizedText;
 import java.util.regex.Pattern;
 
-/**
- * Email addresses as people type them.
- */
+/** Email addresses as people type them. */
 public final class MailAddress {
   private static final Pattern ONE =
       Pattern.compile("[^\\s\\p{C}<>(),;:\"@]+@[^\\s\\p{C}<>(),;:\"@]+");

@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  * Stores the queued emails to buyers and the results of finished ones. An email is queued and
  * finished together with a note on its buyer, so none is lost and none is queued twice.
  *
- *
  * <p>Not for event loops. Methods throw like those of {@link PersonalDataStore}.
  */
 public final class MailOutbox {

@@ -5,9 +5,7 @@ import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.json.ResponseSchema;
 
-/**
- * Request and response bodies for emails to buyers.
- */
+/** Request and response bodies for emails to buyers. */
 public final class MailRequests {
   private MailRequests() {}
 
@@ -16,7 +14,8 @@ public final class MailRequests {
   @ApiDoc
   public record NewMail(
       @ApiDoc(
-              "`tickets`: resends the tickets. `changed`: announces the event's time and venue after you changed them.")
+              "`tickets`: resends the tickets. `changed`: announces the event's time and venue"
+                  + " after you changed them.")
           @FieldLimits(words = {"tickets", "changed"})
           String kind) {}
 
@@ -45,14 +44,18 @@ public final class MailRequests {
   @ResponseSchema
   public record MailRule(
       @ApiDoc("Hours before the event starts; 0 for no reminder.") int hours,
-      @ApiDoc("Whether the node sends email, that is, a mail server is connected.") boolean sends) {}
+      @ApiDoc("Whether the node sends email, that is, a mail server is connected.")
+          boolean sends) {}
 
   /** When the buyers of one show are reminded of it. */
   @Json
   @ResponseSchema
   public record ShowReminder(
       @ApiDoc("Hours before the event starts; 0 for no reminder.") int hours,
-      @ApiDoc("Whether the hours are set for this event. Otherwise they are the default for all events.")
+      @ApiDoc(
+              "Whether the hours are set for this event. Otherwise they are the default for all"
+                  + " events.")
           boolean own,
-      @ApiDoc("Whether the node sends email, that is, a mail server is connected.") boolean sends) {}
+      @ApiDoc("Whether the node sends email, that is, a mail server is connected.")
+          boolean sends) {}
 }

@@ -7,9 +7,7 @@ import io.seatkeeper.server.json.ResponseSchema;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Request and response bodies for buyers' personal data.
- */
+/** Request and response bodies for buyers' personal data. */
 public final class PersonalDataRequests {
   static final int NAME = 200;
   static final int MAIL = 254;
@@ -41,7 +39,8 @@ public final class PersonalDataRequests {
       @ApiDoc("When the data is erased automatically; omitted if nothing is stored.")
           @Nullable String keptUntil,
       @ApiDoc(
-              "The delivery status of the order's emails, the newest of each kind. Only for the shop, and only if the node sends email.")
+              "The delivery status of the order's emails, the newest of each kind. Only for the"
+                  + " shop, and only if the node sends email.")
           @Nullable List<BuyerMail> mails) {}
 
   /**
@@ -60,7 +59,8 @@ public final class PersonalDataRequests {
   @ApiDoc("Sent as a body so that names do not end up in URLs, and from there in logs.")
   public record Search(
       @ApiDoc(
-              "Parts of a name, an email address or an order's reference. Case and accents are ignored.")
+              "Parts of a name, an email address or an order's reference. Case and accents are"
+                  + " ignored.")
           @FieldLimits(least = 1, most = MAIL)
           String text) {}
 
@@ -84,7 +84,6 @@ public final class PersonalDataRequests {
   @Json
   @ApiDoc
   public record KeepingRule(
-      @ApiDoc("Days after the event. Defaults to 30.")
-          @FieldLimits(least = 1, most = 3650)
+      @ApiDoc("Days after the event. Defaults to 30.") @FieldLimits(least = 1, most = 3650)
           int days) {}
 }

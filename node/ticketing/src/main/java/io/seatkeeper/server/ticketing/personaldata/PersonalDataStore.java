@@ -29,7 +29,6 @@ import org.jspecify.annotations.Nullable;
  * Stores a workspace's personal data on every node. None of it appears in the sales log, log
  * messages or metrics, and a record is erased automatically when its retention period ends.
  *
- *
  * <p>Every method may throw a {@link io.seatkeeper.server.problem.ProblemException}: when a change
  * is rejected, or while personal data is unavailable on this node. Changes wait for the log, so
  * they are not for event loops.

@@ -3,8 +3,8 @@ package io.seatkeeper.server.ticketing.personaldata;
 import io.avaje.jsonb.Json;
 
 /**
- * An email waiting to be sent. It only refers to an order: the address and text are read at
- * sending time, so they are current and nothing remains of a person whose data was erased.
+ * An email waiting to be sent. It only refers to an order: the address and text are read at sending
+ * time, so they are current and nothing remains of a person whose data was erased.
  *
  * @param event the key of the event through which the order was bought
  * @param kind as {@link BuyerMail} has it

@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
  * Stores receipt recipients other than the buyer, such as a company. They are retained as long as
  * the buyer, and found and erased by the buyer's email address.
  *
- *
  * <p>Not for event loops. Methods throw like those of {@link PersonalDataStore}.
  */
 public final class ReceiptRecipientStore {

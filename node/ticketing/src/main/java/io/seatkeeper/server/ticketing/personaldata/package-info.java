@@ -1,6 +1,4 @@
-/**
- * Buyers' personal data: search, correction, export and erasure.
- */
+/** Buyers' personal data: search, correction, export and erasure. */
 @NullMarked
 package io.seatkeeper.server.ticketing.personaldata;
 

@@ -10,9 +10,7 @@ import org.apache.pdfbox.pdmodel.PDPage;
 import org.apache.pdfbox.pdmodel.PDPageContentStream;
 import org.apache.pdfbox.pdmodel.common.PDRectangle;
 
-/**
- * Fills PDF pages from the top, starting a new page when one is full. Lengths are in points.
- */
+/** Fills PDF pages from the top, starting a new page when one is full. Lengths are in points. */
 final class PdfPageFlow implements AutoCloseable {
   private static final float LEFT = 56;
   private static final float RIGHT = PDRectangle.A4.getWidth() - 56;

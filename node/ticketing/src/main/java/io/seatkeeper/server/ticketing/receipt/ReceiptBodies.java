@@ -7,9 +7,7 @@ import io.seatkeeper.server.json.ResponseSchema;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Response bodies for receipts. All amounts are in minor units.
- */
+/** Response bodies for receipts. All amounts are in minor units. */
 public final class ReceiptBodies {
   private ReceiptBodies() {}
 
@@ -25,7 +23,8 @@ public final class ReceiptBodies {
       @ApiDoc("The order's reference.") String order,
       @ApiDoc("The key of the event whose number sequence the receipts use.") String event,
       @ApiDoc(
-              "`unpaid`: a receipt will be issued once the payment arrives. `none`: nothing was paid for.")
+              "`unpaid`: a receipt will be issued once the payment arrives. `none`: nothing was"
+                  + " paid for.")
           @FieldLimits(words = {"paid", "unpaid", "none"})
           String state,
       @ApiDoc("The outstanding amount, in minor units.") long toPay,
@@ -48,12 +47,16 @@ public final class ReceiptBodies {
   @Json
   @ResponseSchema
   public record ReceiptSeller(
-      String name, @ApiDoc("The address, with line breaks.") String address, String taxNumber, String vatNumber) {}
+      String name,
+      @ApiDoc("The address, with line breaks.") String address,
+      String taxNumber,
+      String vatNumber) {}
 
   /** To whom receipts are made out. */
   @Json
   @ResponseSchema
-  public record Recipient(String name, @ApiDoc("The address, with line breaks.") String address, String vatNumber) {}
+  public record Recipient(
+      String name, @ApiDoc("The address, with line breaks.") String address, String vatNumber) {}
 
   /** A receipt, or a correction of the first one. What a correction takes back is below 0. */
   @Json
@@ -63,7 +66,8 @@ public final class ReceiptBodies {
       @ApiDoc("In a correction, the number of the original receipt.") @Nullable String corrects,
       @ApiDoc(value = "The date in the venue's time zone.", format = "date") String date,
       @ApiDoc("Lines that a correction reverses are negative.") List<ReceiptLine> lines,
-      @ApiDoc("Totals by tax rate; omitted if no taxes are shown.") @Nullable List<ReceiptTax> taxes,
+      @ApiDoc("Totals by tax rate; omitted if no taxes are shown.")
+          @Nullable List<ReceiptTax> taxes,
       @ApiDoc("Excluding tax, in minor units.") long net,
       long tax,
       @ApiDoc("Including tax.") long total) {}
@@ -83,7 +87,8 @@ public final class ReceiptBodies {
       @ApiDoc("The parts of that name, for a seat in a row.") @Nullable ReceiptSeat seat,
       String ticketTypeName,
       int quantity,
-      @ApiDoc("The unit price as shown to buyers: excluding tax where tax is added on top.") long price,
+      @ApiDoc("The unit price as shown to buyers: excluding tax where tax is added on top.")
+          long price,
       @ApiDoc("The total for the line.") long amount,
       @ApiDoc("The tax rate.") @Nullable String percent) {}
 

@@ -23,9 +23,7 @@ import java.util.stream.Stream;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.pdmodel.PDDocumentInformation;
 
-/**
- * A receipt as an A4 PDF, on as many pages as its lines need.
- */
+/** A receipt as an A4 PDF, on as many pages as its lines need. */
 public final class ReceiptPdf {
   private static final Style TITLE = new Style(20, true, 0);
   private static final Style NAME = new Style(12, true, 0);

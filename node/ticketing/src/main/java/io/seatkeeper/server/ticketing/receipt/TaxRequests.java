@@ -7,9 +7,7 @@ import io.seatkeeper.server.json.ResponseSchema;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Request and response bodies for the taxes in an event's prices.
- */
+/** Request and response bodies for the taxes in an event's prices. */
 public final class TaxRequests {
   static final int REASON = 200;
   static final String PERCENT =
@@ -24,15 +22,17 @@ public final class TaxRequests {
   @ApiDoc
   public record Taxes(
       @ApiDoc(
-              "Whether buyers see prices including tax, as in Europe. Otherwise they see the net price, the tax and the total. Either way, a ticket's price in `prices` is what its buyer pays.")
+              "Whether buyers see prices including tax, as in Europe. Otherwise they see the net"
+                  + " price, the tax and the total. Either way, a ticket's price in `prices` is"
+                  + " what its buyer pays.")
           boolean included,
       @ApiDoc(
-              "The name of the tax on receipts, such as `Sales tax`. Defaults to VAT in the receipt's language.")
+              "The name of the tax on receipts, such as `Sales tax`. Defaults to VAT in the"
+                  + " receipt's language.")
           @FieldLimits(most = 40)
           @Nullable String name,
       @ApiDoc("The rate for all tickets except those in ticketTypes.") Rate tickets,
-      @ApiDoc("The rate for booking fees. Defaults to the rate for tickets.")
-          @Nullable Rate fees,
+      @ApiDoc("The rate for booking fees. Defaults to the rate for tickets.") @Nullable Rate fees,
       @ApiDoc("The ticket types that have a different rate.") @FieldLimits(most = 100)
           @Nullable List<TypeRate> ticketTypes) {}
 

@@ -6,9 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * The total of the charges at one tax rate. Net price and tax always add up to the gross price.
- */
+/** The total of the charges at one tax rate. Net price and tax always add up to the gross price. */
 public record TaxSum(TaxRate rate, long net, long gross) {
   private static final Comparator<TaxRate> HIGHEST_FIRST =
       Comparator.comparingInt(TaxRate::thousandths).reversed().thenComparing(TaxRate::reason);

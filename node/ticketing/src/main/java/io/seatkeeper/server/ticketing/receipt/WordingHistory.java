@@ -8,9 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Earlier versions of the event or seller details printed on receipts, oldest first.
- */
+/** Earlier versions of the event or seller details printed on receipts, oldest first. */
 @Json
 public record WordingHistory(List<WordingVersion> versions) {
   public static final WordingHistory NONE = new WordingHistory(List.of());

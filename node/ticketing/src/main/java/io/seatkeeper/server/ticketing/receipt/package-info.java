@@ -1,6 +1,4 @@
-/**
- * Taxes, and numbered receipts with their corrections: amounts, wording and PDFs.
- */
+/** Taxes, and numbered receipts with their corrections: amounts, wording and PDFs. */
 @NullMarked
 package io.seatkeeper.server.ticketing.receipt;
 

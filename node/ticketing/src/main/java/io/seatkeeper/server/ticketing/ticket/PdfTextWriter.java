@@ -9,9 +9,7 @@ import java.util.List;
 import org.apache.pdfbox.pdmodel.PDPageContentStream;
 import org.apache.pdfbox.pdmodel.graphics.state.RenderingMode;
 
-/**
- * Writes user-supplied text on a page, in lines that fit. Lengths are in points.
- */
+/** Writes user-supplied text on a page, in lines that fit. Lengths are in points. */
 public final class PdfTextWriter {
   private static final String MORE = "…";
 

@@ -16,7 +16,6 @@ import java.util.stream.IntStream;
  * scans, run-length encoded: one byte for the run's length, then its delta from the previous
  * revision in groups of 7 bits, lowest first. A length of 0 ends the runs.
  *
- *
  * <p>A chunk is rewritten for each added scan, so small chunks keep the log short.
  *
  * @param scans in the order in which the phone made them, at most {@value #MOST}

@@ -7,9 +7,7 @@ import io.seatkeeper.server.json.ResponseSchema;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Response bodies for tickets.
- */
+/** Response bodies for tickets. */
 public final class TicketBodies {
   private TicketBodies() {}
 
@@ -22,18 +20,21 @@ public final class TicketBodies {
       @ApiDoc("The event's key.") String event,
       @ApiDoc("The event's display name.") String eventName,
       @ApiDoc(
-              "`unpaid`: tickets will be issued once the payment arrives. `cancelled`: nothing is booked any more.")
+              "`unpaid`: tickets will be issued once the payment arrives. `cancelled`: nothing is"
+                  + " booked any more.")
           @FieldLimits(words = {"valid", "unpaid", "cancelled"})
           String state,
       @ApiDoc("One ticket per person.") List<Ticket> tickets,
       @ApiDoc(
-              "Gives its holder access to all these tickets; absent if the request used the key of a single ticket.")
+              "Gives its holder access to all these tickets; absent if the request used the key of"
+                  + " a single ticket.")
           @Nullable String key,
-      @ApiDoc("The path of the page with all the tickets, including the key.") @Nullable String link,
+      @ApiDoc("The path of the page with all the tickets, including the key.")
+          @Nullable String link,
       @ApiDoc("The same link as an absolute URL.") @Nullable String url,
-      @ApiDoc("Send this as `after` to get the next page; absent on the last page.") @Nullable String next,
-      @ApiDoc("The organiser's name; absent if not set.")
-          @Nullable String house,
+      @ApiDoc("Send this as `after` to get the next page; absent on the last page.")
+          @Nullable String next,
+      @ApiDoc("The organiser's name; absent if not set.") @Nullable String house,
       @ApiDoc("The picture name of the organiser's logo.") @Nullable String logo) {}
 
   /** One person's ticket. Texts are empty where there is nothing to say. */
@@ -41,12 +42,14 @@ public final class TicketBodies {
   @ResponseSchema(as = "AdmissionTicket")
   public record Ticket(
       @ApiDoc("Identifies the ticket within its event and order.") String ticket,
-      @ApiDoc("A human-readable number: the order's reference and a sequence number.") String number,
+      @ApiDoc("A human-readable number: the order's reference and a sequence number.")
+          String number,
       @ApiDoc("The event's key.") String event,
       @ApiDoc("The event's display name.") String eventName,
       TicketShow show,
       @ApiDoc("The object's label.") String label,
-      @ApiDoc("The kind of object.") @FieldLimits(words = {"seat", "table", "booth", "area"}) String kind,
+      @ApiDoc("The kind of object.") @FieldLimits(words = {"seat", "table", "booth", "area"})
+          String kind,
       @ApiDoc("The entrance to use; empty for none.") String entrance,
       @ApiDoc("The section's display name; empty for none.") String section,
       @ApiDoc("Empty for none.") String row,
@@ -60,9 +63,12 @@ public final class TicketBodies {
               "The digits of the QR code; absent when the ticket is not valid, and for the role"
                   + " reader.")
           @Nullable String code,
-      @ApiDoc("The QR code as an SVG path to fill, 37 by 37 units. Leave a white border of 4 units.")
+      @ApiDoc(
+              "The QR code as an SVG path to fill, 37 by 37 units. Leave a white border of 4"
+                  + " units.")
           @Nullable String picture,
-      @ApiDoc("The path of the ticket's own page. Anyone who has it can use the ticket.") String link,
+      @ApiDoc("The path of the ticket's own page. Anyone who has it can use the ticket.")
+          String link,
       @ApiDoc("The same link as an absolute URL.") String url) {}
 
   /** What a ticket says of its show; null and empty for what nobody has told. */

@@ -13,9 +13,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The content of a ticket's barcode. A ticket admits one person and is identified by event,
- * object, ordinal and order.
- *
+ * The content of a ticket's barcode. A ticket admits one person and is identified by event, object,
+ * ordinal and order.
  *
  * <p>The code is the digit 1, then 200 digits: 19 bytes of content and 64 of signature as one
  * number. It is on printed tickets, so this format must never change; a new format starts with

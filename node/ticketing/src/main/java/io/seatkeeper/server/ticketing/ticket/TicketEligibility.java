@@ -3,9 +3,7 @@ package io.seatkeeper.server.ticketing.ticket;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.OrderView;
 
-/**
- * Decides which orders have tickets: those whose seats are booked and whose payment is settled.
- */
+/** Decides which orders have tickets: those whose seats are booked and whose payment is settled. */
 public final class TicketEligibility {
   private TicketEligibility() {}
 

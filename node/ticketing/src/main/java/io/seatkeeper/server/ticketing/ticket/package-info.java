@@ -1,6 +1,4 @@
-/**
- * Tickets: the barcode that scanners verify offline, and the details printed on them.
- */
+/** Tickets: the barcode that scanners verify offline, and the details printed on them. */
 @NullMarked
 package io.seatkeeper.server.ticketing.ticket;
 

@@ -11,7 +11,6 @@ import java.util.function.LongBinaryOperator;
  * limited by the latency of holds and by the available seats. Not everyone who is called turns up,
  * so it calls enough extra people to fill the room.
  *
- *
  * <p>Uses neither clock nor log; confined to one thread.
  */
 final class AdmissionRateController {

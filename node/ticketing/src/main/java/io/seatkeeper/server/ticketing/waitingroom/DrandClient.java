@@ -11,9 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Fetches rounds from beacons and accepts only those signed with their keys.
- */
+/** Fetches rounds from beacons and accepts only those signed with their keys. */
 public final class DrandClient {
 
   private static final Logger LOG = LoggerFactory.getLogger(DrandClient.class);
@@ -41,7 +39,8 @@ public final class DrandClient {
         }
         if (++tries % TRIES_A_WARNING == 0) {
           LOG.warn(
-              "Waiting rooms: a draw is waiting for round {} of the beacon {}. Make it reachable from this node, or turn the beacon off",
+              "Waiting rooms: a draw is waiting for round {} of the beacon {}. Make it reachable"
+                  + " from this node, or turn the beacon off",
               round,
               beacon.url());
         }

@@ -7,9 +7,9 @@ import java.security.MessageDigest;
 import java.util.List;
 
 /**
- * The proof of work for joining a queue without a shop's signature: {@value #ANSWERS} numbers,
- * each giving a hash with as many leading zeros as the waiting room requires. Several small
- * searches take about the same time for everyone; one large search does not.
+ * The proof of work for joining a queue without a shop's signature: {@value #ANSWERS} numbers, each
+ * giving a hash with as many leading zeros as the waiting room requires. Several small searches
+ * take about the same time for everyone; one large search does not.
  */
 public final class ProofOfWork {
   /** How many numbers are to be found. */

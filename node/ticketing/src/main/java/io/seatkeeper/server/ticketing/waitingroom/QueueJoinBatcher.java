@@ -20,9 +20,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds people to waiting room queues in batches. All who join an event within a quarter of a
- * second share one log entry; once it is durable each gets a queue position, and nothing is stored
- * per person.
+ * Adds people to waiting room queues in batches. All who join an event within a quarter of a second
+ * share one log entry; once it is durable each gets a queue position, and nothing is stored per
+ * person.
  */
 public final class QueueJoinBatcher implements AutoCloseable {
   /** How long slips are gathered. */

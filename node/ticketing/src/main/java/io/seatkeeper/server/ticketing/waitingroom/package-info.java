@@ -1,6 +1,4 @@
-/**
- * Waiting rooms: joining, the draw's seed, admission, and the queue's public status.
- */
+/** Waiting rooms: joining, the draw's seed, admission, and the queue's public status. */
 @NullMarked
 package io.seatkeeper.server.ticketing.waitingroom;
 

@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The bundles that the build makes from the pages' modules, by path. Each is served in place of
- * its entry module.
+ * The bundles that the build makes from the pages' modules, by path. Each is served in place of its
+ * entry module.
  *
  * @param alone files that import nothing
  * @param together files that import each other by names that the build has made up: they work only
@@ -54,7 +54,10 @@ record BundledFiles(Map<String, PageFile> alone, Map<String, PageFile> together)
       }
       PageFile module = own.get(StaticFiles.PAGE + line.substring(0, end));
       if (module == null || !module.has(line.substring(end + 1))) {
-        LOG.info("The bundles were built from a different version of {}; browsers will load the modules one by one", line);
+        LOG.info(
+            "The bundles were built from a different version of {}; browsers will load the modules"
+                + " one by one",
+            line);
         return List.of();
       }
     }

@@ -4,9 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/**
- * The import map that tells browsers where to find libraries imported by name.
- */
+/** The import map that tells browsers where to find libraries imported by name. */
 public final class ImportMap {
   /** What modules get as {@code lit}: texts that go on changing when a browser translates them. */
   private static final String LASTING_LIT = "/page/lasting-lit.js";

@@ -1,11 +1,10 @@
 package io.seatkeeper.server.ticketing.page.files;
 
-import java.util.Objects;
-import java.net.JarURLConnection;
-import java.net.URL;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.JarURLConnection;
 import java.net.URISyntaxException;
+import java.net.URL;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -13,11 +12,10 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
-/**
- * The pages' own files: organised in folders by purpose, and all served under {@code /page}.
- */
+/** The pages' own files: organised in folders by purpose, and all served under {@code /page}. */
 public final class PageSourceFiles {
   public static final List<String> FOLDERS =
       List.of(
@@ -44,7 +42,10 @@ public final class PageSourceFiles {
   /** What browsers load besides the documents, by its path. */
   public static Map<String, PageFile> all() {
     try {
-      URL anchor = Objects.requireNonNull(PageSourceFiles.class.getResource("/" + ANCHOR), "the pages are not on the class path");
+      URL anchor =
+          Objects.requireNonNull(
+              PageSourceFiles.class.getResource("/" + ANCHOR),
+              "the pages are not on the class path");
       if (anchor.openConnection() instanceof JarURLConnection inJar) {
         try (FileSystem jar = FileSystems.newFileSystem(Path.of(inJar.getJarFileURL().toURI()))) {
           return read(jar.getPath("/"));

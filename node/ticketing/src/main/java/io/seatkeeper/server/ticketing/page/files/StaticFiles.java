@@ -12,8 +12,7 @@ import java.util.TreeMap;
 /**
  * Serves the static files bundled with the program. The pages' own files have two paths: under
  * {@code /page/}, the same in every release, and in a folder named after the content of all of
- * them. Browsers cache that folder forever, and a page that loads from it never mixes two
- * releases.
+ * them. Browsers cache that folder forever, and a page that loads from it never mixes two releases.
  *
  * @param folder the path of that folder, with a slash at its end
  * @param files by path

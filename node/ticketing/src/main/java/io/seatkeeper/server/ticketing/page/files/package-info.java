@@ -1,6 +1,4 @@
-/**
- * The bundled browser assets (modules, styles and libraries) and their paths.
- */
+/** The bundled browser assets (modules, styles and libraries) and their paths. */
 @NullMarked
 package io.seatkeeper.server.ticketing.page.files;
 
