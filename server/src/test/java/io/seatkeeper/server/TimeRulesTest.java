@@ -82,7 +82,7 @@ class TimeRulesTest {
     Pattern elsewhere =
         Pattern.compile(
             "(?s)\\Apackage"
-                + " io\\.seatkeeper\\.server\\.(?!exchange;|http;|gateway;)"
+                + " io\\.seatkeeper\\.server\\.(?!exchange;|listener;|http;|gateway;)"
                 + ".*EventLoopMailbox(?:\\.|::)nanos");
 
     assertThat(classesWith(elsewhere)).isEmpty();

@@ -114,7 +114,7 @@ class LauncherTest {
   }
 
   @Test
-  void shouldStartTheDemoWithoutLintOrStartupCache() throws Exception {
+  void shouldStartTheDemoWithoutTestsOrStartupCache() throws Exception {
     Run run = launch("jdk", "demo");
 
     assertThat(builds()).singleElement().asString().contains("-Dmaven.test.skip=true");

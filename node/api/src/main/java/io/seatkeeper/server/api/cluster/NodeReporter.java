@@ -1,13 +1,14 @@
 package io.seatkeeper.server.api.cluster;
 
 import io.seatkeeper.core.engine.SeatEngine;
+import io.seatkeeper.core.log.LogView;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.WorkspaceView;
 import io.seatkeeper.replication.ReplicaStatus;
-import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardStatus;
 import io.seatkeeper.replication.cluster.ClusterParticipant;
+import io.seatkeeper.replication.cluster.LocalShard;
 import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.cluster.NodeReport.ReplicaReport;
@@ -55,9 +56,9 @@ public record NodeReporter(
   }
 
   private ReplicaReport replica(ReplicaStatus replica) {
-    Shard shard = node.shard(replica.shard());
+    LocalShard shard = node.replica(replica.shard()).shard();
     ShardStatus status = shard.status();
-    Fenced fenced = shard.read(NodeReporter::fenced);
+    Fenced fenced = shard.readLog(NodeReporter::fenced);
     return new ReplicaReport(
         replica.shard(),
         replica.role(),
@@ -81,7 +82,10 @@ public record NodeReporter(
         fenced.first());
   }
 
-  private static Fenced fenced(ShardView view) {
+  private static Fenced fenced(LogView log) {
+    if (!(log instanceof ShardView view)) {
+      return new Fenced(log.behaviourVersion(), 0, List.of());
+    }
     int count = 0;
     List<String> first = new ArrayList<>();
     for (WorkspaceView workspace : view.workspaces()) {
