@@ -17,6 +17,6 @@ public final class Main {
     SLF4JBridgeHandler.removeHandlersForRootLogger();
     SLF4JBridgeHandler.install();
     TRANSPORT.setLevel(Level.WARNING);
-    System.exit(CommandLines.seatkeeper().execute(arguments));
+    System.exit(CommandLineFactory.seatkeeper().execute(arguments));
   }
 }

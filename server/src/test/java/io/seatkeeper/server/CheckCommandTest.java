@@ -48,7 +48,7 @@ class CheckCommandTest {
 
   private int check(String history) throws IOException {
     Path file = Files.writeString(folder.resolve("history"), history, UTF_8);
-    CommandLine seatkeeper = CommandLines.seatkeeper();
+    CommandLine seatkeeper = CommandLineFactory.seatkeeper();
     seatkeeper.setErr(new PrintWriter(errors, true));
     return seatkeeper.execute("check", file.toString());
   }

@@ -65,7 +65,7 @@ class DocumentsTest {
       List<String> words = words(command);
       if (PROGRAM.contains(words.getFirst()) && !command.contains("…")) {
         try {
-          CommandLines.seatkeeper().parseArgs(words.stream().skip(1).toArray(String[]::new));
+          CommandLineFactory.seatkeeper().parseArgs(words.stream().skip(1).toArray(String[]::new));
         } catch (ParameterException e) {
           refused.add(command + ": " + e.getMessage());
         }

@@ -81,7 +81,7 @@ class EnterCommandTest {
   }
 
   private int enter(String name, String options) throws IOException {
-    CommandLine commandLine = CommandLines.seatkeeper();
+    CommandLine commandLine = CommandLineFactory.seatkeeper();
     commandLine.setErr(new PrintWriter(errors, true));
     String order = "admin enter --seconds 2 --config " + yaml(name) + " " + options;
     return commandLine.execute(order.strip().split(" "));

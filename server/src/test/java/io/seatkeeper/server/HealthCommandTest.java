@@ -87,7 +87,7 @@ class HealthCommandTest {
 
   private int health(String configuration) throws IOException {
     Path file = Files.writeString(folder.resolve("seatkeeper.yaml"), configuration, UTF_8);
-    CommandLine seatkeeper = CommandLines.seatkeeper();
+    CommandLine seatkeeper = CommandLineFactory.seatkeeper();
     seatkeeper.setErr(new PrintWriter(errors, true));
     return seatkeeper.execute("health", "--config", file.toString());
   }

@@ -106,7 +106,7 @@ class PublicNamesTest {
   @Test
   void shouldKeepCommandsAndFlags() throws IOException {
     List<String> names = new ArrayList<>();
-    addCommand(CommandLines.seatkeeper(), names);
+    addCommand(CommandLineFactory.seatkeeper(), names);
 
     assertKept("commands", names);
   }

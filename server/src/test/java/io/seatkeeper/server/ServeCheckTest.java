@@ -69,7 +69,7 @@ final class ServeCheckTest {
     Path yaml =
         Files.writeString(
             folder.resolve("n1.yaml"), "data: '%s'\n".formatted(folder.resolve("data")) + settings);
-    CommandLine commandLine = CommandLines.seatkeeper();
+    CommandLine commandLine = CommandLineFactory.seatkeeper();
     commandLine.setErr(new PrintWriter(errors, true));
     return commandLine.execute("serve", "--check", "--config", yaml.toString());
   }

@@ -35,10 +35,10 @@ class TimeRulesTest {
   private static final Set<String> COMPOSITION_ROOTS =
       Set.of(
           "Configuration",
-          "EnterCommand",
+          "ClusterAutoJoinCommand",
           "GatewayServer",
           "FatalExit",
-          "LaterSalesCommand",
+          "RestoreLostSalesCommand",
           "LocalNodeClient",
           "NodeConfig",
           "ClusterUpgradeTarget",
@@ -61,7 +61,7 @@ class TimeRulesTest {
 
   /** Their times are compared with the machine's: by TLS, a trace collector, or in a file name. */
   private static final Set<String> MACHINE_TIMES =
-      Set.of("DroppedEntries", "RetiredNodeData", "PeerCertificates", "Tracing");
+      Set.of("TruncatedLogTailArchive", "RetiredNodeData", "PeerCertificates", "Tracing");
 
   @Test
   void shouldReadNoSystemClockOutsideTheTimePackage() throws IOException {

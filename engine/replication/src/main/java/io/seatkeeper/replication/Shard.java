@@ -3,7 +3,7 @@ package io.seatkeeper.replication;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Outcome.Refused;
-import io.seatkeeper.core.snapshot.GroupExport;
+import io.seatkeeper.core.snapshot.PlacementGroupExport;
 import io.seatkeeper.core.state.ShardView;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -86,7 +86,7 @@ public interface Shard {
    *
    * @throws ShardUnavailableException when the state is not loaded or the shard is closed
    */
-  @Nullable GroupExport export(String placementGroup, long epoch);
+  @Nullable PlacementGroupExport export(String placementGroup, long epoch);
 
   /**
    * Waits until the state contains what a caller has seen.

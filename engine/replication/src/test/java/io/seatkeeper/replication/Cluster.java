@@ -11,7 +11,7 @@ import io.seatkeeper.replication.cluster.MembershipStep;
 import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.replication.state.ReplicatedState;
-import io.seatkeeper.replication.state.SeatState;
+import io.seatkeeper.replication.state.SeatEngineStateMachine;
 import io.seatkeeper.replication.time.TimeSource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -143,12 +143,13 @@ public final class Cluster implements AutoCloseable {
   /** Nodes that sell seats in several shards, none of them begun. */
   static Cluster sellingSeats(Path root, int nodes, int shards, int snapshotEntries) {
     Upkeep upkeep = new Upkeep(snapshotEntries, 1L << 40, 1_000_000, 1_000_000, 1000, 100);
-    return new Cluster(root, nodes, shards, SeatState.FACTORY, upkeep);
+    return new Cluster(root, nodes, shards, SeatEngineStateMachine.FACTORY, upkeep);
   }
 
   /** Nodes that sell seats and soon clean their disks of personal data, none of them begun. */
   static Cluster forgetting(Path root, int nodes, long forgetMillis) {
-    Cluster cluster = new Cluster(root, nodes, 1, SeatState.FACTORY, Nodes.RARE_UPKEEP);
+    Cluster cluster =
+        new Cluster(root, nodes, 1, SeatEngineStateMachine.FACTORY, Nodes.RARE_UPKEEP);
     cluster.forgetMillis = forgetMillis;
     return cluster;
   }
@@ -161,7 +162,8 @@ public final class Cluster implements AutoCloseable {
 
   /** A cluster that sells seats and goes on from a backup; one node of it runs. */
   static Cluster restored(Path root, int nodes, Path backup) throws IOException {
-    Cluster cluster = new Cluster(root, nodes, 1, SeatState.FACTORY, Nodes.RARE_UPKEEP).stable();
+    Cluster cluster =
+        new Cluster(root, nodes, 1, SeatEngineStateMachine.FACTORY, Nodes.RARE_UPKEEP).stable();
     try (ClusterSetup setup = new ClusterSetup(cluster.config(0))) {
       setup.restore(backup);
     }

@@ -12,7 +12,7 @@ import io.seatkeeper.core.command.Command.StoreChartChunk;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.command.Selection;
-import io.seatkeeper.core.state.PlacementView;
+import io.seatkeeper.core.state.ShardPlacementView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.AuditReader.AuditQuery;
 import io.seatkeeper.replication.AuditReader.AuditRecord;
@@ -146,22 +146,23 @@ final class ClusterCopyTest {
 
   @Test
   void shouldRefuseABackupBesideWhichAMoveWasGivenUp() {
-    List<PlacementView> before = List.of(new PlacementView("opera", "s1", 1, null, 0, 1));
-    List<PlacementView> after = List.of(new PlacementView("opera", "s1", 1, null, 0, 2));
-    Iterator<List<PlacementView>> asked = List.of(before, after).iterator();
+    List<ShardPlacementView> before = List.of(new ShardPlacementView("opera", "s1", 1, null, 0, 1));
+    List<ShardPlacementView> after = List.of(new ShardPlacementView("opera", "s1", 1, null, 0, 2));
+    Iterator<List<ShardPlacementView>> asked = List.of(before, after).iterator();
 
     assertRefused(asked, "Group opera is moving");
   }
 
   @Test
   void shouldRefuseABackupBesideWhichANewGroupMoved() {
-    List<PlacementView> after = List.of(new PlacementView("opera", "s2", 2, null, 0, 2));
-    Iterator<List<PlacementView>> asked = List.of(List.<PlacementView>of(), after).iterator();
+    List<ShardPlacementView> after = List.of(new ShardPlacementView("opera", "s2", 2, null, 0, 2));
+    Iterator<List<ShardPlacementView>> asked =
+        List.of(List.<ShardPlacementView>of(), after).iterator();
 
     assertRefused(asked, "Group opera is moving");
   }
 
-  private void assertRefused(Iterator<List<PlacementView>> placements, String words) {
+  private void assertRefused(Iterator<List<ShardPlacementView>> placements, String words) {
     Path backup = root.resolve("backup");
     try (Cluster cluster = Cluster.stableOf(root.resolve("old"), 1, 2);
         ClusterSetup setup = new ClusterSetup(cluster.config(0));

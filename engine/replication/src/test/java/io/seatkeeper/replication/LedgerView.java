@@ -4,11 +4,11 @@ import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.state.ChartView;
+import io.seatkeeper.core.state.EventRevenueView;
 import io.seatkeeper.core.state.EventView;
-import io.seatkeeper.core.state.GroupView;
-import io.seatkeeper.core.state.MoneyView;
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.core.state.PlacementView;
+import io.seatkeeper.core.state.PlacementGroupView;
+import io.seatkeeper.core.state.ShardPlacementView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.core.state.TokenView;
@@ -91,8 +91,8 @@ record LedgerView(LedgerState state) implements ShardView {
   }
 
   @Override
-  public MoneyView money(int event) {
-    return MoneyView.NONE;
+  public EventRevenueView money(int event) {
+    return EventRevenueView.NONE;
   }
 
   @Override
@@ -131,22 +131,22 @@ record LedgerView(LedgerState state) implements ShardView {
   }
 
   @Override
-  public @Nullable PlacementView placement(String group) {
+  public @Nullable ShardPlacementView placement(String group) {
     return null;
   }
 
   @Override
-  public List<PlacementView> placements() {
+  public List<ShardPlacementView> placements() {
     return List.of();
   }
 
   @Override
-  public GroupView group(String group) {
-    return new GroupView(group, 1, GroupState.ACTIVE, null);
+  public PlacementGroupView group(String group) {
+    return new PlacementGroupView(group, 1, GroupState.ACTIVE, null);
   }
 
   @Override
-  public List<GroupView> groups() {
+  public List<PlacementGroupView> groups() {
     return List.of();
   }
 

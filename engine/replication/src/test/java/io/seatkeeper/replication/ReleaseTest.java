@@ -9,19 +9,19 @@ import io.seatkeeper.core.command.Command.SwitchBehaviour;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.engine.SeatEngine;
-import io.seatkeeper.core.log.LogView;
+import io.seatkeeper.core.log.StateMachineProgressView;
 import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.BehaviourSwitched;
 import io.seatkeeper.core.outcome.Outcome.ObjectsBooked;
 import io.seatkeeper.core.outcome.Outcome.Refused;
-import io.seatkeeper.core.snapshot.GroupExport;
+import io.seatkeeper.core.snapshot.PlacementGroupExport;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.replication.snapshot.FrameWriter;
 import io.seatkeeper.replication.state.ReplicatedState;
-import io.seatkeeper.replication.state.SeatState;
+import io.seatkeeper.replication.state.SeatEngineStateMachine;
 import io.seatkeeper.replication.storage.DataDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -120,17 +120,17 @@ class ReleaseTest {
   private record Recording(Map<Long, Long> hashes) implements ReplicatedState.Factory {
     @Override
     public byte[] encode(Request request) {
-      return SeatState.FACTORY.encode(request);
+      return SeatEngineStateMachine.FACTORY.encode(request);
     }
 
     @Override
     public ReplicatedState empty() {
-      return new Recorded(SeatState.FACTORY.empty(), hashes);
+      return new Recorded(SeatEngineStateMachine.FACTORY.empty(), hashes);
     }
 
     @Override
     public ReplicatedState restore(ReplicatedState.Frames frames) throws IOException {
-      return new Recorded(SeatState.FACTORY.restore(frames), hashes);
+      return new Recorded(SeatEngineStateMachine.FACTORY.restore(frames), hashes);
     }
   }
 
@@ -144,7 +144,7 @@ class ReleaseTest {
     }
 
     @Override
-    public LogView view() {
+    public StateMachineProgressView view() {
       return real.view();
     }
 
@@ -154,7 +154,7 @@ class ReleaseTest {
     }
 
     @Override
-    public @Nullable GroupExport export(String group, long epoch) {
+    public @Nullable PlacementGroupExport export(String group, long epoch) {
       return real.export(group, epoch);
     }
   }

@@ -8,7 +8,7 @@ import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.replication.tls.TlsFiles;
 import io.seatkeeper.server.charts.DemoArena;
 import io.seatkeeper.server.cli.NodeProcess.Surroundings;
-import io.seatkeeper.server.cli.ProgramBuild;
+import io.seatkeeper.server.cli.ProgramClasspath;
 import io.seatkeeper.server.http.ApiClient;
 import io.seatkeeper.server.http.TestCertificates;
 import io.seatkeeper.systemtests.PhoneNetwork.Visit;
@@ -56,10 +56,10 @@ class PageVisitsTest {
         chromium.launchWith("--ignore-certificate-errors-spki-list=" + keyHash(certificate));
     String previous = System.getProperty("seatkeeper.previous");
     if (previous != null) {
-      visitAll("before", ProgramBuild.at(Path.of(previous)), certificate, browser);
+      visitAll("before", ProgramClasspath.at(Path.of(previous)), certificate, browser);
     }
 
-    Map<String, Visit> first = visitAll("now", ProgramBuild.STARTERS, certificate, browser);
+    Map<String, Visit> first = visitAll("now", ProgramClasspath.STARTERS, certificate, browser);
 
     assertThat(first.values())
         .allSatisfy(visit -> assertThat(visit.requests()).isBetween(1L, (long) MAX_REQUESTS));
@@ -81,7 +81,7 @@ class PageVisitsTest {
 
   /** Visits a build's pages by both protocols; the first visits by HTTP/1.1. */
   private Map<String, Visit> visitAll(
-      String name, ProgramBuild build, TlsFiles certificate, Browser browser) throws Exception {
+      String name, ProgramClasspath build, TlsFiles certificate, Browser browser) throws Exception {
     Path home = Files.createDirectories(folder.resolve(name));
     int port = FreePort.any();
     Path config =

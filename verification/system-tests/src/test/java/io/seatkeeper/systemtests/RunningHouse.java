@@ -3,7 +3,7 @@ package io.seatkeeper.systemtests;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.replication.time.AdjustableTime;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.setup.OutsideSettings;
+import io.seatkeeper.server.api.setup.IntegrationFileSettings;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.exchange.AllowedOrigins;
 import io.seatkeeper.server.http.ApiClient;
@@ -19,10 +19,10 @@ import java.util.function.Function;
 
 /** A real node on a free port, with one workspace, for tests that talk HTTP to it. */
 final class RunningHouse implements AutoCloseable {
-  private static final OutsideSettings OUTSIDE =
-      new OutsideSettings(
-          OutsideSettings.DEFAULT.stripeStandIn(),
-          OutsideSettings.DEFAULT.acme(),
+  private static final IntegrationFileSettings OUTSIDE =
+      new IntegrationFileSettings(
+          IntegrationFileSettings.DEFAULT.stripeStandIn(),
+          IntegrationFileSettings.DEFAULT.acme(),
           WebhookUrlPolicy.and(List.of("127.0.0.1")));
 
   private final Path dataDirectory;

@@ -3,7 +3,7 @@ package io.seatkeeper.systemtests;
 import io.seatkeeper.server.Main;
 import io.seatkeeper.server.cli.NodeProcess;
 import io.seatkeeper.server.cli.NodeProcess.Surroundings;
-import io.seatkeeper.server.cli.ProgramBuild;
+import io.seatkeeper.server.cli.ProgramClasspath;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -25,8 +25,8 @@ import java.util.stream.Stream;
 final class TestedProgram {
   private static final String OPTIONS = "JAVA_TOOL_OPTIONS";
   private static final Path CLASSES = placeOfMain();
-  private static final ProgramBuild BUILD =
-      Files.isRegularFile(CLASSES) ? ProgramBuild.at(CLASSES) : ProgramBuild.STARTERS;
+  private static final ProgramClasspath BUILD =
+      Files.isRegularFile(CLASSES) ? ProgramClasspath.at(CLASSES) : ProgramClasspath.STARTERS;
   private static final Optional<String> CACHE =
       Files.isRegularFile(CLASSES) ? cacheOption() : Optional.empty();
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Response;
-import io.seatkeeper.server.CommandLines;
+import io.seatkeeper.server.CommandLineFactory;
 import io.seatkeeper.systemtests.PageHouse.Show;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Accessibility;
@@ -147,7 +147,7 @@ class WaitingPageTest {
 
       StringWriter said = new StringWriter();
       int code =
-          CommandLines.seatkeeper()
+          CommandLineFactory.seatkeeper()
               .setOut(new PrintWriter(said, true))
               .execute(command.subList(1, command.size()).toArray(String[]::new));
 

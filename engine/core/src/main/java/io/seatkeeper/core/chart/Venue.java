@@ -8,10 +8,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The engine's model of a seating chart: immutable, with objects numbered from 0 in a fixed order.
  *
- * <p>An object keeps its index in every later chart version that {@link RenewedVenue renews} this
- * one. Its <em>spot</em> is its position in chart order, which equals the index unless the venue
- * was renewed. An object removed from a renewed venue is <em>gone</em>: it has an index but no
- * spot.
+ * <p>An object keeps its index in every later chart version that {@link
+ * IndexPreservingVenueRevision renews} this one. Its <em>spot</em> is its position in chart order,
+ * which equals the index unless the venue was renewed. An object removed from a renewed venue is
+ * <em>gone</em>: it has an index but no spot.
  *
  * <p>Seats are adjacent only within a <em>run</em>: a row, or the part of a row between aisles. A
  * run's objects have consecutive spots. Objects outside runs (tables, booths, areas) have no

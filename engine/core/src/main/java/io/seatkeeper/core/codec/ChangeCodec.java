@@ -1,6 +1,6 @@
 package io.seatkeeper.core.codec;
 
-import static io.seatkeeper.core.codec.Wire.known;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.known;
 
 import io.seatkeeper.core.codec.wire.ChangeMessage;
 import io.seatkeeper.core.codec.wire.EventChangedMessage;
@@ -38,7 +38,7 @@ public final class ChangeCodec {
                   .setState(OrderWire.write(order.state()))
                   .setTotal(order.total()));
     }
-    return Wire.write(FORMAT, message.build());
+    return ProtobufEnvelope.write(FORMAT, message.build());
   }
 
   private static ObjectChangedMessage write(Change.ObjectChanged change) {
@@ -72,7 +72,9 @@ public final class ChangeCodec {
    */
   public static Change decode(byte[] bytes, int offset, int length) {
     ChangeMessage message =
-        known(Wire.read("a change", FORMAT, ChangeMessage.parser(), bytes, offset, length));
+        known(
+            ProtobufEnvelope.read(
+                "a change", FORMAT, ChangeMessage.parser(), bytes, offset, length));
     return switch (message.getChangeCase()) {
       case OBJECT_CHANGED -> read(message, known(message.getObjectChanged()));
       case EVENT_CHANGED -> {

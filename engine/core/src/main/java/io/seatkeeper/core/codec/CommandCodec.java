@@ -33,7 +33,7 @@ public final class CommandCodec {
     }
     CommandWriter.write(request.command(), message);
     message.setBy(request.by());
-    return Wire.write(FORMAT, message.build());
+    return ProtobufEnvelope.write(FORMAT, message.build());
   }
 
   /**
@@ -44,7 +44,9 @@ public final class CommandCodec {
    */
   public static Request decode(byte[] bytes, int offset, int length) {
     RequestMessage message =
-        Wire.known(Wire.read("a request", FORMAT, RequestMessage.parser(), bytes, offset, length));
+        ProtobufEnvelope.known(
+            ProtobufEnvelope.read(
+                "a request", FORMAT, RequestMessage.parser(), bytes, offset, length));
     return new Request(
         CommandReader.read(message),
         message.hasKey() ? key(message.getKey()) : null,
@@ -75,7 +77,7 @@ public final class CommandCodec {
   }
 
   private static RequestKey key(RequestKeyMessage message) {
-    Wire.known(message);
+    ProtobufEnvelope.known(message);
     return new RequestKey(
         message.getIdentityHigh(),
         message.getIdentityLow(),

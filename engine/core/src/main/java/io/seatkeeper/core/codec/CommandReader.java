@@ -1,7 +1,7 @@
 package io.seatkeeper.core.codec;
 
-import static io.seatkeeper.core.codec.Wire.known;
-import static io.seatkeeper.core.codec.Wire.required;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.known;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.required;
 
 import com.google.protobuf.ByteString;
 import io.seatkeeper.core.codec.wire.BookObjectsMessage;
@@ -61,10 +61,10 @@ final class CommandReader {
         yield new Command.Checkpoint(message.getPosition(), message.getStateHash());
       }
       case CREATE_WORKSPACE -> createWorkspace(known(request.getCreateWorkspace()));
-      case ADD_KEY -> KeyWire.read(known(request.getAddKey()));
-      case REVOKE_KEY -> KeyWire.read(known(request.getRevokeKey()));
-      case STORE_PAPER -> PaperWire.store(known(request.getStorePaper()));
-      case REMOVE_PAPER -> PaperWire.remove(known(request.getRemovePaper()));
+      case ADD_KEY -> ApiKeyWire.read(known(request.getAddKey()));
+      case REVOKE_KEY -> ApiKeyWire.read(known(request.getRevokeKey()));
+      case STORE_PAPER -> StoredDocumentWire.store(known(request.getStorePaper()));
+      case REMOVE_PAPER -> StoredDocumentWire.remove(known(request.getRemovePaper()));
       case STORE_CHART_CHUNK -> storeChunk(known(request.getStoreChartChunk()));
       case CREATE_EVENT -> createEvent(known(request.getCreateEvent()));
       case UPDATE_EVENT -> updateEvent(known(request.getUpdateEvent()));
@@ -88,14 +88,19 @@ final class CommandReader {
         NumberEventsMessage message = known(request.getNumberEvents());
         yield new Command.NumberEvents(message.getFirstEvent(), message.getLastEvent());
       }
-      case PLACE_GROUP -> MoveWire.place(known(request.getPlaceGroup()));
-      case BEGIN_MOVE -> MoveWire.begin(known(request.getBeginMove()));
-      case FINISH_MOVE -> MoveWire.read(request.getFinishMove(), Command.FinishMove::new);
-      case ABANDON_MOVE -> MoveWire.read(request.getAbandonMove(), Command.AbandonMove::new);
-      case FREEZE_GROUP -> MoveWire.freeze(known(request.getFreezeGroup()));
-      case UNFREEZE_GROUP -> MoveWire.read(request.getUnfreezeGroup(), Command.UnfreezeGroup::new);
-      case ACTIVATE_GROUP_CHUNK -> MoveWire.activate(known(request.getActivateGroupChunk()));
-      case FORGET_GROUP -> MoveWire.read(request.getForgetGroup(), Command.ForgetGroup::new);
+      case PLACE_GROUP -> PlacementGroupCommandWire.place(known(request.getPlaceGroup()));
+      case BEGIN_MOVE -> PlacementGroupCommandWire.begin(known(request.getBeginMove()));
+      case FINISH_MOVE ->
+          PlacementGroupCommandWire.read(request.getFinishMove(), Command.FinishMove::new);
+      case ABANDON_MOVE ->
+          PlacementGroupCommandWire.read(request.getAbandonMove(), Command.AbandonMove::new);
+      case FREEZE_GROUP -> PlacementGroupCommandWire.freeze(known(request.getFreezeGroup()));
+      case UNFREEZE_GROUP ->
+          PlacementGroupCommandWire.read(request.getUnfreezeGroup(), Command.UnfreezeGroup::new);
+      case ACTIVATE_GROUP_CHUNK ->
+          PlacementGroupCommandWire.activate(known(request.getActivateGroupChunk()));
+      case FORGET_GROUP ->
+          PlacementGroupCommandWire.read(request.getForgetGroup(), Command.ForgetGroup::new);
       case EXTEND_TOKEN -> {
         ExtendTokenMessage message = known(request.getExtendToken());
         yield new Command.ExtendToken(message.getToken(), message.getDeadlineLogMillis());
@@ -108,15 +113,15 @@ final class CommandReader {
         ChangeChartMessage part = known(request.getChangeChart());
         yield new Command.ChangeChart(part.getEvent(), part.getChartVersion());
       }
-      case SET_ROOM -> RoomWire.read(known(request.getSetRoom()));
-      case SET_DOOR -> RoomWire.read(known(request.getSetDoor()));
-      case LOG_SLIPS -> RoomWire.read(known(request.getLogSlips()));
-      case RECORD_SEED -> RoomWire.read(known(request.getRecordSeed()));
-      case MOVE_DOOR -> RoomWire.move(known(request.getMoveDoor()));
-      case ENTER -> RoomWire.enter(known(request.getEnter()));
-      case LET_IN -> RoomWire.letIn(known(request.getLetIn()));
-      case ADD_TIME -> RoomWire.read(known(request.getAddTime()));
-      case CALL_MORE -> RoomWire.read(known(request.getCallMore()));
+      case SET_ROOM -> WaitingRoomCommandWire.read(known(request.getSetRoom()));
+      case SET_DOOR -> WaitingRoomCommandWire.read(known(request.getSetDoor()));
+      case LOG_SLIPS -> WaitingRoomCommandWire.read(known(request.getLogSlips()));
+      case RECORD_SEED -> WaitingRoomCommandWire.read(known(request.getRecordSeed()));
+      case MOVE_DOOR -> WaitingRoomCommandWire.move(known(request.getMoveDoor()));
+      case ENTER -> WaitingRoomCommandWire.enter(known(request.getEnter()));
+      case LET_IN -> WaitingRoomCommandWire.letIn(known(request.getLetIn()));
+      case ADD_TIME -> WaitingRoomCommandWire.read(known(request.getAddTime()));
+      case CALL_MORE -> WaitingRoomCommandWire.read(known(request.getCallMore()));
       case COMMAND_NOT_SET -> throw new UnreadableException("a request without a command");
       default -> OrderWire.read(request);
     };

@@ -1,6 +1,6 @@
 package io.seatkeeper.core.codec;
 
-import static io.seatkeeper.core.codec.Wire.text;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.text;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
@@ -56,10 +56,11 @@ final class CommandWriter {
       case Command.EventCommand event -> writeEvent(event, request);
       case Command.CatalogueCommand catalogue -> writeCatalogue(catalogue, request);
       case Command.ShardCommand shard -> writeShard(shard, request);
-      case Command.PlacementCommand placement -> MoveWire.write(placement, request);
-      case Command.GroupCommand group -> MoveWire.write(group, request);
+      case Command.PlacementCommand placement ->
+          PlacementGroupCommandWire.write(placement, request);
+      case Command.GroupCommand group -> PlacementGroupCommandWire.write(group, request);
       case OrderCommand order -> OrderWire.write(order, request);
-      case RoomCommand room -> RoomWire.write(room, request);
+      case RoomCommand room -> WaitingRoomCommandWire.write(room, request);
     }
   }
 
@@ -229,8 +230,8 @@ final class CommandWriter {
       Command.CatalogueCommand command, RequestMessage.Builder request) {
     switch (command) {
       case Command.CreateWorkspace create -> request.setCreateWorkspace(workspace(create));
-      case Command.KeyCommand key -> KeyWire.write(key, request);
-      case Command.PaperCommand paper -> PaperWire.write(paper, request);
+      case Command.KeyCommand key -> ApiKeyWire.write(key, request);
+      case Command.PaperCommand paper -> StoredDocumentWire.write(paper, request);
       case Command.StoreChartChunk store ->
           request.setStoreChartChunk(
               StoreChartChunkMessage.newBuilder()

@@ -1,7 +1,7 @@
 package io.seatkeeper.core.codec;
 
-import static io.seatkeeper.core.codec.Wire.known;
-import static io.seatkeeper.core.codec.Wire.text;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.known;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.text;
 
 import io.seatkeeper.core.codec.wire.AdjustmentMessage;
 import io.seatkeeper.core.codec.wire.CorrectOrderMessage;
@@ -10,9 +10,9 @@ import io.seatkeeper.core.codec.wire.NewPlaceMessage;
 import io.seatkeeper.core.codec.wire.OrderCorrectionsMessage;
 import io.seatkeeper.core.command.OrderCommand.CorrectOrder;
 import io.seatkeeper.core.command.OrderCommand.NewPlace;
-import io.seatkeeper.core.state.OrderCorrections;
-import io.seatkeeper.core.state.OrderCorrections.Adjustment;
-import io.seatkeeper.core.state.OrderCorrections.FurtherPayment;
+import io.seatkeeper.core.state.OrderCorrectionHistory;
+import io.seatkeeper.core.state.OrderCorrectionHistory.Adjustment;
+import io.seatkeeper.core.state.OrderCorrectionHistory.FurtherPayment;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -59,7 +59,7 @@ final class CorrectionWire {
         message.getAllowance());
   }
 
-  static OrderCorrectionsMessage write(OrderCorrections corrections) {
+  static OrderCorrectionsMessage write(OrderCorrectionHistory corrections) {
     OrderCorrectionsMessage.Builder message =
         OrderCorrectionsMessage.newBuilder()
             .setCount(corrections.count())
@@ -82,7 +82,7 @@ final class CorrectionWire {
     return message.build();
   }
 
-  static OrderCorrections read(OrderCorrectionsMessage message) {
+  static OrderCorrectionHistory read(OrderCorrectionsMessage message) {
     List<Adjustment> adjustments = new ArrayList<>(message.getAdjustmentsCount());
     for (AdjustmentMessage adjustment : message.getAdjustmentsList()) {
       known(adjustment);
@@ -93,7 +93,7 @@ final class CorrectionWire {
       known(payment);
       payments.add(new FurtherPayment(payment.getPayment(), payment.getAmount()));
     }
-    return new OrderCorrections(
+    return new OrderCorrectionHistory(
         message.getCount(),
         message.getFirstEvent(),
         message.getCharged(),

@@ -1,6 +1,6 @@
 package io.seatkeeper.core.codec;
 
-import static io.seatkeeper.core.codec.Wire.known;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.known;
 
 import io.seatkeeper.core.codec.wire.ExtendTokenMessage;
 import io.seatkeeper.core.codec.wire.OrderAnswerMessage;

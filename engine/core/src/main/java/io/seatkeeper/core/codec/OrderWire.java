@@ -1,7 +1,7 @@
 package io.seatkeeper.core.codec;
 
-import static io.seatkeeper.core.codec.Wire.known;
-import static io.seatkeeper.core.codec.Wire.text;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.known;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.text;
 
 import io.seatkeeper.core.codec.wire.OpenOrderMessage;
 import io.seatkeeper.core.codec.wire.OrderItemMessage;
@@ -17,10 +17,10 @@ import io.seatkeeper.core.command.OrderCode;
 import io.seatkeeper.core.command.OrderCommand;
 import io.seatkeeper.core.command.OrderItem;
 import io.seatkeeper.core.outcome.OrderState;
-import io.seatkeeper.core.state.OrderCorrections;
+import io.seatkeeper.core.state.OrderAnnotations;
+import io.seatkeeper.core.state.OrderCorrectionHistory;
 import io.seatkeeper.core.state.OrderLedger;
 import io.seatkeeper.core.state.OrderLine;
-import io.seatkeeper.core.state.OrderMarks;
 import io.seatkeeper.core.state.OrderView;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +44,8 @@ final class OrderWire {
                   .setTaken(payment.taken()));
       case OrderCommand.CorrectOrder correct ->
           request.setCorrectOrder(CorrectionWire.write(correct));
-      case OrderCommand.ProlongOrder prolong -> request.setProlongOrder(MarksWire.write(prolong));
+      case OrderCommand.ProlongOrder prolong ->
+          request.setProlongOrder(OrderMetadataWire.write(prolong));
       case OrderCommand.RecordRefundFailure failure ->
           request.setRecordRefundFailure(step(failure, failure.refund()));
       case OrderCommand.RecordRefund refund ->
@@ -71,10 +72,10 @@ final class OrderWire {
       message.setBuyer(SaleWire.write(buyer));
     }
     if (!open.code().isNone()) {
-      message.setCode(MarksWire.write(open.code()));
+      message.setCode(OrderMetadataWire.write(open.code()));
     }
     if (!open.note().isNone()) {
-      message.setNote(MarksWire.write(open.note()));
+      message.setNote(OrderMetadataWire.write(open.note()));
     }
     return message.build();
   }
@@ -114,7 +115,7 @@ final class OrderWire {
       case FAIL_ORDER -> step(request.getFailOrder(), OrderCommand.FailOrder::new);
       case CANCEL_ORDER -> step(request.getCancelOrder(), OrderCommand.CancelOrder::new);
       case CORRECT_ORDER -> CorrectionWire.read(known(request.getCorrectOrder()));
-      case PROLONG_ORDER -> MarksWire.read(request.getProlongOrder());
+      case PROLONG_ORDER -> OrderMetadataWire.read(request.getProlongOrder());
       case RECORD_REFUND_FAILURE -> {
         OrderStepMessage step = plain(request.getRecordRefundFailure());
         yield new OrderCommand.RecordRefundFailure(
@@ -138,9 +139,9 @@ final class OrderWire {
         message.getPayByLogMillis(),
         message.getIdempotencyId(),
         SaleWire.caller(message.hasBuyer(), message.getBuyer()),
-        message.hasCode() ? MarksWire.read(message.getCode()) : OrderCode.NONE,
+        message.hasCode() ? OrderMetadataWire.read(message.getCode()) : OrderCode.NONE,
         message.getWithoutFees(),
-        MarksWire.read(message.getNote()));
+        OrderMetadataWire.read(message.getNote()));
   }
 
   /** Makes something of an event and an order. */
@@ -224,7 +225,7 @@ final class OrderWire {
       message.setCorrections(CorrectionWire.write(order.corrections()));
     }
     if (!order.marks().isNone()) {
-      message.setMarks(MarksWire.write(order.marks()));
+      message.setMarks(OrderMetadataWire.write(order.marks()));
     }
     return message.build();
   }
@@ -287,7 +288,7 @@ final class OrderWire {
         message.getPayment(),
         message.getRefund(),
         ledger(message),
-        message.hasMarks() ? MarksWire.read(message.getMarks()) : OrderMarks.NONE);
+        message.hasMarks() ? OrderMetadataWire.read(message.getMarks()) : OrderAnnotations.NONE);
   }
 
   private static OrderLedger ledger(OrderMessage message) {
@@ -306,7 +307,7 @@ final class OrderWire {
         refunds,
         message.hasCorrections()
             ? CorrectionWire.read(known(message.getCorrections()))
-            : OrderCorrections.NONE);
+            : OrderCorrectionHistory.NONE);
   }
 
   static OrderStateWire write(OrderState state) {

@@ -1,6 +1,6 @@
 package io.seatkeeper.core.codec;
 
-import static io.seatkeeper.core.codec.Wire.known;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.known;
 
 import io.seatkeeper.core.codec.wire.ChangeChartMessage;
 import io.seatkeeper.core.codec.wire.ChartStoredMessage;
@@ -25,7 +25,7 @@ public final class OutcomeCodec {
 
   /** The bytes of an outcome. */
   public static byte[] encode(Outcome outcome) {
-    return Wire.write(FORMAT, write(outcome));
+    return ProtobufEnvelope.write(FORMAT, write(outcome));
   }
 
   static OutcomeMessage write(Outcome outcome) {
@@ -85,26 +85,26 @@ public final class OutcomeCodec {
       case Outcome.EventsNumbered(int firstEvent, int lastEvent) ->
           message.setEventsNumbered(CommandWriter.numbers(firstEvent, lastEvent));
       case Outcome.GroupPlaced(String group, String shard, long epoch) ->
-          message.setGroupPlaced(MoveOutcomes.placed(group, shard, epoch));
-      case Outcome.MoveBegun begun -> message.setMoveBegun(MoveOutcomes.begun(begun));
+          message.setGroupPlaced(PlacementGroupOutcomeWire.placed(group, shard, epoch));
+      case Outcome.MoveBegun begun -> message.setMoveBegun(PlacementGroupOutcomeWire.begun(begun));
       case Outcome.MoveFinished(String group, String shard, long epoch) ->
-          message.setMoveFinished(MoveOutcomes.placed(group, shard, epoch));
+          message.setMoveFinished(PlacementGroupOutcomeWire.placed(group, shard, epoch));
       case Outcome.MoveAbandoned(String group, long epoch) ->
-          message.setMoveAbandoned(MoveWire.move(group, epoch));
+          message.setMoveAbandoned(PlacementGroupCommandWire.move(group, epoch));
       case Outcome.GroupFrozen(String group, long epoch) ->
-          message.setGroupFrozen(MoveWire.move(group, epoch));
+          message.setGroupFrozen(PlacementGroupCommandWire.move(group, epoch));
       case Outcome.GroupUnfrozen(String group, long epoch) ->
-          message.setGroupUnfrozen(MoveWire.move(group, epoch));
+          message.setGroupUnfrozen(PlacementGroupCommandWire.move(group, epoch));
       case Outcome.GroupChunkStored stored ->
-          message.setGroupChunkStored(MoveOutcomes.stored(stored));
+          message.setGroupChunkStored(PlacementGroupOutcomeWire.stored(stored));
       case Outcome.GroupActivated(String group, long epoch) ->
-          message.setGroupActivated(MoveWire.move(group, epoch));
+          message.setGroupActivated(PlacementGroupCommandWire.move(group, epoch));
       case Outcome.GroupForgotten(String group, long epoch) ->
-          message.setGroupForgotten(MoveWire.move(group, epoch));
+          message.setGroupForgotten(PlacementGroupCommandWire.move(group, epoch));
       case Outcome.TokenExtended extended ->
           message.setTokenExtended(OrderOutcomes.extended(extended));
       case Outcome.SaleDone sale -> SaleWire.write(sale, message);
-      case Outcome.RoomDone room -> RoomWire.write(room, message);
+      case Outcome.RoomDone room -> WaitingRoomCommandWire.write(room, message);
       case Outcome.OrderDone order -> OrderOutcomes.write(order, message);
     }
   }
@@ -116,7 +116,9 @@ public final class OutcomeCodec {
    * @throws UnreadableException when they are no outcome
    */
   public static Outcome decode(byte[] bytes, int offset, int length) {
-    return read(Wire.read("an outcome", FORMAT, OutcomeMessage.parser(), bytes, offset, length));
+    return read(
+        ProtobufEnvelope.read(
+            "an outcome", FORMAT, OutcomeMessage.parser(), bytes, offset, length));
   }
 
   static Outcome read(OutcomeMessage message) {
@@ -169,23 +171,27 @@ public final class OutcomeCodec {
         NumberEventsMessage part = known(message.getEventsNumbered());
         yield new Outcome.EventsNumbered(part.getFirstEvent(), part.getLastEvent());
       }
-      case GROUP_PLACED -> MoveOutcomes.placed(known(message.getGroupPlaced()));
-      case MOVE_BEGUN -> MoveOutcomes.begun(known(message.getMoveBegun()));
-      case MOVE_FINISHED -> MoveOutcomes.finished(known(message.getMoveFinished()));
-      case MOVE_ABANDONED -> MoveWire.read(message.getMoveAbandoned(), Outcome.MoveAbandoned::new);
-      case GROUP_FROZEN -> MoveWire.read(message.getGroupFrozen(), Outcome.GroupFrozen::new);
-      case GROUP_UNFROZEN -> MoveWire.read(message.getGroupUnfrozen(), Outcome.GroupUnfrozen::new);
-      case GROUP_CHUNK_STORED -> MoveOutcomes.stored(known(message.getGroupChunkStored()));
+      case GROUP_PLACED -> PlacementGroupOutcomeWire.placed(known(message.getGroupPlaced()));
+      case MOVE_BEGUN -> PlacementGroupOutcomeWire.begun(known(message.getMoveBegun()));
+      case MOVE_FINISHED -> PlacementGroupOutcomeWire.finished(known(message.getMoveFinished()));
+      case MOVE_ABANDONED ->
+          PlacementGroupCommandWire.read(message.getMoveAbandoned(), Outcome.MoveAbandoned::new);
+      case GROUP_FROZEN ->
+          PlacementGroupCommandWire.read(message.getGroupFrozen(), Outcome.GroupFrozen::new);
+      case GROUP_UNFROZEN ->
+          PlacementGroupCommandWire.read(message.getGroupUnfrozen(), Outcome.GroupUnfrozen::new);
+      case GROUP_CHUNK_STORED ->
+          PlacementGroupOutcomeWire.stored(known(message.getGroupChunkStored()));
       case GROUP_ACTIVATED ->
-          MoveWire.read(message.getGroupActivated(), Outcome.GroupActivated::new);
+          PlacementGroupCommandWire.read(message.getGroupActivated(), Outcome.GroupActivated::new);
       case GROUP_FORGOTTEN ->
-          MoveWire.read(message.getGroupForgotten(), Outcome.GroupForgotten::new);
+          PlacementGroupCommandWire.read(message.getGroupForgotten(), Outcome.GroupForgotten::new);
       case TOKEN_EXTENDED -> OrderOutcomes.extended(known(message.getTokenExtended()));
       case ROOM_SET -> new Outcome.RoomSet(message.getRoomSet());
-      case SLIPS_LOGGED -> RoomWire.read(known(message.getSlipsLogged()));
+      case SLIPS_LOGGED -> WaitingRoomCommandWire.read(known(message.getSlipsLogged()));
       case SEED_RECORDED -> new Outcome.SeedRecorded(message.getSeedRecorded());
-      case DOOR_MOVED -> RoomWire.moved(known(message.getDoorMoved()));
-      case ENTERED -> RoomWire.read(known(message.getEntered()));
+      case DOOR_MOVED -> WaitingRoomCommandWire.moved(known(message.getDoorMoved()));
+      case ENTERED -> WaitingRoomCommandWire.read(known(message.getEntered()));
       case OUTCOME_NOT_SET -> throw new UnreadableException("an outcome without a kind");
       default -> OrderOutcomes.read(message);
     };

@@ -1,6 +1,6 @@
 package io.seatkeeper.core.codec;
 
-import io.seatkeeper.core.chart.SeatIndex;
+import io.seatkeeper.core.chart.BestAvailableSeatIndex;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.state.IndexedVenue;
@@ -45,7 +45,7 @@ public final class PackedVenue implements StoredVenue {
     IndexedVenue there = opened.get();
     if (there == null) {
       Venue venue = VenueCodec.decode(bytes.toArray());
-      there = new IndexedVenue(venue, new SeatIndex(venue));
+      there = new IndexedVenue(venue, new BestAvailableSeatIndex(venue));
       opened = new WeakReference<>(there);
     }
     return there;

@@ -1,8 +1,8 @@
 package io.seatkeeper.core.codec;
 
-import static io.seatkeeper.core.codec.Wire.known;
-import static io.seatkeeper.core.codec.Wire.required;
-import static io.seatkeeper.core.codec.Wire.text;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.known;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.required;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.text;
 
 import io.seatkeeper.core.codec.wire.BuyerMessage;
 import io.seatkeeper.core.codec.wire.EventSaleMessage;

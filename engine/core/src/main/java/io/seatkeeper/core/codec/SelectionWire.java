@@ -1,7 +1,7 @@
 package io.seatkeeper.core.codec;
 
-import static io.seatkeeper.core.codec.Wire.known;
-import static io.seatkeeper.core.codec.Wire.text;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.known;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.text;
 
 import io.seatkeeper.core.codec.wire.ChangePlacesMessage;
 import io.seatkeeper.core.codec.wire.PlaceStepMessage;

@@ -1,15 +1,15 @@
 package io.seatkeeper.core.codec;
 
-import io.seatkeeper.core.state.ShardImage;
+import io.seatkeeper.core.state.ShardStateSnapshot;
 import java.io.IOException;
 
 /**
  * A copy of an engine's state at one position, which can be written while the engine keeps running.
  */
 public final class Snapshot {
-  private final ShardImage image;
+  private final ShardStateSnapshot image;
 
-  public Snapshot(ShardImage image) {
+  public Snapshot(ShardStateSnapshot image) {
     this.image = image;
   }
 

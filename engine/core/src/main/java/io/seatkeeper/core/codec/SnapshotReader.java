@@ -1,6 +1,6 @@
 package io.seatkeeper.core.codec;
 
-import static io.seatkeeper.core.codec.Wire.known;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.known;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -13,16 +13,16 @@ import io.seatkeeper.core.codec.wire.SnapshotPartMessage;
 import io.seatkeeper.core.codec.wire.UploadPartMessage;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.state.ChartUploadSnapshot;
 import io.seatkeeper.core.state.ChartVersion;
-import io.seatkeeper.core.state.EventImage;
-import io.seatkeeper.core.state.GroupImage;
-import io.seatkeeper.core.state.GroupUploadImage;
+import io.seatkeeper.core.state.EventStateSnapshot;
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.core.state.PlacementImage;
-import io.seatkeeper.core.state.ShardImage;
+import io.seatkeeper.core.state.PlacementGroupMoveRecord;
+import io.seatkeeper.core.state.PlacementGroupUploadSnapshot;
+import io.seatkeeper.core.state.ShardPlacementSnapshot;
+import io.seatkeeper.core.state.ShardStateSnapshot;
 import io.seatkeeper.core.state.StoredChart;
 import io.seatkeeper.core.state.StoredDocument;
-import io.seatkeeper.core.state.UploadImage;
 import io.seatkeeper.core.state.WorkspaceView;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads a snapshot's parts into a state. */
 public final class SnapshotReader {
-  private final Frames.Input in;
+  private final SnapshotFraming.Input in;
   private final int newestBehaviour;
   private final List<WorkspaceView> workspaces = new ArrayList<>();
   private final List<StoredDocument> papers = new ArrayList<>();
@@ -42,20 +42,20 @@ public final class SnapshotReader {
   /** Those that events are pinned to: they are there until the events have them. */
   private final Map<VersionedChart, ChartVersion> opened = new LinkedHashMap<>();
 
-  private final List<UploadImage> uploads = new ArrayList<>();
-  private final List<EventImage> events = new ArrayList<>();
+  private final List<ChartUploadSnapshot> uploads = new ArrayList<>();
+  private final List<EventStateSnapshot> events = new ArrayList<>();
   private final List<OrderView> orders = new ArrayList<>();
-  private final List<PlacementImage> placements = new ArrayList<>();
-  private final List<GroupImage> groups = new ArrayList<>();
-  private final List<GroupUploadImage> groupUploads = new ArrayList<>();
-  private final TokenColumns tokens = new TokenColumns();
-  private final RequestColumns requests = new RequestColumns();
+  private final List<ShardPlacementSnapshot> placements = new ArrayList<>();
+  private final List<PlacementGroupMoveRecord> groups = new ArrayList<>();
+  private final List<PlacementGroupUploadSnapshot> groupUploads = new ArrayList<>();
+  private final HoldTokenSnapshotCollector tokens = new HoldTokenSnapshotCollector();
+  private final IdempotencySnapshotCollector requests = new IdempotencySnapshotCollector();
   private @Nullable SnapshotHeadMessage head;
   private long parts;
 
   /** Reads what was written with no behaviour version above one. */
   public SnapshotReader(FrameSource source, int newestBehaviour) {
-    this.in = new Frames.Input(source);
+    this.in = new SnapshotFraming.Input(source);
     this.newestBehaviour = newestBehaviour;
   }
 
@@ -64,7 +64,7 @@ public final class SnapshotReader {
    *
    * @throws UnreadableException when the parts are not what was written
    */
-  public ShardImage read() throws IOException {
+  public ShardStateSnapshot read() throws IOException {
     while (true) {
       SnapshotPartMessage part = next();
       if (part.getPartCase() == SnapshotPartMessage.PartCase.END) {
@@ -107,15 +107,17 @@ public final class SnapshotReader {
           throw new UnreadableException("part " + parts + " of the snapshot is of no workspace");
         }
         WorkspaceView founded = workspaces.removeLast();
-        workspaces.add(founded.withKeys(KeyWire.read(known(part.getWorkspaceKeys()))));
+        workspaces.add(founded.withKeys(ApiKeyWire.read(known(part.getWorkspaceKeys()))));
       }
-      case PAPER -> papers.add(PaperWire.read(known(part.getPaper())));
+      case PAPER -> papers.add(StoredDocumentWire.read(known(part.getPaper())));
       case CHART -> take(known(part.getChart()));
       case UPLOAD -> uploads.add(upload(known(part.getUpload())));
       case EVENT -> events.add(event(known(part.getEvent())));
-      case PLACEMENTS -> placements.addAll(GroupParts.read(known(part.getPlacements())));
-      case GROUP -> groups.add(GroupParts.read(known(part.getGroup())));
-      case GROUP_UPLOAD -> groupUploads.add(GroupParts.read(known(part.getGroupUpload())));
+      case PLACEMENTS ->
+          placements.addAll(PlacementGroupSnapshotWire.read(known(part.getPlacements())));
+      case GROUP -> groups.add(PlacementGroupSnapshotWire.read(known(part.getGroup())));
+      case GROUP_UPLOAD ->
+          groupUploads.add(PlacementGroupSnapshotWire.read(known(part.getGroupUpload())));
       case ORDERS -> orders.addAll(OrderWire.read(known(part.getOrders()).getOrdersList()));
       case TOKENS -> tokens.add(known(part.getTokens()));
       case REQUESTS -> requests.add(known(part.getRequests()));
@@ -157,12 +159,12 @@ public final class SnapshotReader {
     charts.put(VersionedChart.of(chart), chart);
   }
 
-  private static UploadImage upload(UploadPartMessage message) {
+  private static ChartUploadSnapshot upload(UploadPartMessage message) {
     List<Bytes> pieces = new ArrayList<>(message.getPiecesCount());
     for (ByteString piece : message.getPiecesList()) {
       pieces.add(CommandReader.bytes(piece));
     }
-    return new UploadImage(
+    return new ChartUploadSnapshot(
         message.getWorkspace(),
         message.getChart(),
         message.getVersion(),
@@ -172,22 +174,22 @@ public final class SnapshotReader {
         pieces);
   }
 
-  private EventImage event(EventPartMessage message) {
+  private EventStateSnapshot event(EventPartMessage message) {
     VersionedChart name =
         new VersionedChart(message.getWorkspace(), message.getChart(), message.getChartVersion());
     StoredChart chart = charts.get(name);
     if (chart == null) {
       throw new UnreadableException("event " + message.getKey() + " of the snapshot has no chart");
     }
-    return EventPart.read(message, opened.computeIfAbsent(name, _ -> chart.open()).venue());
+    return EventSnapshotWire.read(message, opened.computeIfAbsent(name, _ -> chart.open()).venue());
   }
 
-  private ShardImage image() {
+  private ShardStateSnapshot image() {
     if (head == null) {
       throw new UnreadableException("the snapshot has no head");
     }
     NumberEventsMessage numbers = known(head.getEventNumbers());
-    return new ShardImage(
+    return new ShardStateSnapshot(
         head.getIndex(),
         head.getPosition(),
         head.getLogMillis(),

@@ -12,18 +12,18 @@ import io.seatkeeper.core.codec.wire.TokensPartMessage;
 import io.seatkeeper.core.codec.wire.UploadPartMessage;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command;
-import io.seatkeeper.core.state.EventImage;
-import io.seatkeeper.core.state.GroupImage;
-import io.seatkeeper.core.state.GroupUploadImage;
+import io.seatkeeper.core.state.ChartUploadSnapshot;
+import io.seatkeeper.core.state.EventStateSnapshot;
+import io.seatkeeper.core.state.HoldTokenTableSnapshot;
+import io.seatkeeper.core.state.IdempotencyCacheSnapshot;
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.core.state.PlacementImage;
-import io.seatkeeper.core.state.RequestsImage;
-import io.seatkeeper.core.state.ShardImage;
+import io.seatkeeper.core.state.PlacementGroupMoveRecord;
+import io.seatkeeper.core.state.PlacementGroupUploadSnapshot;
+import io.seatkeeper.core.state.ShardPlacementSnapshot;
+import io.seatkeeper.core.state.ShardStateSnapshot;
 import io.seatkeeper.core.state.StoredChart;
 import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.core.state.TokenLifecycle;
-import io.seatkeeper.core.state.TokensImage;
-import io.seatkeeper.core.state.UploadImage;
 import io.seatkeeper.core.state.WorkspaceView;
 import java.io.IOException;
 import java.util.Iterator;
@@ -41,20 +41,20 @@ final class SnapshotWriter {
 
   static final int LAST_EVENT = Integer.MAX_VALUE - 1;
 
-  private final Frames.Output out;
+  private final SnapshotFraming.Output out;
   private long parts;
 
-  private SnapshotWriter(Frames.Output out) {
+  private SnapshotWriter(SnapshotFraming.Output out) {
     this.out = out;
   }
 
-  static void write(ShardImage image, FrameSink sink) throws IOException {
-    try (Frames.Output out = new Frames.Output(sink)) {
+  static void write(ShardStateSnapshot image, FrameSink sink) throws IOException {
+    try (SnapshotFraming.Output out = new SnapshotFraming.Output(sink)) {
       new SnapshotWriter(out).write(image);
     }
   }
 
-  private void write(ShardImage image) throws IOException {
+  private void write(ShardStateSnapshot image) throws IOException {
     part(SnapshotPartMessage.newBuilder().setHead(head(image)));
     for (WorkspaceView workspace : image.workspaces()) {
       Command.CreateWorkspace founded =
@@ -66,36 +66,38 @@ final class SnapshotWriter {
               workspace.tokenSecret());
       part(SnapshotPartMessage.newBuilder().setWorkspace(CommandWriter.workspace(founded)));
       if (!workspace.hasFoundingKeys()) {
-        part(SnapshotPartMessage.newBuilder().setWorkspaceKeys(KeyWire.write(workspace.keys())));
+        part(SnapshotPartMessage.newBuilder().setWorkspaceKeys(ApiKeyWire.write(workspace.keys())));
       }
     }
     for (StoredDocument document : image.papers()) {
-      part(SnapshotPartMessage.newBuilder().setPaper(PaperWire.write(document)));
+      part(SnapshotPartMessage.newBuilder().setPaper(StoredDocumentWire.write(document)));
     }
     Map<VersionedChart, StoredChart> charts = new LinkedHashMap<>();
     for (StoredChart chart : image.charts()) {
       charts.put(VersionedChart.of(chart), chart);
       part(SnapshotPartMessage.newBuilder().setChart(chart(chart)));
     }
-    for (UploadImage upload : image.uploads()) {
+    for (ChartUploadSnapshot upload : image.uploads()) {
       part(SnapshotPartMessage.newBuilder().setUpload(upload(upload)));
     }
     writePlacements(image.placements());
     Map<VersionedChart, Venue> venues = new LinkedHashMap<>();
-    for (EventImage event : image.events()) {
+    for (EventStateSnapshot event : image.events()) {
       StoredChart chart = charts.get(VersionedChart.of(event));
       if (chart == null) {
         throw new IllegalArgumentException("event " + event.number() + " has no chart");
       }
       Venue venue = venues.computeIfAbsent(VersionedChart.of(event), _ -> chart.open().venue());
-      part(SnapshotPartMessage.newBuilder().setEvent(EventPart.write(event, venue)));
+      part(SnapshotPartMessage.newBuilder().setEvent(EventSnapshotWire.write(event, venue)));
     }
     writeOrders(image.orders());
-    for (GroupImage group : image.groups()) {
-      part(SnapshotPartMessage.newBuilder().setGroup(GroupParts.write(group)));
+    for (PlacementGroupMoveRecord group : image.groups()) {
+      part(SnapshotPartMessage.newBuilder().setGroup(PlacementGroupSnapshotWire.write(group)));
     }
-    for (GroupUploadImage upload : image.groupUploads()) {
-      part(SnapshotPartMessage.newBuilder().setGroupUpload(GroupParts.write(upload)));
+    for (PlacementGroupUploadSnapshot upload : image.groupUploads()) {
+      part(
+          SnapshotPartMessage.newBuilder()
+              .setGroupUpload(PlacementGroupSnapshotWire.write(upload)));
     }
     writeTokens(image.tokens());
     writeRequests(image.requests());
@@ -107,7 +109,7 @@ final class SnapshotWriter {
     parts++;
   }
 
-  private static SnapshotHeadMessage head(ShardImage image) {
+  private static SnapshotHeadMessage head(ShardStateSnapshot image) {
     SnapshotHeadMessage.Builder head = SnapshotHeadMessage.newBuilder();
     if (image.firstEvent() != FIRST_EVENT || image.lastEvent() != LAST_EVENT) {
       head.setEventNumbers(CommandWriter.numbers(image.firstEvent(), image.lastEvent()));
@@ -134,7 +136,7 @@ final class SnapshotWriter {
         .build();
   }
 
-  private static UploadPartMessage upload(UploadImage upload) {
+  private static UploadPartMessage upload(ChartUploadSnapshot upload) {
     UploadPartMessage.Builder message =
         UploadPartMessage.newBuilder()
             .setWorkspace(upload.workspace())
@@ -149,10 +151,11 @@ final class SnapshotWriter {
     return message.build();
   }
 
-  private void writePlacements(List<PlacementImage> placements) throws IOException {
+  private void writePlacements(List<ShardPlacementSnapshot> placements) throws IOException {
     for (int from = 0; from < placements.size(); from += PART_ENTRIES) {
       int to = Math.min(from + PART_ENTRIES, placements.size());
-      PlacementsPartMessage message = GroupParts.write(placements.subList(from, to));
+      PlacementsPartMessage message =
+          PlacementGroupSnapshotWire.write(placements.subList(from, to));
       part(SnapshotPartMessage.newBuilder().setPlacements(message));
     }
   }
@@ -166,7 +169,7 @@ final class SnapshotWriter {
     }
   }
 
-  private void writeTokens(TokensImage tokens) throws IOException {
+  private void writeTokens(HoldTokenTableSnapshot tokens) throws IOException {
     int holding = 0;
     for (int from = 0; from < tokens.tokens().length; from += PART_ENTRIES) {
       int to = Math.min(from + PART_ENTRIES, tokens.tokens().length);
@@ -181,9 +184,10 @@ final class SnapshotWriter {
             .addBuyers(tokens.buyers()[token])
             .addHoldingCounts(tokens.holdingCounts()[token]);
         if (used) {
-          message.addUses(TokenColumns.write(tokens.uses()[token]));
+          message.addUses(HoldTokenSnapshotCollector.write(tokens.uses()[token]));
         }
-        int end = holding + TokenColumns.NUMBERS_A_HOLDING * tokens.holdingCounts()[token];
+        int end =
+            holding + HoldTokenSnapshotCollector.NUMBERS_A_HOLDING * tokens.holdingCounts()[token];
         while (holding < end) {
           message.addHoldings(tokens.holdings()[holding++]);
         }
@@ -192,7 +196,7 @@ final class SnapshotWriter {
     }
   }
 
-  private static boolean isUsed(TokensImage tokens, int from, int to) {
+  private static boolean isUsed(HoldTokenTableSnapshot tokens, int from, int to) {
     boolean used = false;
     for (int token = from; token < to; token++) {
       used |= !tokens.uses()[token].equals(TokenLifecycle.NONE);
@@ -200,8 +204,8 @@ final class SnapshotWriter {
     return used;
   }
 
-  private void writeRequests(RequestsImage requests) throws IOException {
-    Iterator<RequestsPartMessage> parts = RequestColumns.parts(requests);
+  private void writeRequests(IdempotencyCacheSnapshot requests) throws IOException {
+    Iterator<RequestsPartMessage> parts = IdempotencySnapshotCollector.parts(requests);
     while (parts.hasNext()) {
       part(SnapshotPartMessage.newBuilder().setRequests(parts.next()));
     }

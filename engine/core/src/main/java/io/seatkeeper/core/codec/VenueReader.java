@@ -1,6 +1,6 @@
 package io.seatkeeper.core.codec;
 
-import static io.seatkeeper.core.codec.Wire.known;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.known;
 
 import com.google.protobuf.ByteString;
 import io.seatkeeper.core.chart.Category;

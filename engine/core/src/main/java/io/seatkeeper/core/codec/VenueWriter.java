@@ -1,6 +1,6 @@
 package io.seatkeeper.core.codec;
 
-import static io.seatkeeper.core.codec.Wire.text;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.text;
 
 import com.google.protobuf.UnsafeByteOperations;
 import io.seatkeeper.core.chart.Category;

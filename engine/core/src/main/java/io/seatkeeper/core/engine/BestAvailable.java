@@ -1,6 +1,6 @@
 package io.seatkeeper.core.engine;
 
-import io.seatkeeper.core.chart.SeatIndex;
+import io.seatkeeper.core.chart.BestAvailableSeatIndex;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.chart.VenueObject;
 import io.seatkeeper.core.command.Command.HoldBestAvailable;
@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 final class BestAvailable {
   private static final long NONE = Long.MAX_VALUE;
 
-  private final SeatIndex index;
+  private final BestAvailableSeatIndex index;
   private final OpenPlaces places;
   private final HoldBestAvailable wish;
   private final int wishedSection;
@@ -53,7 +53,7 @@ final class BestAvailable {
   private long orphanCost = NONE;
   private int orphanStart = -1;
 
-  private BestAvailable(SeatIndex index, OpenPlaces places, HoldBestAvailable wish) {
+  private BestAvailable(BestAvailableSeatIndex index, OpenPlaces places, HoldBestAvailable wish) {
     this.index = index;
     this.places = places;
     this.wish = wish;
@@ -86,7 +86,8 @@ final class BestAvailable {
    * Chooses places; null when there are none. Categories, section and zone of the wish must exist,
    * its count must be between 1 and 50.
    */
-  static @Nullable Selection choose(SeatIndex index, OpenPlaces places, HoldBestAvailable wish) {
+  static @Nullable Selection choose(
+      BestAvailableSeatIndex index, OpenPlaces places, HoldBestAvailable wish) {
     return new BestAvailable(index, places, wish).choose();
   }
 
@@ -117,7 +118,7 @@ final class BestAvailable {
 
   private int[] preferences() {
     if (wish.categories().isEmpty()) {
-      return new int[] {SeatIndex.ANY_CATEGORY};
+      return new int[] {BestAvailableSeatIndex.ANY_CATEGORY};
     }
     return wish.categories().stream().mapToInt(index.venue()::categoryIndexOf).distinct().toArray();
   }
@@ -138,7 +139,7 @@ final class BestAvailable {
    * The first spot of the best neighbours, or -1. Stretches come nearest first, so the search can
    * stop early.
    */
-  private int neighbours(SeatIndex.Stretches stretches) {
+  private int neighbours(BestAvailableSeatIndex.Stretches stretches) {
     cleanCost = NONE;
     cleanStart = -1;
     orphanCost = NONE;
@@ -214,9 +215,9 @@ final class BestAvailable {
    */
   private long eligible(int start, int length) {
     long[] wished = wish.accessible() ? index.accessible() : index.ordinary();
-    long bits = SeatIndex.bits(places.openSeats(), start, length);
-    bits &= SeatIndex.bits(wished, start, length);
-    long channelled = bits & SeatIndex.bits(places.channelled(), start, length);
+    long bits = BestAvailableSeatIndex.bits(places.openSeats(), start, length);
+    bits &= BestAvailableSeatIndex.bits(wished, start, length);
+    long channelled = bits & BestAvailableSeatIndex.bits(places.channelled(), start, length);
     while (channelled != 0) {
       long lowest = channelled & -channelled;
       int spot = start + Long.numberOfTrailingZeros(lowest);
@@ -267,7 +268,7 @@ final class BestAvailable {
         int object = venue.objectOfArea(area);
         VenueObject drawn = venue.object(object);
         boolean wished =
-            (preference == SeatIndex.ANY_CATEGORY || drawn.category() == preference)
+            (preference == BestAvailableSeatIndex.ANY_CATEGORY || drawn.category() == preference)
                 && drawn.accessible() == wish.accessible()
                 && inWishedPart(drawn);
         if (wished && places.areaHasRoom(object, wish.count())) {

@@ -1,6 +1,6 @@
 package io.seatkeeper.core.engine;
 
-import io.seatkeeper.core.chart.RenewedVenue;
+import io.seatkeeper.core.chart.IndexPreservingVenueRevision;
 import io.seatkeeper.core.command.Command.ChangeChart;
 import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.outcome.Change.EventFact;
@@ -72,10 +72,10 @@ final class ChartChangeHandler implements Handler<ChangeChart> {
   }
 
   private @Nullable Refused fits(EventState event, ChartVersion next) {
-    if (!RenewedVenue.continues(event.venue(), next.venue())) {
+    if (!IndexPreservingVenueRevision.continues(event.venue(), next.venue())) {
       return new Refused(Rejection.CHART_NOT_CONTINUED, event.key());
     }
-    List<Integer> lost = PlacesInUse.lostIn(next.venue(), event.view());
+    List<Integer> lost = ChartChangeConflictFinder.lostIn(next.venue(), event.view());
     if (!lost.isEmpty()) {
       return new Refused(Rejection.PLACES_IN_USE, named(event, lost));
     }

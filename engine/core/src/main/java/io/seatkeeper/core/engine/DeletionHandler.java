@@ -15,8 +15,8 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.DeletedEvent;
 import io.seatkeeper.core.state.Deletion;
 import io.seatkeeper.core.state.EventState;
+import io.seatkeeper.core.state.InventoryCounts;
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.core.state.PlaceCounts;
 import io.seatkeeper.core.state.ShardState;
 import io.seatkeeper.core.state.WorkspaceView;
 import java.util.ArrayList;
@@ -165,7 +165,7 @@ final class DeletionHandler {
 
   /** Nobody loses a place that is being bought, or bought one of a sale that goes on. */
   private @Nullable Refused whileItSells(EventState event) {
-    PlaceCounts counts = event.view().counts();
+    InventoryCounts counts = event.view().counts();
     WorkspaceView workspace = state.catalogue().workspace(event.origin().workspace());
     // Who tries something out, tidies up without ado.
     boolean live = workspace == null || workspace.mode() == Mode.LIVE;

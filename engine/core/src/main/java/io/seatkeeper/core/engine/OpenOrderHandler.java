@@ -11,9 +11,9 @@ import io.seatkeeper.core.outcome.Outcome.OrderOpened;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventState;
+import io.seatkeeper.core.state.OrderAnnotations;
 import io.seatkeeper.core.state.OrderLedger;
 import io.seatkeeper.core.state.OrderLine;
-import io.seatkeeper.core.state.OrderMarks;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardState;
 import io.seatkeeper.core.state.TokenLifecycle;
@@ -104,11 +104,11 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
     return opened(order);
   }
 
-  private OrderMarks marks(OpenOrder command) {
-    OrderMarks marks =
+  private OrderAnnotations marks(OpenOrder command) {
+    OrderAnnotations marks =
         command.code().isNone()
-            ? OrderMarks.NONE
-            : OrderMarks.ofCode(command.code().code(), command.event(), quote.saved());
+            ? OrderAnnotations.NONE
+            : OrderAnnotations.ofCode(command.code().code(), command.event(), quote.saved());
     return command.note().isNone() ? marks : marks.withNote(command.note());
   }
 

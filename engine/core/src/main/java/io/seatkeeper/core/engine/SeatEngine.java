@@ -39,11 +39,11 @@ import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.CachedOutcome;
 import io.seatkeeper.core.state.DeletedEvent;
-import io.seatkeeper.core.state.GroupContent;
 import io.seatkeeper.core.state.InvariantBrokenException;
 import io.seatkeeper.core.state.OutcomeCache;
-import io.seatkeeper.core.state.ShardImage;
+import io.seatkeeper.core.state.PlacementGroupContent;
 import io.seatkeeper.core.state.ShardState;
+import io.seatkeeper.core.state.ShardStateSnapshot;
 import io.seatkeeper.core.state.ShardView;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -68,37 +68,37 @@ public final class SeatEngine {
   private final DeadlineExpiry expiry;
   private final HoldHandler hold;
   private final BestAvailableHandler holdBestAvailable;
-  private final EarlyRejection taken;
-  private final BookHandler book;
+  private final TakenSeatPrecheck taken;
+  private final BookingHandler book;
   private final ReleaseHandler release;
   private final StatusHandler changeStatus;
-  private final StepHandler changePlaces;
+  private final ObjectStatusBatchHandler changePlaces;
   private final EndTokenHandler endToken;
   private final ExtendTokenHandler extendToken;
-  private final UpdateHandler updateObjects;
-  private final EventHandler.Create createEvent;
-  private final EventHandler.Update updateEvent;
+  private final ObjectPropertyUpdateHandler updateObjects;
+  private final EventCreationHandler.Create createEvent;
+  private final EventCreationHandler.Update updateEvent;
   private final DeletionHandler deletions;
   private final DeletionHandler.Delete deleteEvent;
   private final DeletionHandler.BringBack bringEventBack;
   private final DeletionHandler.Forget forgetEvent;
   private final ChartChangeHandler changeChart;
-  private final SaleHandler sales;
-  private final SaleHandler.Price setPrices;
-  private final SaleHandler.Schedule scheduleSale;
-  private final SaleHandler.Turn setSaleState;
-  private final SaleHandler.Stop stopSale;
+  private final SaleSettingsHandler sales;
+  private final SaleSettingsHandler.Price setPrices;
+  private final SaleSettingsHandler.Schedule scheduleSale;
+  private final SaleSettingsHandler.Turn setSaleState;
+  private final SaleSettingsHandler.Stop stopSale;
   private final OrderHandler order;
   private final WaitingRoomHandler room;
   private final WorkspaceHandler createWorkspace;
-  private final KeyHandler keys;
+  private final ApiKeyHandler keys;
   private final DocumentHandler papers;
   private final ChartHandler.Store storeChart;
   private final ChartHandler.Copy copyChart;
-  private final PlacementHandler placement;
-  private final GroupHandler group;
-  private final RequestGroups requestGroups;
-  private final ShardHandler shard;
+  private final ShardPlacementHandler placement;
+  private final PlacementGroupMoveHandler group;
+  private final CommandPlacementGroupLookup requestGroups;
+  private final InternalCommandHandler shard;
 
   /** An engine with nothing in it, at behaviour version 1. */
   public SeatEngine() {
@@ -111,23 +111,25 @@ public final class SeatEngine {
     OwnershipChanges transfers = new OwnershipChanges(state, changes, fence);
     SelectionCheck selectionCheck = new SelectionCheck(state);
     LeaseCheck leaseCheck = new LeaseCheck(state);
-    EventHandler events = new EventHandler(state, changes, selectionCheck);
+    EventCreationHandler events = new EventCreationHandler(state, changes, selectionCheck);
     ChartHandler charts = new ChartHandler(state);
     EndedTokenCleanup endedTokens = new EndedTokenCleanup(state.tokens(), transfers);
-    ActivationHandler activation = new ActivationHandler(state, changes, endedTokens);
+    PlacementGroupActivationHandler activation =
+        new PlacementGroupActivationHandler(state, changes, endedTokens);
     OrderTransitions orderTransfers = new OrderTransitions(state, transfers, changes, fence);
     SaleGate saleGate = new SaleGate(state);
     expiry = new DeadlineExpiry(state, transfers, orderTransfers);
     hold = new HoldHandler(selectionCheck, leaseCheck, saleGate, transfers);
     holdBestAvailable = new BestAvailableHandler(selectionCheck, leaseCheck, saleGate, hold);
-    taken = new EarlyRejection(state, hold, holdBestAvailable);
-    book = new BookHandler(selectionCheck, leaseCheck, saleGate, state.tokens(), transfers);
+    taken = new TakenSeatPrecheck(state, hold, holdBestAvailable);
+    book = new BookingHandler(selectionCheck, leaseCheck, saleGate, state.tokens(), transfers);
     release = new ReleaseHandler(selectionCheck, state.tokens(), transfers);
     changeStatus = new StatusHandler(selectionCheck, transfers);
-    changePlaces = new StepHandler(selectionCheck, saleGate, state.tokens(), transfers, changes);
+    changePlaces =
+        new ObjectStatusBatchHandler(selectionCheck, saleGate, state.tokens(), transfers, changes);
     endToken = new EndTokenHandler(leaseCheck, state.tokens(), transfers);
     extendToken = new ExtendTokenHandler(state, selectionCheck);
-    updateObjects = new UpdateHandler(selectionCheck, changes);
+    updateObjects = new ObjectPropertyUpdateHandler(selectionCheck, changes);
     createEvent = events.new Create();
     updateEvent = events.new Update();
     deletions = new DeletionHandler(state, changes, selectionCheck);
@@ -136,7 +138,7 @@ public final class SeatEngine {
     forgetEvent = deletions.new Forget();
     changeChart = new ChartChangeHandler(state, changes, selectionCheck);
     WaitingRoomDraws draws = new WaitingRoomDraws(state, changes);
-    sales = new SaleHandler(state, changes, selectionCheck, draws);
+    sales = new SaleSettingsHandler(state, changes, selectionCheck, draws);
     setPrices = sales.new Price();
     scheduleSale = sales.new Schedule();
     setSaleState = sales.new Turn();
@@ -150,16 +152,20 @@ public final class SeatEngine {
             orderTransfers);
     room =
         new WaitingRoomHandler(
-            state, changes, selectionCheck, draws, new EntryHandler(state, leaseCheck, saleGate));
+            state,
+            changes,
+            selectionCheck,
+            draws,
+            new WaitingRoomAdmissionHandler(state, leaseCheck, saleGate));
     createWorkspace = new WorkspaceHandler(state.catalogue());
-    keys = new KeyHandler(state, selectionCheck);
+    keys = new ApiKeyHandler(state, selectionCheck);
     papers = new DocumentHandler(state, selectionCheck);
     storeChart = charts.new Store();
     copyChart = charts.new Copy();
-    placement = new PlacementHandler(state.placements());
-    group = new GroupHandler(state, changes, activation, endedTokens);
-    requestGroups = new RequestGroups(state);
-    shard = new ShardHandler(state, pastHashes);
+    placement = new ShardPlacementHandler(state.placements());
+    group = new PlacementGroupMoveHandler(state, changes, activation, endedTokens);
+    requestGroups = new CommandPlacementGroupLookup(state);
+    shard = new InternalCommandHandler(state, pastHashes);
   }
 
   /**
@@ -168,7 +174,7 @@ public final class SeatEngine {
    * @throws StateDivergedException when the restored state has another hash than the copied one, or
    *     a behaviour version this build does not know
    */
-  public static SeatEngine fromImage(ShardImage image) {
+  public static SeatEngine fromImage(ShardStateSnapshot image) {
     if (image.behaviourVersion() < OLDEST_BEHAVIOUR
         || image.behaviourVersion() > NEWEST_BEHAVIOUR) {
       throw new UpgradeNeededException(
@@ -186,7 +192,7 @@ public final class SeatEngine {
   }
 
   /** A copy of the whole state that later commands do not touch; costs copies of arrays. */
-  public ShardImage image() {
+  public ShardStateSnapshot image() {
     return state.image();
   }
 
@@ -258,7 +264,7 @@ public final class SeatEngine {
    * A copy of everything in a placement group that is frozen for a move; null when it is not. Equal
    * on every replica that applied the same index.
    */
-  public @Nullable GroupContent groupContent(String ofGroup, long epoch) {
+  public @Nullable PlacementGroupContent groupContent(String ofGroup, long epoch) {
     return state.moves().content(ofGroup, epoch);
   }
 

@@ -14,8 +14,8 @@ import io.seatkeeper.core.state.JoinBatch;
 import io.seatkeeper.core.state.QueueDraw;
 import io.seatkeeper.core.state.ShardState;
 import io.seatkeeper.core.state.WaitingRoomState;
-import io.seatkeeper.core.waitingroom.DrawHashes;
 import io.seatkeeper.core.waitingroom.DrawSeedChain;
+import io.seatkeeper.core.waitingroom.QueueDrawHasher;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class WaitingRoomDraws {
   private final ShardState state;
   private final ChangeLog changes;
-  private final DrawHashes hashes = new DrawHashes();
+  private final QueueDrawHasher hashes = new QueueDrawHasher();
 
   WaitingRoomDraws(ShardState state, ChangeLog changes) {
     this.state = state;
@@ -59,7 +59,7 @@ final class WaitingRoomDraws {
 
   /** Why a seed is not taken, or the answer where it is known already; null when it is news. */
   @Nullable Outcome check(RecordSeed command, EventState event) {
-    if (command.milestones().length() != DrawSeedChain.MILESTONES * DrawHashes.BYTES) {
+    if (command.milestones().length() != DrawSeedChain.MILESTONES * QueueDrawHasher.BYTES) {
       return new Refused(Rejection.MALFORMED_COMMAND, "milestones");
     }
     if (command.beaconValue().length() > Limits.BEACON_BYTES) {

@@ -24,7 +24,7 @@ import io.seatkeeper.core.state.EventState;
 import io.seatkeeper.core.state.JoinBatch;
 import io.seatkeeper.core.state.ShardState;
 import io.seatkeeper.core.state.WaitingRoomState;
-import io.seatkeeper.core.waitingroom.DrawHashes;
+import io.seatkeeper.core.waitingroom.QueueDrawHasher;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -34,14 +34,14 @@ final class WaitingRoomHandler implements Handler<RoomCommand> {
   private final ChangeLog changes;
   private final SelectionCheck selectionCheck;
   private final WaitingRoomDraws draws;
-  private final EntryHandler entries;
+  private final WaitingRoomAdmissionHandler entries;
 
   WaitingRoomHandler(
       ShardState state,
       ChangeLog changes,
       SelectionCheck selectionCheck,
       WaitingRoomDraws draws,
-      EntryHandler entries) {
+      WaitingRoomAdmissionHandler entries) {
     this.state = state;
     this.changes = changes;
     this.selectionCheck = selectionCheck;
@@ -151,7 +151,7 @@ final class WaitingRoomHandler implements Handler<RoomCommand> {
         || plan.insideMillis() > Limits.LONGEST_HOLD_MILLIS) {
       return "a time to choose places of less than a second or more than 30 days";
     }
-    if (plan.puzzle().length() != DrawHashes.SECRET_BYTES
+    if (plan.puzzle().length() != QueueDrawHasher.SECRET_BYTES
         || plan.puzzleBits() < 0
         || plan.puzzleBits() > Limits.PUZZLE_BITS) {
       return "a puzzle of another length";
@@ -183,7 +183,7 @@ final class WaitingRoomHandler implements Handler<RoomCommand> {
   }
 
   private @Nullable Outcome check(LogSlips command, EventState event) {
-    if (command.root().length() != DrawHashes.BYTES) {
+    if (command.root().length() != QueueDrawHasher.BYTES) {
       return new Refused(Rejection.MALFORMED_COMMAND, "root");
     }
     if (command.people() < 1 || command.people() > Limits.SLIPS_PER_BATCH) {

@@ -1,8 +1,8 @@
 package io.seatkeeper.core.snapshot;
 
 import io.seatkeeper.core.codec.FrameSource;
-import io.seatkeeper.core.codec.Frames;
 import io.seatkeeper.core.codec.Snapshot;
+import io.seatkeeper.core.codec.SnapshotFraming;
 import io.seatkeeper.core.codec.SnapshotReader;
 import io.seatkeeper.core.codec.UnknownFormatException;
 import io.seatkeeper.core.codec.UnreadableException;
@@ -20,7 +20,7 @@ import java.lang.ref.Reference;
  */
 public final class SnapshotCodec {
   /** The longest frame. */
-  public static final int LARGEST_FRAME_BYTES = Frames.LARGEST_BYTES;
+  public static final int LARGEST_FRAME_BYTES = SnapshotFraming.LARGEST_BYTES;
 
   private SnapshotCodec() {}
 

@@ -98,10 +98,10 @@ final class AreaShares {
     return sum[0];
   }
 
-  AreaImage.Shares image() {
+  StandingAreaSnapshot.Shares image() {
     int[] size = new int[1];
     forEach((owner, shares) -> size[0] += shares.size());
-    AreaImage.Shares image = AreaImage.Shares.ofSize(size[0]);
+    StandingAreaSnapshot.Shares image = StandingAreaSnapshot.Shares.ofSize(size[0]);
     int[] at = new int[1];
     forEach(
         (owner, shares) -> {
@@ -112,7 +112,7 @@ final class AreaShares {
     return image;
   }
 
-  void restore(AreaImage.Shares image) {
+  void restore(StandingAreaSnapshot.Shares image) {
     for (int at = 0; at < image.size(); at++) {
       add(image.owners()[at], image.channels()[at], image.buyers()[at], image.quantities()[at]);
     }

@@ -227,8 +227,8 @@ public final class AreaState {
     return allotmentTerms() + holds.terms() + bookings.terms();
   }
 
-  AreaImage image() {
-    return new AreaImage(
+  StandingAreaSnapshot image() {
+    return new StandingAreaSnapshot(
         channels.clone(),
         capacities.clone(),
         held.clone(),
@@ -238,7 +238,7 @@ public final class AreaState {
   }
 
   /** Takes an image over as it is; orders and buyers must be restored by now. */
-  void restore(AreaImage image) {
+  void restore(StandingAreaSnapshot image) {
     hash.remove(allotmentTerms());
     channels = image.channels().clone();
     capacities = image.capacities().clone();

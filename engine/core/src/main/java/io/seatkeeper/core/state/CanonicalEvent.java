@@ -1,6 +1,6 @@
 package io.seatkeeper.core.state;
 
-import io.seatkeeper.core.state.AreaImage.Shares;
+import io.seatkeeper.core.state.StandingAreaSnapshot.Shares;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -13,18 +13,18 @@ import java.util.List;
 final class CanonicalEvent {
   private static final long STATUS_MASK = 0x3F;
 
-  private final EventImage image;
+  private final EventStateSnapshot image;
   private final Renumbering orders;
   private final Renumbering buyers;
 
-  private CanonicalEvent(EventImage image) {
+  private CanonicalEvent(EventStateSnapshot image) {
     this.image = image;
     this.orders = new Renumbering(image.orders(), image.orderCounts());
     this.buyers = new Renumbering(image.buyers(), image.buyerCounts());
   }
 
   /** The same event in a fixed order. */
-  static EventImage of(EventImage image) {
+  static EventStateSnapshot of(EventStateSnapshot image) {
     return new CanonicalEvent(image).image();
   }
 
@@ -60,8 +60,8 @@ final class CanonicalEvent {
     }
   }
 
-  private EventImage image() {
-    return new EventImage(
+  private EventStateSnapshot image() {
+    return new EventStateSnapshot(
         image.number(),
         image.origin(),
         image.chart(),
@@ -92,18 +92,19 @@ final class CanonicalEvent {
       if ((cells[at] & STATUS_MASK) == EventView.BOOKED) {
         long owner = cells[at + 1];
         cells[at + 1] =
-            ObjectTable.bookedBy(
-                orders.of(ObjectTable.orderOf(owner)), buyers.of(ObjectTable.buyerOf(owner)));
+            EventInventoryTable.bookedBy(
+                orders.of(EventInventoryTable.orderOf(owner)),
+                buyers.of(EventInventoryTable.buyerOf(owner)));
       }
     }
     return cells;
   }
 
-  private AreaImage area(AreaImage area) {
+  private StandingAreaSnapshot area(StandingAreaSnapshot area) {
     long[] tokens = area.holds().owners();
     long[] orderNumbers = new long[area.bookings().size()];
     Arrays.setAll(orderNumbers, share -> orders.of(area.bookings().owners()[share]));
-    return new AreaImage(
+    return new StandingAreaSnapshot(
         area.channels(),
         area.capacities(),
         area.held(),

@@ -218,12 +218,12 @@ public final class CatalogueState {
     return charts.values().stream().flatMap(List::stream).toList();
   }
 
-  List<UploadImage> uploadImages() {
-    List<UploadImage> images = new ArrayList<>();
+  List<ChartUploadSnapshot> uploadImages() {
+    List<ChartUploadSnapshot> images = new ArrayList<>();
     uploads.forEach(
         (name, upload) ->
             images.add(
-                new UploadImage(
+                new ChartUploadSnapshot(
                     name.workspace(),
                     name.chart(),
                     name.version(),
@@ -234,7 +234,7 @@ public final class CatalogueState {
     return images;
   }
 
-  void restoreUpload(UploadImage image) {
+  void restoreUpload(ChartUploadSnapshot image) {
     for (int chunk = 0; chunk < image.pieces().size(); chunk++) {
       addPiece(
           new ChartPiece(

@@ -1,6 +1,6 @@
 package io.seatkeeper.core.state;
 
-import io.seatkeeper.core.chart.SeatIndex;
+import io.seatkeeper.core.chart.BestAvailableSeatIndex;
 import io.seatkeeper.core.chart.Venue;
 
 /**
@@ -28,7 +28,7 @@ public record ChartVersion(StoredChart kept, IndexedVenue drawn) {
   }
 
   /** What best available knows of the venue. */
-  public SeatIndex seatIndex() {
+  public BestAvailableSeatIndex seatIndex() {
     return drawn.seatIndex();
   }
 

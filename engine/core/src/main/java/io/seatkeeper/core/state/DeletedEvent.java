@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param index the log's, with its times, before the deletion
  */
 public record DeletedEvent(
-    EventImage event,
+    EventStateSnapshot event,
     ChartVersion chart,
     List<OrderView> orders,
     int behaviourVersion,
@@ -35,7 +35,7 @@ public record DeletedEvent(
     return event == null || orders.isEmpty()
         ? null
         : new DeletedEvent(
-            EventImage.of(event),
+            EventStateSnapshot.of(event),
             event.chart(),
             orders,
             state.behaviourVersion(),
@@ -62,7 +62,7 @@ public record DeletedEvent(
   }
 
   /** A part, with the orders that follow those of the part before it. */
-  public ShardImage part(int part) {
+  public ShardStateSnapshot part(int part) {
     ShardState alone = new ShardState();
     alone.switchBehaviour(behaviourVersion);
     alone.advance(index, logMillis, wallMillis);

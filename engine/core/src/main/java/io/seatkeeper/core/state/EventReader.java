@@ -93,14 +93,14 @@ final class EventReader implements EventView {
   }
 
   @Override
-  public PlaceCounts counts() {
-    ObjectTable objects = event.objects();
+  public InventoryCounts counts() {
+    EventInventoryTable objects = event.objects();
     int free = objects.count(FREE);
     int held = objects.count(HELD);
     int booked = objects.count(BOOKED);
     int blocked = objects.withdrawnFree();
     int other = objects.counted() - free - held - booked;
-    PlaceCounts counts = new PlaceCounts(free - blocked, held, booked, blocked, other);
+    InventoryCounts counts = new InventoryCounts(free - blocked, held, booked, blocked, other);
     AreaState[] areas = event.areas();
     for (int area = 0; area < areas.length; area++) {
       int object = venue().objectOfArea(area);
@@ -116,7 +116,7 @@ final class EventReader implements EventView {
 
   @Override
   public long freeToAll() {
-    ObjectTable objects = event.objects();
+    EventInventoryTable objects = event.objects();
     int withdrawn = objects.withdrawnFree() + objects.openOfChannels();
     int free = objects.count(FREE) - withdrawn;
     AreaState[] areas = event.areas();
@@ -216,7 +216,7 @@ final class EventReader implements EventView {
   }
 
   @Override
-  public List<CodeUse> codesUsed() {
+  public List<PromoCodeUsage> codesUsed() {
     return orders.codesUsed(event.number());
   }
 

@@ -38,7 +38,7 @@ public final class EventState {
   private final Int2ObjectHashMap<String> extraData = new Int2ObjectHashMap<>();
   private final EventView view;
   private ChartVersion chart;
-  private ObjectTable objects;
+  private EventInventoryTable objects;
   private AreaState[] areas;
   private String name;
   private EventSettings settings;
@@ -80,7 +80,7 @@ public final class EventState {
         new InternedNames(
             hash, (code, channel) -> StateHashTerms.channel(salt, code, channel), GIVEN_CHANNELS);
     Venue venue = chart.venue();
-    this.objects = new ObjectTable(hash, salt, orders, buyers, venue);
+    this.objects = new EventInventoryTable(hash, salt, orders, buyers, venue);
     this.areas = new AreaState[venue.areaCount()];
     for (int area = 0; area < areas.length; area++) {
       areas[area] = newArea(venue, area);
@@ -214,7 +214,7 @@ public final class EventState {
     return group;
   }
 
-  public ObjectTable objects() {
+  public EventInventoryTable objects() {
     return objects;
   }
 
@@ -248,7 +248,7 @@ public final class EventState {
   /** The order that has booked an object; empty when none has. */
   public String orderOf(int object) {
     return objects.status(object) == EventView.BOOKED
-        ? orders.name(ObjectTable.orderOf(objects.owner(object)))
+        ? orders.name(EventInventoryTable.orderOf(objects.owner(object)))
         : "";
   }
 
@@ -307,13 +307,13 @@ public final class EventState {
     if (buyerNumber < 0) {
       throw new InvariantBrokenException("buyers count what they have taken");
     }
-    long owner = ObjectTable.bookedBy(orders.add(order, people(object)), buyerNumber);
+    long owner = EventInventoryTable.bookedBy(orders.add(order, people(object)), buyerNumber);
     objects.move(object, EventView.HELD, token, EventView.BOOKED, owner);
   }
 
   public void bookFree(int object, String order, String buyer) {
     int people = people(object);
-    long owner = ObjectTable.bookedBy(orders.add(order, people), buyers.add(buyer, people));
+    long owner = EventInventoryTable.bookedBy(orders.add(order, people), buyers.add(buyer, people));
     objects.move(object, EventView.FREE, 0, EventView.BOOKED, owner);
   }
 
@@ -327,8 +327,8 @@ public final class EventState {
   public void takeFromOrder(int object, int status) {
     long owner = objects.owner(object);
     objects.move(object, EventView.BOOKED, owner, status, 0);
-    orders.remove(ObjectTable.orderOf(owner), people(object));
-    buyers.remove(ObjectTable.buyerOf(owner), people(object));
+    orders.remove(EventInventoryTable.orderOf(owner), people(object));
+    buyers.remove(EventInventoryTable.buyerOf(owner), people(object));
   }
 
   /** Gives an object nobody owns another status. */

@@ -66,8 +66,8 @@ public interface EventView {
   }
 
   /** Its places by what can become of them. */
-  default PlaceCounts counts() {
-    return PlaceCounts.of(this);
+  default InventoryCounts counts() {
+    return InventoryCounts.of(this);
   }
 
   /**
@@ -145,11 +145,11 @@ public interface EventView {
   int peopleOf(String buyer);
 
   /** The codes that orders use now, by name, with how many and what they saved. */
-  List<CodeUse> codesUsed();
+  List<PromoCodeUsage> codesUsed();
 
   /** How many orders use a code now: open, confirmed and paid ones. */
   default int usesOf(String code) {
-    for (CodeUse use : codesUsed()) {
+    for (PromoCodeUsage use : codesUsed()) {
       if (use.code().equals(code)) {
         return use.orders();
       }

@@ -1,6 +1,6 @@
 package io.seatkeeper.core.state;
 
-import io.seatkeeper.core.chart.SeatIndex;
+import io.seatkeeper.core.chart.BestAvailableSeatIndex;
 import io.seatkeeper.core.chart.Venue;
 
 /**
@@ -8,4 +8,4 @@ import io.seatkeeper.core.chart.Venue;
  *
  * @param seatIndex what best available knows of the venue
  */
-public record IndexedVenue(Venue venue, SeatIndex seatIndex) {}
+public record IndexedVenue(Venue venue, BestAvailableSeatIndex seatIndex) {}

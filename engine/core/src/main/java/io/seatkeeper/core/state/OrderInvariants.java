@@ -12,7 +12,7 @@ import org.agrona.collections.Int2ObjectHashMap;
  */
 final class OrderInvariants {
   private final ShardState state;
-  private final Int2ObjectHashMap<MoneyView> money = new Int2ObjectHashMap<>();
+  private final Int2ObjectHashMap<EventRevenueView> money = new Int2ObjectHashMap<>();
 
   OrderInvariants(ShardState state) {
     this.state = state;
@@ -29,8 +29,8 @@ final class OrderInvariants {
         require(order.payByLogMillis() > state.logMillis(), "open orders have time left");
       }
       for (int event : order.events()) {
-        MoneyView before = money.get(event);
-        MoneyView known = before == null ? MoneyView.NONE : before;
+        EventRevenueView before = money.get(event);
+        EventRevenueView known = before == null ? EventRevenueView.NONE : before;
         money.put(event, known.plus(order, event));
       }
     }
@@ -40,15 +40,15 @@ final class OrderInvariants {
     require(open == opened, "open orders are known to their tokens");
     checkMarks();
     for (EventState event : state.events()) {
-      MoneyView counted = money.get(event.number());
-      MoneyView known = counted == null ? MoneyView.NONE : counted;
+      EventRevenueView counted = money.get(event.number());
+      EventRevenueView known = counted == null ? EventRevenueView.NONE : counted;
       require(known.equals(state.orders().money(event.number())), "money is counted");
     }
   }
 
   /** Uses of codes are counted, and no receipt has another's number. */
   private void checkMarks() {
-    CodeTable codes = new CodeTable();
+    PromoCodeUsageTable codes = new PromoCodeUsageTable();
     Set<Long> receipts = new TreeSet<>();
     for (OrderView order : state.orders().all()) {
       codes.enter(order);

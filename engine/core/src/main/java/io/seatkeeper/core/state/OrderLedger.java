@@ -12,10 +12,10 @@ import java.util.List;
  * @param corrections what became of a part of the order
  */
 public record OrderLedger(
-    List<String> secondPayments, List<Refund> refunds, OrderCorrections corrections) {
+    List<String> secondPayments, List<Refund> refunds, OrderCorrectionHistory corrections) {
   /** Nothing of that kind. */
   public static final OrderLedger EMPTY =
-      new OrderLedger(List.of(), List.of(), OrderCorrections.NONE);
+      new OrderLedger(List.of(), List.of(), OrderCorrectionHistory.NONE);
 
   public OrderLedger {
     secondPayments = List.copyOf(secondPayments);
@@ -61,7 +61,7 @@ public record OrderLedger(
   }
 
   /** With other corrections. */
-  public OrderLedger with(OrderCorrections newCorrections) {
+  public OrderLedger with(OrderCorrectionHistory newCorrections) {
     return new OrderLedger(secondPayments, refunds, newCorrections);
   }
 

@@ -25,21 +25,21 @@ public final class OrderTable {
   private final Comparator<OrderView> byReference =
       Comparator.comparing(OrderView::group).thenComparing(OrderView::reference);
   private final StateHash hash;
-  private final GroupTable groups;
-  private final TreeMap<String, GroupOrders> orders = new TreeMap<>();
+  private final PlacementGroupMoveTable groups;
+  private final TreeMap<String, PlacementGroupOrders> orders = new TreeMap<>();
   private final Long2ObjectHashMap<List<OrderView>> openByToken = new Long2ObjectHashMap<>();
   private final TreeSet<OrderView> deadlines =
       new TreeSet<>(Comparator.comparingLong(OrderView::payByLogMillis).thenComparing(byReference));
   private final TreeSet<OrderView> refundsDue = new TreeSet<>(byReference);
-  private final Int2ObjectHashMap<MoneyView> money = new Int2ObjectHashMap<>();
-  private final CodeTable codes = new CodeTable();
+  private final Int2ObjectHashMap<EventRevenueView> money = new Int2ObjectHashMap<>();
+  private final PromoCodeUsageTable codes = new PromoCodeUsageTable();
 
   /** The highest receipt of each event that has one: an event's orders live as long as itself. */
   private final Int2IntHashMap receipts = new Int2IntHashMap(0);
 
   private int size;
 
-  OrderTable(StateHash hash, GroupTable groups) {
+  OrderTable(StateHash hash, PlacementGroupMoveTable groups) {
     this.hash = hash;
     this.groups = groups;
   }
@@ -51,7 +51,7 @@ public final class OrderTable {
 
   /** The order with a reference in a group, or null. */
   public @Nullable OrderView find(String group, String reference) {
-    GroupOrders ofGroup = orders.get(group);
+    PlacementGroupOrders ofGroup = orders.get(group);
     return ofGroup == null ? null : ofGroup.find(reference);
   }
 
@@ -115,7 +115,7 @@ public final class OrderTable {
   }
 
   /** The codes of an event that orders use, by name. */
-  List<CodeUse> codesUsed(int event) {
+  List<PromoCodeUsage> codesUsed(int event) {
     return codes.of(event);
   }
 
@@ -124,9 +124,9 @@ public final class OrderTable {
     return receipts.get(event);
   }
 
-  MoneyView money(int event) {
-    MoneyView known = money.get(event);
-    return known == null ? MoneyView.NONE : known;
+  EventRevenueView money(int event) {
+    EventRevenueView known = money.get(event);
+    return known == null ? EventRevenueView.NONE : known;
   }
 
   /** Whether an event has orders of a kind. */
@@ -207,16 +207,16 @@ public final class OrderTable {
   }
 
   private List<OrderView> ofGroup(String group) {
-    GroupOrders ofGroup = orders.get(group);
+    PlacementGroupOrders ofGroup = orders.get(group);
     return ofGroup == null ? List.of() : ofGroup.list();
   }
 
   private @Nullable OrderView replace(OrderView order) {
-    return orders.computeIfAbsent(order.group(), unknown -> new GroupOrders()).put(order);
+    return orders.computeIfAbsent(order.group(), unknown -> new PlacementGroupOrders()).put(order);
   }
 
   private void remove(OrderView order) {
-    GroupOrders ofGroup = orders.get(order.group());
+    PlacementGroupOrders ofGroup = orders.get(order.group());
     if (ofGroup != null) {
       ofGroup.remove(order);
       if (ofGroup.isEmpty()) {

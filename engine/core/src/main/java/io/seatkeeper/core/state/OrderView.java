@@ -42,7 +42,7 @@ public record OrderView(
     String payment,
     String refund,
     OrderLedger ledger,
-    OrderMarks marks) {
+    OrderAnnotations marks) {
   public OrderView {
     lines = List.copyOf(lines);
   }
@@ -84,7 +84,7 @@ public record OrderView(
         payment,
         refund,
         ledger,
-        OrderMarks.NONE);
+        OrderAnnotations.NONE);
   }
 
   /** The number of its receipt in the first of its events; 0 for none. */
@@ -164,7 +164,7 @@ public record OrderView(
   }
 
   /** What became of parts of it. */
-  public OrderCorrections corrections() {
+  public OrderCorrectionHistory corrections() {
     return ledger.corrections();
   }
 
@@ -193,7 +193,7 @@ public record OrderView(
   /** All that was taken for it, in minor units, whatever became of it. */
   public long paid() {
     long paid = charged() * (ledger.secondPayments().size() + (isTaken() ? 1 : 0));
-    for (OrderCorrections.FurtherPayment further : corrections().payments()) {
+    for (OrderCorrectionHistory.FurtherPayment further : corrections().payments()) {
       paid += further.amount();
     }
     return paid;
@@ -201,12 +201,12 @@ public record OrderView(
 
   /** What its buyer still has to pay for what was changed, in minor units. */
   public long owed() {
-    return isCorrected() ? new OrderMoney(this).owed() : 0;
+    return isCorrected() ? new CorrectedOrderBalance(this).owed() : 0;
   }
 
   /** What the organiser keeps for places that were given back. */
   public long kept() {
-    return isCorrected() ? new OrderMoney(this).kept() : 0;
+    return isCorrected() ? new CorrectedOrderBalance(this).kept() : 0;
   }
 
   /** Whether something is still to come: a payment, its capture, or its return. */
@@ -216,7 +216,7 @@ public record OrderView(
 
   /** What a payment besides its own took; 0 when it is unknown. */
   public long taken(String further) {
-    for (OrderCorrections.FurtherPayment each : corrections().payments()) {
+    for (OrderCorrectionHistory.FurtherPayment each : corrections().payments()) {
       if (each.payment().equals(further)) {
         return each.amount();
       }
@@ -230,7 +230,7 @@ public record OrderView(
       return charged() - ledger.returnedOf(ofPayment);
     }
     if (isCorrected()) {
-      return new OrderMoney(this).dueOf(ofPayment);
+      return new CorrectedOrderBalance(this).dueOf(ofPayment);
     }
     boolean due = ofPayment.equals(payment) && state == OrderState.REFUND_DUE;
     return due ? total - ledger.returnedOf(ofPayment) : 0;
@@ -241,7 +241,7 @@ public record OrderView(
     Stream<String> counted =
         Stream.concat(
             Stream.of(payment),
-            corrections().payments().stream().map(OrderCorrections.FurtherPayment::payment));
+            corrections().payments().stream().map(OrderCorrectionHistory.FurtherPayment::payment));
     return Stream.concat(counted, ledger.secondPayments().stream())
         .filter(each -> dueOf(each) > 0)
         .toList();
@@ -319,7 +319,7 @@ public record OrderView(
 
   /** The order after a correction that left it places. */
   public OrderView corrected(
-      List<OrderLine> newLines, OrderCorrections corrections, long wallMillis) {
+      List<OrderLine> newLines, OrderCorrectionHistory corrections, long wallMillis) {
     long newTotal = orderFee + corrections.adjusted();
     for (OrderLine line : newLines) {
       newTotal += line.amount();
@@ -354,18 +354,20 @@ public record OrderView(
       return OrderState.CANCELLED;
     }
     boolean due =
-        !isCorrected() || new OrderMoney(in(OrderState.REFUND_DUE, changedWallMillis)).due() > 0;
+        !isCorrected()
+            || new CorrectedOrderBalance(in(OrderState.REFUND_DUE, changedWallMillis)).due() > 0;
     return due ? OrderState.REFUND_DUE : OrderState.REFUNDED;
   }
 
   /** Its ledger with other corrections; all that was returned is in its list then. */
-  private OrderLedger ledgerWith(OrderCorrections corrections) {
+  private OrderLedger ledgerWith(OrderCorrectionHistory corrections) {
     return new OrderLedger(ledger.secondPayments(), refunds(), corrections);
   }
 
   /** The order with a payment that counts for what it costs. */
   public OrderView paidFurther(String further, long amount, long wallMillis) {
-    OrderCorrections.FurtherPayment taken = new OrderCorrections.FurtherPayment(further, amount);
+    OrderCorrectionHistory.FurtherPayment taken =
+        new OrderCorrectionHistory.FurtherPayment(further, amount);
     return with(ledgerWith(correctionsSoFar().with(taken)), wallMillis);
   }
 
@@ -373,7 +375,9 @@ public record OrderView(
   public OrderView refunded(OrderLedger.Refund returned, long wallMillis) {
     OrderView noted = with(ledger.with(returned), wallMillis);
     boolean settled =
-        isCorrected() && state == OrderState.REFUND_DUE && new OrderMoney(noted).due() == 0;
+        isCorrected()
+            && state == OrderState.REFUND_DUE
+            && new CorrectedOrderBalance(noted).due() == 0;
     return settled
         ? noted.paid(OrderState.REFUNDED, wallMillis, payment, returned.refund())
         : noted;
@@ -400,14 +404,14 @@ public record OrderView(
 
   /** What is to be returned now of the payments that were not taken by mistake. */
   private long dueOfOwn() {
-    return isCorrected() ? new OrderMoney(this).due() : dueOf(payment);
+    return isCorrected() ? new CorrectedOrderBalance(this).due() : dueOf(payment);
   }
 
   /** The corrections that another one is added to. */
-  public OrderCorrections correctionsSoFar() {
+  public OrderCorrectionHistory correctionsSoFar() {
     return isCorrected()
         ? corrections()
-        : new OrderCorrections(0, event(), total, List.of(), List.of(), 0, List.of());
+        : new OrderCorrectionHistory(0, event(), total, List.of(), List.of(), 0, List.of());
   }
 
   private OrderView with(
@@ -458,7 +462,7 @@ public record OrderView(
         marks);
   }
 
-  private OrderView with(OrderMarks newMarks) {
+  private OrderView with(OrderAnnotations newMarks) {
     return new OrderView(
         workspace,
         group,

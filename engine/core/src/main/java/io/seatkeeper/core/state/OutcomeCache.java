@@ -35,8 +35,8 @@ public final class OutcomeCache {
   private static final int TOLD_ELSEWHERE = 500_000;
 
   private final StateHash hash;
-  private final RequestIndex index = new RequestIndex(new Identities());
-  private RequestRows rows = new RequestRows();
+  private final IdempotencyEntryIndex index = new IdempotencyEntryIndex(new Identities());
+  private IdempotencyEntryStore rows = new IdempotencyEntryStore();
 
   /** The sum of all terms, which the state hash has in it. */
   private long sum;
@@ -61,7 +61,7 @@ public final class OutcomeCache {
 
   /** Whether the request with a number had the same method, path and body. */
   public boolean hasDigestOf(int number, RequestKey key) {
-    return rows.chunk(number).hasDigestOf(RequestRow.in(number), key);
+    return rows.chunk(number).hasDigestOf(IdempotencyEntrySequence.in(number), key);
   }
 
   /** The outcome remembered under a number {@link #find} gave. */
@@ -92,7 +92,7 @@ public final class OutcomeCache {
 
   private void forgetUntil(boolean light, long lastLogMillis) {
     int oldest = rows.walk(light).next();
-    while (oldest != RequestRows.NONE && rows.logMillis(oldest) <= lastLogMillis) {
+    while (oldest != IdempotencyEntryStore.NONE && rows.logMillis(oldest) <= lastLogMillis) {
       forget(oldest);
       oldest = rows.walk(light).next();
     }
@@ -114,17 +114,17 @@ public final class OutcomeCache {
     return terms(rows);
   }
 
-  private static long terms(RequestRows rows) {
+  private static long terms(IdempotencyEntryStore rows) {
     long terms = 0;
-    for (CachedOutcome request : new RequestsImage(rows)) {
+    for (CachedOutcome request : new IdempotencyCacheSnapshot(rows)) {
       terms += StateHashTerms.request(request);
     }
     return terms;
   }
 
   /** A copy, which costs next to nothing: it shares what can change no more. */
-  RequestsImage image() {
-    return new RequestsImage(rows.copy());
+  IdempotencyCacheSnapshot image() {
+    return new IdempotencyCacheSnapshot(rows.copy());
   }
 
   /**
@@ -132,17 +132,18 @@ public final class OutcomeCache {
    *
    * @param sinceLogMillis the time that all others in the image are given from
    */
-  RequestsImage about(String group, long sinceLogMillis) {
-    RequestsImage about = new RequestsImage();
+  IdempotencyCacheSnapshot about(String group, long sinceLogMillis) {
+    IdempotencyCacheSnapshot about = new IdempotencyCacheSnapshot();
     addAbout(group, sinceLogMillis, false, about);
     addAbout(group, sinceLogMillis, true, about);
     return about;
   }
 
-  private void addAbout(String group, long sinceLogMillis, boolean light, RequestsImage about) {
+  private void addAbout(
+      String group, long sinceLogMillis, boolean light, IdempotencyCacheSnapshot about) {
     int untold = light ? rows.lightSize() - TOLD_ELSEWHERE : 0;
-    RequestRows.Walk walk = rows.walk(light);
-    for (int number = walk.next(); number != RequestRows.NONE; number = walk.next()) {
+    IdempotencyEntryStore.Walk walk = rows.walk(light);
+    for (int number = walk.next(); number != IdempotencyEntryStore.NONE; number = walk.next()) {
       String other = rows.group(number);
       if (untold-- <= 0 && (other.isEmpty() || other.equals(group))) {
         CachedOutcome request = rows.get(number);
@@ -173,10 +174,10 @@ public final class OutcomeCache {
 
   /** Begins anew with what stays, where that is less than what leaves. */
   private void keepAllBut(String group) {
-    RequestRows staying = new RequestRows();
+    IdempotencyEntryStore staying = new IdempotencyEntryStore();
     for (boolean light : new boolean[] {false, true}) {
-      RequestRows.Walk walk = rows.walk(light);
-      for (int number = walk.next(); number != RequestRows.NONE; number = walk.next()) {
+      IdempotencyEntryStore.Walk walk = rows.walk(light);
+      for (int number = walk.next(); number != IdempotencyEntryStore.NONE; number = walk.next()) {
         if (!rows.group(number).equals(group)) {
           staying.add(rows, number);
         }
@@ -186,10 +187,10 @@ public final class OutcomeCache {
   }
 
   /** How many of those that {@link #about} gave would be firm here, and are not yet. */
-  public int firmAmong(RequestsImage others) {
+  public int firmAmong(IdempotencyCacheSnapshot others) {
     int more = 0;
     for (CachedOutcome request : others) {
-      int known = request.light() ? RequestRows.NONE : find(request.key());
+      int known = request.light() ? IdempotencyEntryStore.NONE : find(request.key());
       more += !request.light() && (known < 0 || rows.isLight(known)) ? 1 : 0;
     }
     return more;
@@ -202,15 +203,15 @@ public final class OutcomeCache {
    * @param keepOwn whether an outcome of no group never replaces one that is here: it is only a
    *     copy, and a retry on this shard must get this shard's first outcome
    */
-  void merge(RequestsImage others, long nowLogMillis, boolean keepOwn) {
-    RequestsImage arriving = new RequestsImage();
+  void merge(IdempotencyCacheSnapshot others, long nowLogMillis, boolean keepOwn) {
+    IdempotencyCacheSnapshot arriving = new IdempotencyCacheSnapshot();
     for (CachedOutcome told : others) {
       long logMillis = nowLogMillis - Math.max(0, told.logMillis());
       int known = find(told.key());
       boolean mayReplace = !keepOwn || !told.group().isEmpty();
       if (known >= 0 && mayReplace && rows.logMillis(known) < logMillis) {
         forget(known);
-        known = RequestRows.NONE;
+        known = IdempotencyEntryStore.NONE;
       }
       if (known < 0) {
         arriving.add(
@@ -228,17 +229,17 @@ public final class OutcomeCache {
     }
   }
 
-  void restore(RequestsImage image) {
+  void restore(IdempotencyCacheSnapshot image) {
     restore(image.rows().copy());
   }
 
-  private void restore(RequestRows restored) {
+  private void restore(IdempotencyEntryStore restored) {
     rows = restored;
     changeSum(terms(rows));
     index.clear();
     for (boolean light : new boolean[] {false, true}) {
-      RequestRows.Walk walk = rows.walk(light);
-      for (int number = walk.next(); number != RequestRows.NONE; number = walk.next()) {
+      IdempotencyEntryStore.Walk walk = rows.walk(light);
+      for (int number = walk.next(); number != IdempotencyEntryStore.NONE; number = walk.next()) {
         index.add(number);
       }
     }
@@ -261,15 +262,15 @@ public final class OutcomeCache {
   }
 
   /** Tells the index of the requests that it has entered. */
-  private final class Identities implements RequestIndex.Requests {
+  private final class Identities implements IdempotencyEntryIndex.Requests {
     @Override
     public long identityHigh(int number) {
-      return rows.chunk(number).identityHigh(RequestRow.in(number));
+      return rows.chunk(number).identityHigh(IdempotencyEntrySequence.in(number));
     }
 
     @Override
     public long identityLow(int number) {
-      return rows.chunk(number).identityLow(RequestRow.in(number));
+      return rows.chunk(number).identityLow(IdempotencyEntrySequence.in(number));
     }
   }
 }

@@ -211,8 +211,8 @@ final class ShardReader implements ShardView {
   }
 
   @Override
-  public MoneyView money(int event) {
-    return state.event(event) == null ? MoneyView.NONE : state.orders().money(event);
+  public EventRevenueView money(int event) {
+    return state.event(event) == null ? EventRevenueView.NONE : state.orders().money(event);
   }
 
   @Override
@@ -221,23 +221,23 @@ final class ShardReader implements ShardView {
   }
 
   @Override
-  public @Nullable PlacementView placement(String group) {
+  public @Nullable ShardPlacementView placement(String group) {
     return state.placements().placement(group);
   }
 
   @Override
-  public List<PlacementView> placements() {
+  public List<ShardPlacementView> placements() {
     return state.placements().all();
   }
 
   @Override
-  public GroupView group(String group) {
+  public PlacementGroupView group(String group) {
     return state.groups().group(group).view();
   }
 
   @Override
-  public List<GroupView> groups() {
-    return state.groups().images().stream().map(GroupImage::view).toList();
+  public List<PlacementGroupView> groups() {
+    return state.groups().images().stream().map(PlacementGroupMoveRecord::view).toList();
   }
 
   @Override

@@ -23,11 +23,11 @@ public final class ShardState {
   private final DocumentTable papers = new DocumentTable(hash);
   private final TokenTable tokens = new TokenTable(hash);
   private final OutcomeCache requests = new OutcomeCache(hash);
-  private final PlacementTable placements = new PlacementTable(hash);
-  private final GroupTable groups = new GroupTable(hash);
+  private final ShardPlacementTable placements = new ShardPlacementTable(hash);
+  private final PlacementGroupMoveTable groups = new PlacementGroupMoveTable(hash);
   private final OrderTable orders = new OrderTable(hash, groups);
-  private final GroupMoves moves = new GroupMoves(this);
-  private final OpeningSchedule saleTimes = new OpeningSchedule();
+  private final PlacementGroupStateTransfer moves = new PlacementGroupStateTransfer(this);
+  private final SaleAndDrawTimers saleTimes = new SaleAndDrawTimers();
   private final PurgeSchedule deletionTimes = new PurgeSchedule();
   private final Int2ObjectHashMap<EventState> eventByNumber = new Int2ObjectHashMap<>();
   private final Object2ObjectHashMap<String, EventState> eventByKey = new Object2ObjectHashMap<>();
@@ -68,11 +68,11 @@ public final class ShardState {
     return requests;
   }
 
-  public PlacementTable placements() {
+  public ShardPlacementTable placements() {
     return placements;
   }
 
-  public GroupTable groups() {
+  public PlacementGroupMoveTable groups() {
     return groups;
   }
 
@@ -81,7 +81,7 @@ public final class ShardState {
   }
 
   /** What takes placement groups out of this state and into it. */
-  public GroupMoves moves() {
+  public PlacementGroupStateTransfer moves() {
     return moves;
   }
 
@@ -333,8 +333,8 @@ public final class ShardState {
   }
 
   /** A copy of the whole state. */
-  public ShardImage image() {
-    return new ShardImage(
+  public ShardStateSnapshot image() {
+    return new ShardStateSnapshot(
         index,
         position,
         logMillis,
@@ -351,7 +351,7 @@ public final class ShardState {
         catalogue.charts(),
         catalogue.uploadImages(),
         placements.image(),
-        events.stream().map(EventImage::of).toList(),
+        events.stream().map(EventStateSnapshot::of).toList(),
         orders.all(),
         groups.images(),
         groups.uploadImages(),
@@ -364,7 +364,7 @@ public final class ShardState {
    *
    * @throws InvariantBrokenException when the image does not hang together
    */
-  public static ShardState restore(ShardImage image) {
+  public static ShardState restore(ShardStateSnapshot image) {
     ShardState state = new ShardState();
     state.hash.remove(state.clockTerm() + state.boundsTerm());
     state.index = image.index();
@@ -418,7 +418,7 @@ public final class ShardState {
   }
 
   /** Brings an event back from its image, for a chart that is here. */
-  EventState restoreEvent(EventImage image) {
+  EventState restoreEvent(EventStateSnapshot image) {
     ChartVersion chart =
         catalogue.chart(image.origin().workspace(), image.chart(), image.chartVersion());
     if (chart == null) {

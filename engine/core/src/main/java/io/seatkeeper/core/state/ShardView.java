@@ -1,7 +1,7 @@
 package io.seatkeeper.core.state;
 
 import io.seatkeeper.core.command.RequestKey;
-import io.seatkeeper.core.log.LogView;
+import io.seatkeeper.core.log.StateMachineProgressView;
 import io.seatkeeper.core.outcome.Outcome;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * A read-only view of a shard's state. Not safe for concurrent use: the engine's owner decides who
  * may read and when, and no view may be kept beyond that.
  */
-public interface ShardView extends LogView {
+public interface ShardView extends StateMachineProgressView {
   /** All workspaces, by name. */
   List<WorkspaceView> workspaces();
 
@@ -82,22 +82,22 @@ public interface ShardView extends LogView {
   List<OrderView> openOrders(long token);
 
   /** The money of an event's orders. */
-  MoneyView money(int event);
+  EventRevenueView money(int event);
 
   /** Orders of all events. */
   int orderCount();
 
   /** Where a placement group is, or null: the catalogue's part. */
-  @Nullable PlacementView placement(String group);
+  @Nullable ShardPlacementView placement(String group);
 
   /** All placements, by group: the catalogue's part. */
-  List<PlacementView> placements();
+  List<ShardPlacementView> placements();
 
   /** How this shard stands to a placement group; active at epoch 1 when it never heard of it. */
-  GroupView group(String group);
+  PlacementGroupView group(String group);
 
   /** The groups that move, have moved or came, by name. */
-  List<GroupView> groups();
+  List<PlacementGroupView> groups();
 
   /** What the shard knows of a hold token, or null; what is parked is not listed. */
   @Nullable TokenView token(long token);

@@ -136,7 +136,7 @@ final class StateHashTerms {
     return StateHash.fold(term, upload.contentHash());
   }
 
-  static long placement(PlacementImage placement) {
+  static long placement(ShardPlacementSnapshot placement) {
     long term = StateHash.fold(PLACEMENT, StateHash.of(placement.group()));
     term = StateHash.fold(term, StateHash.of(placement.shard()));
     term = StateHash.fold(term, placement.epoch());
@@ -145,7 +145,7 @@ final class StateHashTerms {
   }
 
   /** The term of what a shard knows of a group, with what is parked of it. */
-  static long group(GroupImage group) {
+  static long group(PlacementGroupMoveRecord group) {
     long term = StateHash.fold(GROUP, StateHash.of(group.group()));
     term = StateHash.fold(term, number(group.state()));
     term = StateHash.fold(term, group.epoch());
@@ -297,7 +297,7 @@ final class StateHashTerms {
     return StateHash.mix(order.marks().isNone() ? term : marks(term, order.marks()));
   }
 
-  private static long marks(long before, OrderMarks marks) {
+  private static long marks(long before, OrderAnnotations marks) {
     long term = StateHash.fold(before ^ ORDER_MARKS, StateHash.of(marks.code()));
     term = StateHash.fold(StateHash.fold(term, marks.codeEvent()), marks.saved());
     term = StateHash.fold(term, 2L * marks.receipt() + (marks.prolonged() ? 1 : 0));
@@ -326,14 +326,14 @@ final class StateHashTerms {
     return ledger.corrections().isNone() ? term : corrections(term, ledger.corrections());
   }
 
-  private static long corrections(long before, OrderCorrections corrections) {
+  private static long corrections(long before, OrderCorrectionHistory corrections) {
     long term = StateHash.fold(before, corrections.count());
     term = StateHash.fold(StateHash.fold(term, corrections.firstEvent()), corrections.charged());
     term = StateHash.fold(lines(term, corrections.returned()), corrections.keptAtEnd());
-    for (OrderCorrections.Adjustment adjustment : corrections.adjustments()) {
+    for (OrderCorrectionHistory.Adjustment adjustment : corrections.adjustments()) {
       term = StateHash.fold(StateHash.fold(term, adjustment.event()), adjustment.amount());
     }
-    for (OrderCorrections.FurtherPayment payment : corrections.payments()) {
+    for (OrderCorrectionHistory.FurtherPayment payment : corrections.payments()) {
       term =
           StateHash.fold(StateHash.fold(term, StateHash.of(payment.payment())), payment.amount());
     }

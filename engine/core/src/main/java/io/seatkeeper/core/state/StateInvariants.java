@@ -45,7 +45,7 @@ final class StateInvariants {
   private void checkGroups() {
     int frozen = 0;
     int parked = 0;
-    for (GroupImage group : state.groups().images()) {
+    for (PlacementGroupMoveRecord group : state.groups().images()) {
       if (group.state() == GroupState.FROZEN) {
         frozen += state.moves().events(group.group()).size();
         parked += group.parked().size();
@@ -81,7 +81,7 @@ final class StateInvariants {
         return tokens.buyer(slot);
       };
     }
-    GroupImage group = state.groups().group(event.group());
+    PlacementGroupMoveRecord group = state.groups().group(event.group());
     return (token, number, object, people) -> {
       ParkedToken parked = group.parkedOf(token);
       if (parked == null) {
@@ -98,7 +98,7 @@ final class StateInvariants {
   }
 
   private void check(EventState event) {
-    ObjectTable objects = event.objects();
+    EventInventoryTable objects = event.objects();
     Holders holders = holdersOf(event);
     Object2IntHashMap<String> orders = new Object2IntHashMap<>(0);
     Object2IntHashMap<String> buyers = new Object2IntHashMap<>(0);
@@ -140,8 +140,8 @@ final class StateInvariants {
         count(buyers, holders.buyer(owner, event.number(), object, people), people);
       }
       case EventView.BOOKED -> {
-        count(orders, event.orders().name(ObjectTable.orderOf(owner)), people);
-        count(buyers, event.buyers().name(ObjectTable.buyerOf(owner)), people);
+        count(orders, event.orders().name(EventInventoryTable.orderOf(owner)), people);
+        count(buyers, event.buyers().name(EventInventoryTable.buyerOf(owner)), people);
       }
       default -> require(owner == 0, "only held and booked objects have owners");
     }

@@ -317,9 +317,9 @@ public final class TokenTable {
     return sum[0];
   }
 
-  TokensImage image() {
+  HoldTokenTableSnapshot image() {
     int size = size();
-    TokensImage image = TokensImage.ofSize(size, totalHoldings());
+    HoldTokenTableSnapshot image = HoldTokenTableSnapshot.ofSize(size, totalHoldings());
     int at = 0;
     int holdingAt = 0;
     for (int slot = 0; slot < end; slot++) {
@@ -339,7 +339,7 @@ public final class TokenTable {
     return image;
   }
 
-  void restore(TokensImage image) {
+  void restore(HoldTokenTableSnapshot image) {
     int from = 0;
     for (int at = 0; at < image.tokens().length; at++) {
       int slot =

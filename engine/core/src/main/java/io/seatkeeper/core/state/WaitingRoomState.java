@@ -26,7 +26,7 @@ public final class WaitingRoomState {
   private final Long2ObjectHashMap<AdmittedVisitor> entryOfToken = new Long2ObjectHashMap<>();
   private WaitingRoomSettings plan = WaitingRoomSettings.NONE;
   private AdmissionPolicy rule = AdmissionPolicy.MEASURED;
-  private List<QueueDraw> draws = WaitingRoomImage.NONE.draws();
+  private List<QueueDraw> draws = WaitingRoomSnapshot.NONE.draws();
   private long called;
   private long admitted;
   private long people;
@@ -165,11 +165,11 @@ public final class WaitingRoomState {
     index(after);
   }
 
-  WaitingRoomImage image() {
-    return new WaitingRoomImage(plan, rule, draws, called, admitted, batches, entries);
+  WaitingRoomSnapshot image() {
+    return new WaitingRoomSnapshot(plan, rule, draws, called, admitted, batches, entries);
   }
 
-  void restore(WaitingRoomImage image) {
+  void restore(WaitingRoomSnapshot image) {
     setPlan(image.plan());
     setRule(image.rule());
     change(() -> draws = image.draws());
@@ -212,7 +212,7 @@ public final class WaitingRoomState {
     unused =
         plan.equals(WaitingRoomSettings.NONE)
             && rule.equals(AdmissionPolicy.MEASURED)
-            && draws.equals(WaitingRoomImage.NONE.draws())
+            && draws.equals(WaitingRoomSnapshot.NONE.draws())
             && called == 0
             && admitted == 0
             && batches.isEmpty()

@@ -20,7 +20,7 @@ public final class DrawSeedChain {
    * Where the way to the seed begins: at the line's hash, with a beacon's value if there is one.
    */
   public static byte[] start(byte[] line, byte[] beaconValue) {
-    return beaconValue.length == 0 ? line.clone() : new DrawHashes().both(line, beaconValue);
+    return beaconValue.length == 0 ? line.clone() : new QueueDrawHasher().both(line, beaconValue);
   }
 
   /**
@@ -32,15 +32,15 @@ public final class DrawSeedChain {
    * @return null when it was not wanted any more
    */
   public static byte @Nullable [] milestones(byte[] line, long steps, BooleanSupplier wanted) {
-    DrawHashes hashes = new DrawHashes();
-    byte[] milestones = new byte[MILESTONES * DrawHashes.BYTES];
+    QueueDrawHasher hashes = new QueueDrawHasher();
+    byte[] milestones = new byte[MILESTONES * QueueDrawHasher.BYTES];
     byte[] hash = line.clone();
     for (int part = 0; part < MILESTONES; part++) {
       if (!wanted.getAsBoolean()) {
         return null;
       }
       hashes.repeat(hash, stepsOf(part, steps));
-      System.arraycopy(hash, 0, milestones, part * DrawHashes.BYTES, DrawHashes.BYTES);
+      System.arraycopy(hash, 0, milestones, part * QueueDrawHasher.BYTES, QueueDrawHasher.BYTES);
     }
     return milestones;
   }
@@ -48,7 +48,7 @@ public final class DrawSeedChain {
   /** Whether one part of a chain, counted from 0, leads from the milestone before it to its own. */
   public static boolean isRight(byte[] line, long steps, byte[] milestones, int part) {
     byte[] hash = part == 0 ? line.clone() : milestone(milestones, part - 1);
-    new DrawHashes().repeat(hash, stepsOf(part, steps));
+    new QueueDrawHasher().repeat(hash, stepsOf(part, steps));
     return Arrays.equals(hash, milestone(milestones, part));
   }
 
@@ -58,7 +58,8 @@ public final class DrawSeedChain {
   }
 
   private static byte[] milestone(byte[] milestones, int part) {
-    return Arrays.copyOfRange(milestones, part * DrawHashes.BYTES, (part + 1) * DrawHashes.BYTES);
+    return Arrays.copyOfRange(
+        milestones, part * QueueDrawHasher.BYTES, (part + 1) * QueueDrawHasher.BYTES);
   }
 
   private static long stepsOf(int part, long steps) {

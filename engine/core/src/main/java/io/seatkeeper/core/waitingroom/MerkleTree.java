@@ -16,28 +16,29 @@ public final class MerkleTree {
    *
    * @param slips at least one
    */
-  public MerkleTree(DrawHashes hashes, List<byte[]> slips) {
-    byte[] level = new byte[slips.size() * DrawHashes.BYTES];
+  public MerkleTree(QueueDrawHasher hashes, List<byte[]> slips) {
+    byte[] level = new byte[slips.size() * QueueDrawHasher.BYTES];
     for (int at = 0; at < slips.size(); at++) {
       System.arraycopy(
-          hashes.leaf(slips.get(at)), 0, level, at * DrawHashes.BYTES, DrawHashes.BYTES);
+          hashes.leaf(slips.get(at)), 0, level, at * QueueDrawHasher.BYTES, QueueDrawHasher.BYTES);
     }
     levels.add(level);
-    while (level.length > DrawHashes.BYTES) {
+    while (level.length > QueueDrawHasher.BYTES) {
       level = above(hashes, level);
       levels.add(level);
     }
   }
 
-  private static byte[] above(DrawHashes hashes, byte[] level) {
-    int width = level.length / DrawHashes.BYTES;
-    byte[] above = new byte[(width + 1) / 2 * DrawHashes.BYTES];
+  private static byte[] above(QueueDrawHasher hashes, byte[] level) {
+    int width = level.length / QueueDrawHasher.BYTES;
+    byte[] above = new byte[(width + 1) / 2 * QueueDrawHasher.BYTES];
     for (int at = 0; at + 1 < width; at += 2) {
-      hashes.pair(level, at * DrawHashes.BYTES, above, at / 2 * DrawHashes.BYTES);
+      hashes.pair(level, at * QueueDrawHasher.BYTES, above, at / 2 * QueueDrawHasher.BYTES);
     }
     if (width % 2 == 1) {
-      int last = (width - 1) * DrawHashes.BYTES;
-      System.arraycopy(level, last, above, above.length - DrawHashes.BYTES, DrawHashes.BYTES);
+      int last = (width - 1) * QueueDrawHasher.BYTES;
+      System.arraycopy(
+          level, last, above, above.length - QueueDrawHasher.BYTES, QueueDrawHasher.BYTES);
     }
     return above;
   }
@@ -47,16 +48,16 @@ public final class MerkleTree {
     return levels.getLast().clone();
   }
 
-  /** The hashes beside a slip's way up, as {@link DrawHashes#root} takes them. */
+  /** The hashes beside a slip's way up, as {@link QueueDrawHasher#root} takes them. */
   public byte[] path(int leaf) {
-    byte[] path = new byte[(levels.size() - 1) * DrawHashes.BYTES];
+    byte[] path = new byte[(levels.size() - 1) * QueueDrawHasher.BYTES];
     int used = 0;
     int at = leaf;
     for (byte[] level : levels.subList(0, levels.size() - 1)) {
-      int neighbour = (at ^ 1) * DrawHashes.BYTES;
+      int neighbour = (at ^ 1) * QueueDrawHasher.BYTES;
       if (neighbour < level.length) {
-        System.arraycopy(level, neighbour, path, used, DrawHashes.BYTES);
-        used += DrawHashes.BYTES;
+        System.arraycopy(level, neighbour, path, used, QueueDrawHasher.BYTES);
+        used += QueueDrawHasher.BYTES;
       }
       at /= 2;
     }

@@ -51,7 +51,7 @@ class ChangeCodecTest {
                 (kind, sample) -> {
                   byte[] bytes = ChangeCodec.encode(sample.apply(random));
                   ChangeMessage parsed =
-                      Wire.read("", 1, ChangeMessage.parser(), bytes, 0, bytes.length);
+                      ProtobufEnvelope.read("", 1, ChangeMessage.parser(), bytes, 0, bytes.length);
                   for (byte[] newer : Damage.newer(bytes, parsed)) {
                     assertThatExceptionOfType(UnknownFormatException.class)
                         .as(kind.getSimpleName())

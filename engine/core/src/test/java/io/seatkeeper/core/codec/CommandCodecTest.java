@@ -175,6 +175,6 @@ class CommandCodecTest {
   }
 
   private static RequestMessage parse(byte[] bytes) {
-    return Wire.read("a request", 1, RequestMessage.parser(), bytes, 0, bytes.length);
+    return ProtobufEnvelope.read("a request", 1, RequestMessage.parser(), bytes, 0, bytes.length);
   }
 }

@@ -1,23 +1,24 @@
 package io.seatkeeper.core.codec;
 
-import io.seatkeeper.core.state.ShardImage;
+import io.seatkeeper.core.state.ShardStateSnapshot;
 
 /** Images that no engine would give. */
 final class Images {
   private Images() {}
 
   /** The same state under a hash that is one higher. */
-  static ShardImage withAnotherHash(ShardImage image) {
+  static ShardStateSnapshot withAnotherHash(ShardStateSnapshot image) {
     return with(image, image.behaviourVersion(), image.stateHash() + 1);
   }
 
   /** The same state under another behaviour version. */
-  static ShardImage withBehaviour(ShardImage image, int version) {
+  static ShardStateSnapshot withBehaviour(ShardStateSnapshot image, int version) {
     return with(image, version, image.stateHash());
   }
 
-  private static ShardImage with(ShardImage image, int behaviourVersion, long stateHash) {
-    return new ShardImage(
+  private static ShardStateSnapshot with(
+      ShardStateSnapshot image, int behaviourVersion, long stateHash) {
+    return new ShardStateSnapshot(
         image.index(),
         image.position(),
         image.logMillis(),

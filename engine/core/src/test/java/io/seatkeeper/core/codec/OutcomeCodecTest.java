@@ -53,7 +53,7 @@ class OutcomeCodecTest {
                 (kind, sample) -> {
                   byte[] bytes = OutcomeCodec.encode(sample.apply(random));
                   OutcomeMessage parsed =
-                      Wire.read("", 1, OutcomeMessage.parser(), bytes, 0, bytes.length);
+                      ProtobufEnvelope.read("", 1, OutcomeMessage.parser(), bytes, 0, bytes.length);
                   for (byte[] newer : Damage.newer(bytes, parsed)) {
                     assertThatExceptionOfType(UnknownFormatException.class)
                         .as(kind.getSimpleName())

@@ -222,7 +222,7 @@ class SnapshotCodecTest {
   @Test
   void shouldRefuseKeysOfNoWorkspace() throws IOException {
     List<byte[]> frames = new ArrayList<>();
-    try (Frames.Output out = new Frames.Output(frames::add)) {
+    try (SnapshotFraming.Output out = new SnapshotFraming.Output(frames::add)) {
       SnapshotPartMessage.newBuilder()
           .setHead(SnapshotHeadMessage.getDefaultInstance())
           .build()

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.seatkeeper.core.Golden;
 import io.seatkeeper.core.chart.Category;
 import io.seatkeeper.core.chart.Decoration;
+import io.seatkeeper.core.chart.IndexPreservingVenueRevision;
 import io.seatkeeper.core.chart.ObjectKind;
 import io.seatkeeper.core.chart.Outline;
-import io.seatkeeper.core.chart.RenewedVenue;
 import io.seatkeeper.core.chart.Section;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.chart.VenueBuilder;
@@ -184,7 +184,9 @@ class VenueCodecTest {
         VenueCodecTest.class,
         100,
         random -> {
-          Venue renewed = RenewedVenue.of(RenewedVenue.of(venue(random), house(8)), house(5));
+          Venue renewed =
+              IndexPreservingVenueRevision.of(
+                  IndexPreservingVenueRevision.of(venue(random), house(8)), house(5));
 
           Venue read = VenueCodec.decode(VenueCodec.encode(renewed));
 
@@ -199,7 +201,7 @@ class VenueCodecTest {
 
   @Test
   void shouldRefuseAnOrderOfTheDrawingThatCannotBe() {
-    VenueMessage message = VenueWriter.write(RenewedVenue.of(house(4), house(4)));
+    VenueMessage message = VenueWriter.write(IndexPreservingVenueRevision.of(house(4), house(4)));
     byte[] twice = message.toBuilder().setSpotSteps(1, -1).build().toByteArray();
     byte[] missing = message.toBuilder().clearSpotSteps().addSpotSteps(0).build().toByteArray();
     byte[] longRun = message.toBuilder().setRunLengths(0, 5).build().toByteArray();

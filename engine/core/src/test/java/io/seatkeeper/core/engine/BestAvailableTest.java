@@ -2,9 +2,9 @@ package io.seatkeeper.core.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.core.chart.BestAvailableSeatIndex;
 import io.seatkeeper.core.chart.Category;
 import io.seatkeeper.core.chart.ObjectKind;
-import io.seatkeeper.core.chart.SeatIndex;
 import io.seatkeeper.core.chart.Section;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.chart.VenueBuilder;
@@ -129,18 +129,19 @@ class BestAvailableTest {
     House hall = new House(longRow);
     hall.closeAllBut(60, 61, 62, 63, 64, 65, 66, 67);
 
-    Selection chosen = BestAvailable.choose(new SeatIndex(longRow), hall, wish(8));
+    Selection chosen = BestAvailable.choose(new BestAvailableSeatIndex(longRow), hall, wish(8));
 
     assertThat(chosen).isEqualTo(Selection.of(0, 60, 61, 62, 63, 64, 65, 66, 67));
   }
 
   private @Nullable Selection choose(HoldBestAvailable wish) {
-    return BestAvailable.choose(new SeatIndex(venue), house, wish);
+    return BestAvailable.choose(new BestAvailableSeatIndex(venue), house, wish);
   }
 
   /** Chooses in the same venue, in which some seats are for companions. */
   private @Nullable Selection chooseWithCompanions(HoldBestAvailable wish, Integer... companions) {
-    return BestAvailable.choose(new SeatIndex(venue(List.of(companions))), house, wish);
+    return BestAvailable.choose(
+        new BestAvailableSeatIndex(venue(List.of(companions))), house, wish);
   }
 
   private static HoldBestAvailable wish(int count, String... categories) {

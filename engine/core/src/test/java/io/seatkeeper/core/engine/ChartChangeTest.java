@@ -12,7 +12,7 @@ import static io.seatkeeper.core.engine.EngineFixture.status;
 import static io.seatkeeper.core.engine.EngineFixture.update;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.core.chart.RenewedVenue;
+import io.seatkeeper.core.chart.IndexPreservingVenueRevision;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.command.Command.ChangeChart;
@@ -29,7 +29,7 @@ import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome.ChartChanged;
 import io.seatkeeper.core.outcome.Outcome.ObjectsHeld;
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.core.state.PlaceCounts;
+import io.seatkeeper.core.state.InventoryCounts;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -47,7 +47,8 @@ class ChartChangeTest {
 
   /** Stores what the API makes of a drawing; the house itself is version 1. */
   private void draw(NewerHouse drawing) {
-    house.storeChart("hall", RenewedVenue.of(house.view(event).venue(), drawing.venue()));
+    house.storeChart(
+        "hall", IndexPreservingVenueRevision.of(house.view(event).venue(), drawing.venue()));
   }
 
   private void change(int version) {
@@ -73,11 +74,11 @@ class ChartChangeTest {
     assertThat(house.view(event).token(0)).isEqualTo(1);
     assertThat(house.view(event).order(1)).isEqualTo("order");
     assertThat(house.view(event).areaHeld(AREA)).isEqualTo(4);
-    assertThat(house.view(event).counts()).isEqualTo(new PlaceCounts(27, 6, 1, 0, 0));
+    assertThat(house.view(event).counts()).isEqualTo(new InventoryCounts(27, 6, 1, 0, 0));
     house.done(house.hold(3, event, NEW_SEAT));
     house.done(house.holdArea(4, event, 16));
     house.pass(EngineFixture.HOLD_MILLIS);
-    assertThat(house.view(event).counts()).isEqualTo(new PlaceCounts(33, 0, 1, 0, 0));
+    assertThat(house.view(event).counts()).isEqualTo(new InventoryCounts(33, 0, 1, 0, 0));
   }
 
   @Test
@@ -182,7 +183,7 @@ class ChartChangeTest {
 
     change(2);
 
-    assertThat(house.view(event).counts()).isEqualTo(new PlaceCounts(7, 0, 0, 0, 0));
+    assertThat(house.view(event).counts()).isEqualTo(new InventoryCounts(7, 0, 0, 0, 0));
     assertThat(house.view(event).freeToAll()).isEqualTo(7);
     assertThat(house.view(event).stateByte(0)).isEqualTo((byte) 0x40);
     assertThat(house.refused(house.hold(1, event, 0), Rejection.OBJECT_UNKNOWN)).isEqualTo("0");
@@ -190,7 +191,7 @@ class ChartChangeTest {
     house.refused(update(event, block(1, "cameras")), Rejection.OBJECT_UNKNOWN);
 
     change(1);
-    assertThat(house.view(event).counts()).isEqualTo(new PlaceCounts(23, 0, 0, 0, 0));
+    assertThat(house.view(event).counts()).isEqualTo(new InventoryCounts(23, 0, 0, 0, 0));
     house.done(house.holdArea(1, event, 10));
   }
 
@@ -224,7 +225,8 @@ class ChartChangeTest {
   void shouldNeedABehaviourThatKnowsIt() {
     EngineFixture old = new EngineFixture();
     int show = old.event("show");
-    Venue renewed = RenewedVenue.of(EngineFixture.house(), new NewerHouse().venue());
+    Venue renewed =
+        IndexPreservingVenueRevision.of(EngineFixture.house(), new NewerHouse().venue());
     StoreChartChunk chart = EngineFixture.chart("hall", renewed);
 
     old.refused(new ChangeChart(show, 1), Rejection.BEHAVIOUR_TOO_OLD);

@@ -19,8 +19,8 @@ import io.seatkeeper.core.outcome.Outcome.EventUpdated;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventView;
-import io.seatkeeper.core.state.ShardImage;
 import io.seatkeeper.core.state.ShardState;
+import io.seatkeeper.core.state.ShardStateSnapshot;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -176,7 +176,7 @@ class EventTest {
 
   @Test
   void shouldRefuseAnEventWhenEveryNumberWasUsed() {
-    ShardImage last = withNextEvent(house.engine.image(), Integer.MAX_VALUE - 1, 0);
+    ShardStateSnapshot last = withNextEvent(house.engine.image(), Integer.MAX_VALUE - 1, 0);
     long hash = ShardState.restore(last).computeStateHash();
     EngineFixture old =
         new EngineFixture(SeatEngine.fromImage(withNextEvent(last, Integer.MAX_VALUE - 1, hash)));
@@ -188,8 +188,9 @@ class EventTest {
     assertThat(refused.outcome()).isEqualTo(new Refused(Rejection.TOO_MUCH_STATE, "events"));
   }
 
-  private static ShardImage withNextEvent(ShardImage image, int nextEvent, long hash) {
-    return new ShardImage(
+  private static ShardStateSnapshot withNextEvent(
+      ShardStateSnapshot image, int nextEvent, long hash) {
+    return new ShardStateSnapshot(
         image.index(),
         image.position(),
         image.logMillis(),

@@ -26,8 +26,8 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.snapshot.SnapshotCodec;
 import io.seatkeeper.core.state.ImageVariants;
 import io.seatkeeper.core.state.QueueDraw;
-import io.seatkeeper.core.state.ShardImage;
 import io.seatkeeper.core.state.ShardState;
+import io.seatkeeper.core.state.ShardStateSnapshot;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -302,7 +302,7 @@ class FairRoomTest {
   @Test
   void shouldSeeEverythingOfDrawsInTheStateHash() {
     drawTwice();
-    ShardImage image = house.engine.image();
+    ShardStateSnapshot image = house.engine.image();
 
     assertThat(ImageVariants.of(image))
         .filteredOn(variant -> variant.place().matches(".*room\\.(draws|plan).*"))

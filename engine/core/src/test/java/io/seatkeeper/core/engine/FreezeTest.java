@@ -21,7 +21,7 @@ import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.GroupFrozen;
 import io.seatkeeper.core.outcome.Outcome.GroupUnfrozen;
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.core.state.GroupView;
+import io.seatkeeper.core.state.PlacementGroupView;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -61,7 +61,7 @@ class FreezeTest {
     here.done(here.hold(2, other, 3));
     here.done(create("seasons.second"));
     assertThat(here.engine.view().group(GROUP))
-        .isEqualTo(new GroupView(GROUP, 2, GroupState.FROZEN, "there"));
+        .isEqualTo(new PlacementGroupView(GROUP, 2, GroupState.FROZEN, "there"));
     assertThat(here.engine.view().groups()).hasSize(1);
   }
 
@@ -89,7 +89,7 @@ class FreezeTest {
     assertThat(here.pass(9)).isEmpty();
     assertThat(EngineFixture.objects(here.pass(1))).containsExactly(0, EngineFixture.AREA);
     assertThat(here.engine.view().group(GROUP))
-        .isEqualTo(new GroupView(GROUP, 1, GroupState.ACTIVE, null));
+        .isEqualTo(new PlacementGroupView(GROUP, 1, GroupState.ACTIVE, null));
   }
 
   @Test

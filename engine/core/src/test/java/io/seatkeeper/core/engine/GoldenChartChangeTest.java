@@ -3,7 +3,7 @@ package io.seatkeeper.core.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.Golden;
-import io.seatkeeper.core.chart.RenewedVenue;
+import io.seatkeeper.core.chart.IndexPreservingVenueRevision;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.command.Command.ChangeChart;
 import io.seatkeeper.core.command.Command.SwitchBehaviour;
@@ -32,7 +32,8 @@ class GoldenChartChangeTest {
   private final EngineFixture house = shards.here;
   private final int event = house.event("season.first");
   private final Venue renewed =
-      RenewedVenue.of(EngineFixture.house(), new NewerHouse().withRowA(7).withoutBooth().venue());
+      IndexPreservingVenueRevision.of(
+          EngineFixture.house(), new NewerHouse().withRowA(7).withoutBooth().venue());
 
   GoldenChartChangeTest() {
     house.done(new SwitchBehaviour(VersionedFeature.RECHARTING.since()));

@@ -12,7 +12,7 @@ import io.seatkeeper.core.command.OrderCommand.NewPlace;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
 import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.snapshot.SnapshotCodec;
-import io.seatkeeper.core.state.MoneyView;
+import io.seatkeeper.core.state.EventRevenueView;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -47,7 +47,8 @@ class GoldenCorrectionTest {
         SnapshotCodec.restore(() -> frames.hasNext() ? HEX.parseHex(frames.next()) : null);
 
     assertThat(restored.view().stateHash()).isEqualTo(house.engine.view().stateHash());
-    assertThat(restored.view().money(event)).isEqualTo(new MoneyView(0, 0, 12_000, 0, 0, 500, 250));
+    assertThat(restored.view().money(event))
+        .isEqualTo(new EventRevenueView(0, 0, 12_000, 0, 0, 500, 250));
     restored.verify();
   }
 }

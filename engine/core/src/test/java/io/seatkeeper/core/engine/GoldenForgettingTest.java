@@ -10,7 +10,7 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.outcome.ApplyResult;
-import io.seatkeeper.core.snapshot.GroupExport;
+import io.seatkeeper.core.snapshot.PlacementGroupExport;
 import io.seatkeeper.core.snapshot.SnapshotCodec;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -90,6 +90,7 @@ class GoldenForgettingTest {
   }
 
   private static String group(SeatEngine engine) {
-    return HEX.formatHex(Objects.requireNonNull(GroupExport.capture(engine, "season", 2)).bytes());
+    return HEX.formatHex(
+        Objects.requireNonNull(PlacementGroupExport.capture(engine, "season", 2)).bytes());
   }
 }

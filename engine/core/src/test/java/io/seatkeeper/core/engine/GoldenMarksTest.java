@@ -15,7 +15,7 @@ import io.seatkeeper.core.command.OrderCommand.ProlongOrder;
 import io.seatkeeper.core.command.OrderCommand.RecordRefundFailure;
 import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.snapshot.SnapshotCodec;
-import io.seatkeeper.core.state.CodeUse;
+import io.seatkeeper.core.state.PromoCodeUsage;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -57,7 +57,7 @@ class GoldenMarksTest {
     assertThat(restored.view().orders(event)).isEqualTo(house.engine.view().orders(event));
     assertThat(restored.view().event(event)).isNotNull();
     assertThat(restored.view().events().getFirst().codesUsed())
-        .containsExactly(new CodeUse("friends", 1, 500));
+        .containsExactly(new PromoCodeUsage("friends", 1, 500));
     restored.verify();
   }
 }

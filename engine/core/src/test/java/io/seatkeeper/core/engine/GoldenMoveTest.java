@@ -10,7 +10,7 @@ import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.ApplyResult;
-import io.seatkeeper.core.snapshot.GroupExport;
+import io.seatkeeper.core.snapshot.PlacementGroupExport;
 import io.seatkeeper.core.snapshot.SnapshotCodec;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -71,7 +71,8 @@ class GoldenMoveTest {
     step(1, ++index, now + 7, new Command.PlaceGroup("season", "s1"));
     step(1, ++index, now + 8, new Command.BeginMove("season", "s2"));
     step(1, ++index, now + 9, new Command.FreezeGroup("season", 2, "s2"));
-    GroupExport export = Objects.requireNonNull(GroupExport.capture(shards[0], "season", 2));
+    PlacementGroupExport export =
+        Objects.requireNonNull(PlacementGroupExport.capture(shards[0], "season", 2));
     List<Bytes> pieces = export.pieces();
     step(
         2,
@@ -97,7 +98,8 @@ class GoldenMoveTest {
     SeatEngine restored =
         SnapshotCodec.restore(() -> frames.hasNext() ? HEX.parseHex(frames.next()) : null);
     restored.verify();
-    GroupExport again = Objects.requireNonNull(GroupExport.capture(restored, "season", 2));
+    PlacementGroupExport again =
+        Objects.requireNonNull(PlacementGroupExport.capture(restored, "season", 2));
     assertThat(HEX.formatHex(again.bytes())).isEqualTo(exported.getFirst());
   }
 
@@ -124,8 +126,9 @@ class GoldenMoveTest {
                 .collect(Collectors.joining(",", "[", "]")),
             Golden.printable(request.command())));
     if (request.command() instanceof Command.FreezeGroup freeze) {
-      GroupExport export =
-          Objects.requireNonNull(GroupExport.capture(engine, freeze.group(), freeze.epoch()));
+      PlacementGroupExport export =
+          Objects.requireNonNull(
+              PlacementGroupExport.capture(engine, freeze.group(), freeze.epoch()));
       exported = List.of(HEX.formatHex(export.bytes()));
       snapshot = new ArrayList<>();
       SnapshotCodec.capture(engine).frames(frame -> snapshot.add(HEX.formatHex(frame)));

@@ -23,7 +23,7 @@ import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.command.SettingsChange;
 import io.seatkeeper.core.command.TokenLease;
 import io.seatkeeper.core.outcome.ApplyResult;
-import io.seatkeeper.core.snapshot.GroupExport;
+import io.seatkeeper.core.snapshot.PlacementGroupExport;
 import io.seatkeeper.core.snapshot.SnapshotCodec;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -197,8 +197,9 @@ class GoldenOrdersTest {
                 .collect(Collectors.joining(",", "[", "]")),
             Golden.printable(request.command())));
     if (request.command() instanceof Command.FreezeGroup freeze) {
-      GroupExport export =
-          Objects.requireNonNull(GroupExport.capture(engine, freeze.group(), freeze.epoch()));
+      PlacementGroupExport export =
+          Objects.requireNonNull(
+              PlacementGroupExport.capture(engine, freeze.group(), freeze.epoch()));
       exported = List.of(HEX.formatHex(export.bytes()));
       snapshot = new ArrayList<>();
       SnapshotCodec.capture(engine).frames(frame -> snapshot.add(HEX.formatHex(frame)));
@@ -213,7 +214,8 @@ class GoldenOrdersTest {
     SeatEngine restored =
         SnapshotCodec.restore(() -> frames.hasNext() ? HEX.parseHex(frames.next()) : null);
     restored.verify();
-    GroupExport again = Objects.requireNonNull(GroupExport.capture(restored, "season", 2));
+    PlacementGroupExport again =
+        Objects.requireNonNull(PlacementGroupExport.capture(restored, "season", 2));
     assertThat(HEX.formatHex(again.bytes())).isEqualTo(exported.getFirst());
   }
 }

@@ -14,8 +14,8 @@ import io.seatkeeper.core.snapshot.SnapshotCodec;
 import io.seatkeeper.core.state.ImageVariants;
 import io.seatkeeper.core.state.ImageVariants.Variant;
 import io.seatkeeper.core.state.InvariantBrokenException;
-import io.seatkeeper.core.state.ShardImage;
 import io.seatkeeper.core.state.ShardState;
+import io.seatkeeper.core.state.ShardStateSnapshot;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -66,7 +66,7 @@ class GoldenRoomTest {
   @Test
   void shouldSeeEverythingOfARoomInTheStateHash() {
     letSomebodyIn();
-    ShardImage image = house.engine.image();
+    ShardStateSnapshot image = house.engine.image();
     List<String> unseen = new ArrayList<>();
     int looked = 0;
 
@@ -83,7 +83,7 @@ class GoldenRoomTest {
     assertThat(looked).isGreaterThan(25);
   }
 
-  private static long hashOf(ShardImage image) {
+  private static long hashOf(ShardStateSnapshot image) {
     try {
       return ShardState.restore(image).computeStateHash();
     } catch (InvariantBrokenException noSuchState) {

@@ -11,7 +11,7 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Outcome.GroupActivated;
-import io.seatkeeper.core.snapshot.GroupExport;
+import io.seatkeeper.core.snapshot.PlacementGroupExport;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -41,7 +41,7 @@ final class MoveFixture {
   }
 
   static byte[] export(EngineFixture shard, long epoch) {
-    return Objects.requireNonNull(GroupExport.capture(shard.engine, GROUP, epoch)).bytes();
+    return Objects.requireNonNull(PlacementGroupExport.capture(shard.engine, GROUP, epoch)).bytes();
   }
 
   /** The whole group in one piece. */

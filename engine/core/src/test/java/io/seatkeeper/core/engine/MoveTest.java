@@ -6,7 +6,7 @@ import static io.seatkeeper.core.engine.EngineFixture.bookFree;
 import static io.seatkeeper.core.engine.MoveFixture.GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.core.codec.ExportedGroup;
+import io.seatkeeper.core.codec.PlacementGroupExportDecoder;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.ActivateGroupChunk;
 import io.seatkeeper.core.command.Command.ConfigureShard;
@@ -32,10 +32,10 @@ import io.seatkeeper.core.outcome.Outcome.GroupChunkStored;
 import io.seatkeeper.core.outcome.Outcome.GroupForgotten;
 import io.seatkeeper.core.outcome.Outcome.ObjectsHeld;
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.core.snapshot.GroupExport;
+import io.seatkeeper.core.snapshot.PlacementGroupExport;
 import io.seatkeeper.core.state.Corruption;
 import io.seatkeeper.core.state.EventView.AreaShareView;
-import io.seatkeeper.core.state.GroupView;
+import io.seatkeeper.core.state.PlacementGroupView;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -74,7 +74,7 @@ class MoveTest {
     there.refused(
         bookFree("order-2", "bea", Selection.of(event, 2)), Rejection.PURCHASE_LIMIT_EXCEEDED);
     assertThat(there.engine.view().group(GROUP))
-        .isEqualTo(new GroupView(GROUP, 2, GroupState.ACTIVE, null));
+        .isEqualTo(new PlacementGroupView(GROUP, 2, GroupState.ACTIVE, null));
   }
 
   @Test
@@ -88,7 +88,7 @@ class MoveTest {
     there.done(MoveFixture.whole(3, shards.export(3)));
 
     assertThat(there.engine.view().group(GROUP))
-        .isEqualTo(new GroupView(GROUP, 3, GroupState.ACTIVE, null));
+        .isEqualTo(new PlacementGroupView(GROUP, 3, GroupState.ACTIVE, null));
   }
 
   @Test
@@ -122,7 +122,7 @@ class MoveTest {
             new EventChanged(event, version + 1, EventFact.MOVED_AWAY, "season.first"));
     assertThat(here.engine.view().eventCount()).isZero();
     assertThat(here.engine.view().group(GROUP))
-        .isEqualTo(new GroupView(GROUP, 2, GroupState.MOVED, "there"));
+        .isEqualTo(new PlacementGroupView(GROUP, 2, GroupState.MOVED, "there"));
     List<Command> commands =
         List.of(
             here.hold(2, event, 3),
@@ -388,9 +388,9 @@ class MoveTest {
     assertThat(MoveFixture.export(restored, 2)).isEqualTo(bytes);
     here.pass(10_000);
     assertThat(shards.export(2)).as("while time stands still").isEqualTo(bytes);
-    assertThat(ExportedGroup.read(bytes).charts()).hasSize(1);
-    assertThat(GroupExport.capture(here.engine, GROUP, 3)).isNull();
-    assertThat(GroupExport.capture(here.engine, "gala", 2)).isNull();
+    assertThat(PlacementGroupExportDecoder.read(bytes).charts()).hasSize(1);
+    assertThat(PlacementGroupExport.capture(here.engine, GROUP, 3)).isNull();
+    assertThat(PlacementGroupExport.capture(here.engine, "gala", 2)).isNull();
   }
 
   @Test

@@ -13,8 +13,8 @@ import io.seatkeeper.core.snapshot.SnapshotCodec;
 import io.seatkeeper.core.state.ImageVariants;
 import io.seatkeeper.core.state.ImageVariants.Variant;
 import io.seatkeeper.core.state.InvariantBrokenException;
-import io.seatkeeper.core.state.ShardImage;
 import io.seatkeeper.core.state.ShardState;
+import io.seatkeeper.core.state.ShardStateSnapshot;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
@@ -32,7 +32,7 @@ class MovingStateHashTest {
 
   @Test
   void shouldChangeWithEveryValueOfTheState() {
-    ShardImage image = shard().engine.image();
+    ShardStateSnapshot image = shard().engine.image();
     List<String> unseen = new ArrayList<>();
     TreeSet<String> seen = new TreeSet<>();
 
@@ -108,7 +108,7 @@ class MovingStateHashTest {
     return here;
   }
 
-  private static boolean hasHash(ShardImage image, long hash) {
+  private static boolean hasHash(ShardStateSnapshot image, long hash) {
     try {
       return ShardState.restore(image).computeStateHash() == hash;
     } catch (InvariantBrokenException noSuchState) {

@@ -22,8 +22,8 @@ import io.seatkeeper.core.command.OrderItem;
 import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.core.state.CodeUse;
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.PromoCodeUsage;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -91,7 +91,8 @@ final class OrderCodeTest {
     assertThat(order.total()).isEqualTo(2 * 4650 + 200);
     assertThat(order.code()).isEqualTo("friends");
     assertThat(order.saved()).isEqualTo(1000);
-    assertThat(house.view(event).codesUsed()).containsExactly(new CodeUse("friends", 1, 1000));
+    assertThat(house.view(event).codesUsed())
+        .containsExactly(new PromoCodeUsage("friends", 1, 1000));
   }
 
   @Test
@@ -104,7 +105,8 @@ final class OrderCodeTest {
     house.done(new CorrectOrder(event, "o1", 0, List.of(seat(event, 0, "")), List.of(), 0, 0));
 
     assertThat(orders.order(event, "o1").saved()).isEqualTo(500);
-    assertThat(house.view(event).codesUsed()).containsExactly(new CodeUse("friends", 1, 500));
+    assertThat(house.view(event).codesUsed())
+        .containsExactly(new PromoCodeUsage("friends", 1, 500));
     house.engine.verify();
   }
 

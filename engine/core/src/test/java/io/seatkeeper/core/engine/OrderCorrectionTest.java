@@ -18,7 +18,7 @@ import io.seatkeeper.core.command.OrderItem;
 import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.core.state.MoneyView;
+import io.seatkeeper.core.state.EventRevenueView;
 import io.seatkeeper.core.state.OrderView;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,7 +86,7 @@ final class OrderCorrectionTest {
   private void assertMoney(long captured, long due, long refunded, long kept, long owed) {
     house.engine.verify();
     assertThat(house.engine.view().money(event))
-        .isEqualTo(new MoneyView(0, 0, captured, due, refunded, kept, owed));
+        .isEqualTo(new EventRevenueView(0, 0, captured, due, refunded, kept, owed));
     assertThat(order().refundDue()).isEqualTo(due);
     assertThat(order().owed()).isEqualTo(owed);
     assertThat(order().kept()).isEqualTo(kept);
@@ -236,8 +236,8 @@ final class OrderCorrectionTest {
 
     house.engine.verify();
     assertThat(house.engine.view().money(event))
-        .isEqualTo(new MoneyView(0, 0, 200, 2 * FRONT - 1000 - BACK, 0, 1000, 0));
-    assertThat(house.engine.view().money(second)).isEqualTo(new MoneyView(0, 0, BACK, 0, 0));
+        .isEqualTo(new EventRevenueView(0, 0, 200, 2 * FRONT - 1000 - BACK, 0, 1000, 0));
+    assertThat(house.engine.view().money(second)).isEqualTo(new EventRevenueView(0, 0, BACK, 0, 0));
     assertThat(orders.order(second, "o1").total()).isEqualTo(200 + 1000 + BACK);
   }
 

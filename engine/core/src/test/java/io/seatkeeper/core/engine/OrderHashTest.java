@@ -10,8 +10,8 @@ import io.seatkeeper.core.command.SaleSchedule.PresaleWindow;
 import io.seatkeeper.core.state.ImageVariants;
 import io.seatkeeper.core.state.ImageVariants.Variant;
 import io.seatkeeper.core.state.InvariantBrokenException;
-import io.seatkeeper.core.state.ShardImage;
 import io.seatkeeper.core.state.ShardState;
+import io.seatkeeper.core.state.ShardStateSnapshot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -36,7 +36,7 @@ class OrderHashTest {
     orders.openTwoSeats(event, "o2", 2, 2, 3);
     orders.house.done(confirm(event, "o2"));
     orders.house.done(new ExtendToken(1, orders.house.now + EngineFixture.HOLD_MILLIS + 40_000));
-    ShardImage image = orders.house.engine.image();
+    ShardStateSnapshot image = orders.house.engine.image();
     List<String> unseen = new ArrayList<>();
     int looked = 0;
 
@@ -53,7 +53,7 @@ class OrderHashTest {
     assertThat(looked).isGreaterThan(80);
   }
 
-  private static long hashOf(ShardImage image) {
+  private static long hashOf(ShardStateSnapshot image) {
     try {
       return ShardState.restore(image).computeStateHash();
     } catch (InvariantBrokenException noSuchState) {

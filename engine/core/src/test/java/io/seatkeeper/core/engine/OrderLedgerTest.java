@@ -20,7 +20,7 @@ import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.snapshot.SnapshotCodec;
-import io.seatkeeper.core.state.MoneyView;
+import io.seatkeeper.core.state.EventRevenueView;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -73,7 +73,8 @@ final class OrderLedgerTest {
 
     orders.assertState(event, "o1", OrderState.CAPTURED);
     assertThat(house.statusOf(event, 0)).isEqualTo("booked");
-    assertThat(house.engine.view().money(event)).isEqualTo(new MoneyView(0, 0, TOTAL, 0, TOTAL));
+    assertThat(house.engine.view().money(event))
+        .isEqualTo(new EventRevenueView(0, 0, TOTAL, 0, TOTAL));
     assertDue(0);
   }
 

@@ -17,8 +17,8 @@ import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome.OrderOpened;
 import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.EventRevenueView;
 import io.seatkeeper.core.state.EventView;
-import io.seatkeeper.core.state.MoneyView;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
@@ -51,7 +51,7 @@ class OrderMoveTest {
     long left = OrderFixture.PAY_MILLIS - 10_000;
     assertThat(there.order(event, "open").payByLogMillis()).isEqualTo(there.house.now + left);
     assertThat(there.house.engine.view().money(event))
-        .isEqualTo(new MoneyView(10_500, 0, 10_500, 0, 0));
+        .isEqualTo(new EventRevenueView(10_500, 0, 10_500, 0, 0));
     assertThat(here.house.engine.view().orderCount()).isZero();
     here.house.refused(cancel(event, "paid"), Rejection.GROUP_MOVED);
     there.house.pass(left - 1);

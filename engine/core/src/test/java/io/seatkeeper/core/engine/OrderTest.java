@@ -26,7 +26,7 @@ import io.seatkeeper.core.outcome.Outcome.OrderOpened;
 import io.seatkeeper.core.outcome.Outcome.OrderVoided;
 import io.seatkeeper.core.outcome.Outcome.PaymentRecorded;
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.core.state.MoneyView;
+import io.seatkeeper.core.state.EventRevenueView;
 import io.seatkeeper.core.state.OrderLine;
 import java.util.List;
 import java.util.Objects;
@@ -141,14 +141,16 @@ class OrderTest {
         .isEqualTo(new PaymentRecorded("o1", OrderState.REFUND_DUE));
     assertThat(house.engine.view().refundsDue(EngineFixture.WORKSPACE))
         .containsExactly(orders.order(event, "o1"));
-    assertThat(house.engine.view().money(event)).isEqualTo(new MoneyView(0, 0, 0, 10_500, 0));
+    assertThat(house.engine.view().money(event))
+        .isEqualTo(new EventRevenueView(0, 0, 0, 10_500, 0));
     house.refused(new DeleteEvent(event), Rejection.ORDERS_UNSETTLED);
     house.done(refunded(event, "o1"));
     house.done(refunded(event, "o1"));
 
     orders.assertState(event, "o1", OrderState.REFUNDED);
     assertThat(house.engine.view().refundsDue(EngineFixture.WORKSPACE)).isEmpty();
-    assertThat(house.engine.view().money(event)).isEqualTo(new MoneyView(0, 0, 0, 0, 10_500));
+    assertThat(house.engine.view().money(event))
+        .isEqualTo(new EventRevenueView(0, 0, 0, 0, 10_500));
     house.done(new DeleteEvent(event));
     assertThat(house.engine.view().orderCount()).isZero();
   }
@@ -255,6 +257,6 @@ class OrderTest {
     restored.house.done(paid(event, "o2"));
 
     assertThat(restored.house.engine.view().money(event))
-        .isEqualTo(new MoneyView(0, 10_500, 10_500, 0, 0));
+        .isEqualTo(new EventRevenueView(0, 10_500, 10_500, 0, 0));
   }
 }

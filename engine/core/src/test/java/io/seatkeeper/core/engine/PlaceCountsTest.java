@@ -14,7 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.ObjectUpdate.ChannelCapacity;
 import io.seatkeeper.core.command.Selection;
-import io.seatkeeper.core.state.PlaceCounts;
+import io.seatkeeper.core.state.InventoryCounts;
 import org.junit.jupiter.api.Test;
 
 /** An event's places counted by what can become of them: 13 objects and an area for ten. */
@@ -30,7 +30,7 @@ class PlaceCountsTest {
     house.done(status("broken", event, BOOTH));
     house.done(update(event, block(2, "camera"), forSale(3, false)));
 
-    assertThat(counts(house)).isEqualTo(new PlaceCounts(7 + 6, 2 + 4, 1, 2, 1));
+    assertThat(counts(house)).isEqualTo(new InventoryCounts(7 + 6, 2 + 4, 1, 2, 1));
   }
 
   @Test
@@ -38,14 +38,14 @@ class PlaceCountsTest {
     house.done(house.hold(1, event, 2));
     house.done(update(event, block(2, "camera")));
     house.done(update(event, forSale(2, false)));
-    assertThat(counts(house)).isEqualTo(new PlaceCounts(12 + 10, 1, 0, 0, 0));
+    assertThat(counts(house)).isEqualTo(new InventoryCounts(12 + 10, 1, 0, 0, 0));
 
     house.pass(EngineFixture.HOLD_MILLIS);
 
-    assertThat(counts(house)).isEqualTo(new PlaceCounts(12 + 10, 0, 0, 1, 0));
+    assertThat(counts(house)).isEqualTo(new InventoryCounts(12 + 10, 0, 0, 1, 0));
     house.done(update(event, block(2, "")));
     house.done(update(event, forSale(2, true)));
-    assertThat(counts(house)).isEqualTo(new PlaceCounts(13 + 10, 0, 0, 0, 0));
+    assertThat(counts(house)).isEqualTo(new InventoryCounts(13 + 10, 0, 0, 0, 0));
   }
 
   @Test
@@ -53,7 +53,7 @@ class PlaceCountsTest {
     house.done(house.holdArea(1, event, 4));
     house.done(update(event, forSale(AREA, false)));
 
-    assertThat(counts(house)).isEqualTo(new PlaceCounts(13, 4, 0, 6, 0));
+    assertThat(counts(house)).isEqualTo(new InventoryCounts(13, 4, 0, 6, 0));
   }
 
   @Test
@@ -63,9 +63,9 @@ class PlaceCountsTest {
 
     EngineFixture restored = house.restored();
 
-    assertThat(counts(restored)).isEqualTo(new PlaceCounts(11 + 10, 1, 0, 1, 0));
+    assertThat(counts(restored)).isEqualTo(new InventoryCounts(11 + 10, 1, 0, 1, 0));
     restored.done(update(event, block(2, "")));
-    assertThat(counts(restored)).isEqualTo(new PlaceCounts(12 + 10, 1, 0, 0, 0));
+    assertThat(counts(restored)).isEqualTo(new InventoryCounts(12 + 10, 1, 0, 0, 0));
   }
 
   @Test
@@ -84,7 +84,7 @@ class PlaceCountsTest {
     assertThat(house.view(event).freeToAll()).isEqualTo(8);
   }
 
-  private PlaceCounts counts(EngineFixture of) {
+  private InventoryCounts counts(EngineFixture of) {
     return of.view(event).counts();
   }
 }

@@ -11,7 +11,7 @@ import io.seatkeeper.core.outcome.Outcome.MoveAbandoned;
 import io.seatkeeper.core.outcome.Outcome.MoveBegun;
 import io.seatkeeper.core.outcome.Outcome.MoveFinished;
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.core.state.PlacementView;
+import io.seatkeeper.core.state.ShardPlacementView;
 import org.junit.jupiter.api.Test;
 
 /** Which shard has which group, as the catalogue keeps it. */
@@ -28,8 +28,8 @@ class PlacementTest {
 
     assertThat(main.engine.view().placements())
         .containsExactly(
-            new PlacementView("gala", "s2", 1, null, 0, 1),
-            new PlacementView("season", "s1", 1, null, 0, 1));
+            new ShardPlacementView("gala", "s2", 1, null, 0, 1),
+            new ShardPlacementView("season", "s1", 1, null, 0, 1));
     assertThat(main.engine.view().placement("opera")).isNull();
   }
 
@@ -41,7 +41,7 @@ class PlacementTest {
     assertThat(main.done(new BeginMove("season", "s2"))).isEqualTo(begun);
     assertThat(main.done(new BeginMove("season", "s2"))).isEqualTo(begun);
     assertThat(main.engine.view().placement("season"))
-        .isEqualTo(new PlacementView("season", "s1", 1, "s2", 2, 2));
+        .isEqualTo(new ShardPlacementView("season", "s1", 1, "s2", 2, 2));
     main.refused(new BeginMove("season", "s3"), Rejection.MOVE_UNDER_WAY);
     main.refused(new FinishMove("season", 1), Rejection.EPOCH_STALE);
     main.refused(new FinishMove("season", 3), Rejection.EPOCH_STALE);
@@ -64,7 +64,7 @@ class PlacementTest {
     assertThat(main.done(new AbandonMove("season", 2))).isEqualTo(abandoned);
     assertThat(main.done(new AbandonMove("season", 2))).isEqualTo(abandoned);
     assertThat(main.engine.view().placement("season"))
-        .isEqualTo(new PlacementView("season", "s1", 1, null, 0, 2));
+        .isEqualTo(new ShardPlacementView("season", "s1", 1, null, 0, 2));
     main.refused(new FinishMove("season", 2), Rejection.EPOCH_STALE);
     main.refused(new AbandonMove("season", 1), Rejection.MOVE_FINISHED);
 

@@ -20,9 +20,9 @@ import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.command.WaitingRoomSettings;
 import io.seatkeeper.core.outcome.Outcome.SlipsLogged;
 import io.seatkeeper.core.state.WaitingRoomView;
-import io.seatkeeper.core.waitingroom.DrawHashes;
 import io.seatkeeper.core.waitingroom.DrawSeedChain;
 import io.seatkeeper.core.waitingroom.MerkleTree;
+import io.seatkeeper.core.waitingroom.QueueDrawHasher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -33,7 +33,7 @@ final class RoomFixture {
       new WaitingRoomSettings(true, 60_000, 5000, 30_000, Bytes.copyOf(new byte[16]), 0, 100);
 
   final EngineFixture house;
-  private final DrawHashes hashes = new DrawHashes();
+  private final QueueDrawHasher hashes = new QueueDrawHasher();
 
   RoomFixture(EngineFixture house) {
     this(house, VersionedFeature.WAITING);

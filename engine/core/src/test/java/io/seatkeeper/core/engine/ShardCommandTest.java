@@ -10,7 +10,7 @@ import io.seatkeeper.core.outcome.Outcome.BehaviourSwitched;
 import io.seatkeeper.core.outcome.Outcome.CheckpointPassed;
 import io.seatkeeper.core.outcome.Outcome.ShardConfigured;
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.core.state.ShardImage;
+import io.seatkeeper.core.state.ShardStateSnapshot;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -89,11 +89,11 @@ class ShardCommandTest {
   @Test
   void shouldNotGoOnFromAStateWhoseBehaviourItDoesNotKnow() {
     house.engine.state().switchBehaviour(SeatEngine.NEWEST_BEHAVIOUR + 1);
-    ShardImage newer = house.engine.image();
+    ShardStateSnapshot newer = house.engine.image();
     house.engine.state().switchBehaviour(SeatEngine.OLDEST_BEHAVIOUR - 1);
-    ShardImage older = house.engine.image();
+    ShardStateSnapshot older = house.engine.image();
 
-    for (ShardImage unknown : List.of(newer, older)) {
+    for (ShardStateSnapshot unknown : List.of(newer, older)) {
       assertThatExceptionOfType(StateDivergedException.class)
           .isThrownBy(() -> SeatEngine.fromImage(unknown))
           .withMessageContaining("behaviour version " + unknown.behaviourVersion());

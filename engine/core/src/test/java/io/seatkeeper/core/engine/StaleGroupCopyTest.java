@@ -11,7 +11,7 @@ import io.seatkeeper.core.command.Command.UnfreezeGroup;
 import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.core.state.GroupView;
+import io.seatkeeper.core.state.PlacementGroupView;
 import org.junit.jupiter.api.Test;
 
 /** A move back is aborted while its target still has the frozen copy from the move before. */
@@ -28,7 +28,7 @@ class StaleGroupCopyTest {
     here.refused(new UnfreezeGroup(GROUP, 3), Rejection.MOVE_UNDER_WAY);
 
     assertThat(here.engine.view().group(GROUP))
-        .isEqualTo(new GroupView(GROUP, 2, GroupState.FROZEN, "there"));
+        .isEqualTo(new PlacementGroupView(GROUP, 2, GroupState.FROZEN, "there"));
     here.refused(bookFree("order-2", "", Selection.of(event, 0)), Rejection.GROUP_FROZEN);
   }
 
@@ -52,7 +52,7 @@ class StaleGroupCopyTest {
     here.done(new UnfreezeGroup(GROUP, 3));
 
     assertThat(here.engine.view().group(GROUP))
-        .isEqualTo(new GroupView(GROUP, 1, GroupState.ACTIVE, null));
+        .isEqualTo(new PlacementGroupView(GROUP, 1, GroupState.ACTIVE, null));
   }
 
   private void moveAwayAndBeginToMoveBack(int version) {

@@ -11,13 +11,13 @@ import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.outcome.Outcome.Done;
 import io.seatkeeper.core.state.Corruption;
-import io.seatkeeper.core.state.EventImage;
 import io.seatkeeper.core.state.EventState;
+import io.seatkeeper.core.state.EventStateSnapshot;
 import io.seatkeeper.core.state.ImageVariants;
 import io.seatkeeper.core.state.ImageVariants.Variant;
 import io.seatkeeper.core.state.InvariantBrokenException;
-import io.seatkeeper.core.state.ShardImage;
 import io.seatkeeper.core.state.ShardState;
+import io.seatkeeper.core.state.ShardStateSnapshot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -69,7 +69,7 @@ class StateHashTest {
 
   @Test
   void shouldChangeWithEveryValueOfTheState() {
-    ShardImage image = sale().image();
+    ShardStateSnapshot image = sale().image();
     List<Variant> variants = ImageVariants.of(image);
     List<String> unseen = new ArrayList<>();
 
@@ -229,7 +229,7 @@ class StateHashTest {
     return engine;
   }
 
-  private static @Nullable Long hashOf(ShardImage image) {
+  private static @Nullable Long hashOf(ShardStateSnapshot image) {
     try {
       return ShardState.restore(image).computeStateHash();
     } catch (InvariantBrokenException noSuchState) {
@@ -238,12 +238,12 @@ class StateHashTest {
   }
 
   /** Whether a place is a number that no order or buyer has: nothing refers to it. */
-  private static boolean isUnused(String place, ShardImage image) {
+  private static boolean isUnused(String place, ShardStateSnapshot image) {
     Matcher matcher = NUMBERED.matcher(place);
     if (!matcher.matches()) {
       return false;
     }
-    EventImage event = image.events().get(Integer.parseInt(matcher.group(1)));
+    EventStateSnapshot event = image.events().get(Integer.parseInt(matcher.group(1)));
     String[] names = matcher.group(2).equals("order") ? event.orders() : event.buyers();
     return names[Integer.parseInt(matcher.group(3))].isEmpty();
   }

@@ -14,7 +14,7 @@ import io.seatkeeper.core.command.OrderCommand.RecordPayment;
 import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.core.state.MoneyView;
+import io.seatkeeper.core.state.EventRevenueView;
 import io.seatkeeper.core.state.OrderView;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -51,7 +51,7 @@ final class UnpaidCorrectionTest {
   private void assertMoney(long authorised, long captured, long due, long owed) {
     house.engine.verify();
     assertThat(house.engine.view().money(event))
-        .isEqualTo(new MoneyView(0, authorised, captured, due, 0, 0, owed));
+        .isEqualTo(new EventRevenueView(0, authorised, captured, due, 0, 0, owed));
     assertThat(List.of(order().refundDue(), order().owed())).containsExactly(due, owed);
     assertThat(house.restored().engine.view().stateHash())
         .isEqualTo(house.engine.view().stateHash());

@@ -14,10 +14,10 @@ class AreaSumsTest {
     AreaState sound = new AreaState(new StateHash(), 0, orders, buyers, 5, 10);
     sound.hold(0, 1, 3);
     sound.book(0, orders.add("o", 2), buyers.add("b", 2), 2);
-    AreaImage image = sound.image();
+    StandingAreaSnapshot image = sound.image();
     AreaState spoilt = new AreaState(new StateHash(), 0, orders, buyers, 5, 10);
     spoilt.restore(
-        new AreaImage(
+        new StandingAreaSnapshot(
             image.channels(),
             new int[] {capacity},
             new int[] {held},

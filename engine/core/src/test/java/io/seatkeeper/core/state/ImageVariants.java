@@ -33,10 +33,10 @@ public final class ImageVariants {
    *
    * @param place the components on the way, such as {@code events[0].version}
    */
-  public record Variant(String place, ShardImage image) {}
+  public record Variant(String place, ShardStateSnapshot image) {}
 
   /** All of them. */
-  public static List<Variant> of(ShardImage image) {
+  public static List<Variant> of(ShardStateSnapshot image) {
     ImageVariants all = new ImageVariants();
     all.walk("", image, changed -> changed);
     return List.copyOf(all.variants);
@@ -48,7 +48,7 @@ public final class ImageVariants {
     }
     if (value instanceof Selection selection) {
       walk(place, selection, rebuild);
-    } else if (value instanceof RequestsImage image) {
+    } else if (value instanceof IdempotencyCacheSnapshot image) {
       List<CachedOutcome> requests = new ArrayList<>();
       image.forEach(requests::add);
       walk(place, requests, to -> rebuild.apply(requests((List<?>) to)));
@@ -70,7 +70,7 @@ public final class ImageVariants {
             to -> rebuild.apply(withElement(value, changed, to)));
       }
     } else {
-      variants.add(new Variant(place, (ShardImage) rebuild.apply(another(value))));
+      variants.add(new Variant(place, (ShardStateSnapshot) rebuild.apply(another(value))));
     }
   }
 
@@ -82,7 +82,7 @@ public final class ImageVariants {
       for (int bit = 0; bit < bits && !(owner && cells[at] == 0); bit++) {
         Object changed = withElement(cells, at, cells[at] ^ (1L << bit));
         String name = place + "[" + at + "] bit " + bit;
-        variants.add(new Variant(name, (ShardImage) rebuild.apply(changed)));
+        variants.add(new Variant(name, (ShardStateSnapshot) rebuild.apply(changed)));
       }
     }
   }
@@ -119,8 +119,8 @@ public final class ImageVariants {
         to -> rebuild.apply(Selection.withQuantities(event, objects, (int[]) to)));
   }
 
-  private static RequestsImage requests(List<?> requests) {
-    RequestsImage image = new RequestsImage();
+  private static IdempotencyCacheSnapshot requests(List<?> requests) {
+    IdempotencyCacheSnapshot image = new IdempotencyCacheSnapshot();
     requests.forEach(request -> image.add((CachedOutcome) request));
     return image;
   }

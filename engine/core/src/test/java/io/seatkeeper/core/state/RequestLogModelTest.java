@@ -64,7 +64,7 @@ class RequestLogModelTest {
   @MethodSource("seeds")
   void shouldKnowWhatAPlainListKnowsOfMany(long seed) {
     Random random = new Random(seed);
-    int many = 3 * RequestChunk.FULL;
+    int many = 3 * IdempotencyEntryChunk.FULL;
     for (int count = 0; count < many; count++) {
       remember(random);
     }
@@ -103,7 +103,7 @@ class RequestLogModelTest {
 
   /** A snapshot tells the order, and not what came with a group. */
   private void goOnFromASnapshot() {
-    RequestsImage read = new RequestsImage();
+    IdempotencyCacheSnapshot read = new IdempotencyCacheSnapshot();
     cache.image().forEach(read::add);
     hash = new StateHash();
     cache = new OutcomeCache(hash);
@@ -133,7 +133,7 @@ class RequestLogModelTest {
         others.add(cachedOutcome);
       }
     }
-    RequestsImage told = other.about("east", otherNow);
+    IdempotencyCacheSnapshot told = other.about("east", otherNow);
     assertThat(told.size()).isEqualTo(others.size());
     assertThat(cache.firmAmong(told)).isEqualTo(firm);
 
@@ -173,7 +173,7 @@ class RequestLogModelTest {
     assertThat(cache.firmSize())
         .isEqualTo((int) model.stream().filter(cachedOutcome -> !cachedOutcome.light()).count());
     assertThat(hash.value()).as("the hash that is carried along").isEqualTo(cache.terms());
-    RequestsImage image = cache.image();
+    IdempotencyCacheSnapshot image = cache.image();
     List<CachedOutcome> firmFirst = new ArrayList<>(model);
     firmFirst.sort(Comparator.comparing(CachedOutcome::light));
     assertThat(requests(image)).isEqualTo(firmFirst);
@@ -200,7 +200,7 @@ class RequestLogModelTest {
     assertThat(requests(image)).as("an image of which another log goes on").isEqualTo(firmFirst);
   }
 
-  private static List<CachedOutcome> requests(RequestsImage image) {
+  private static List<CachedOutcome> requests(IdempotencyCacheSnapshot image) {
     List<CachedOutcome> requests = new ArrayList<>();
     image.forEach(requests::add);
     return requests;

@@ -11,6 +11,6 @@ public final class StateOffences {
 
   /** Hands a reader what can be changed. */
   public interface LeakyView {
-    ObjectTable objects();
+    EventInventoryTable objects();
   }
 }

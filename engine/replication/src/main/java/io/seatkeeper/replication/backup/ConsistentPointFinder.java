@@ -1,9 +1,9 @@
 package io.seatkeeper.replication.backup;
 
-import io.seatkeeper.core.state.PlacementView;
+import io.seatkeeper.core.state.ShardPlacementView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.state.OfflineState;
-import io.seatkeeper.replication.state.SeatState;
+import io.seatkeeper.replication.state.SeatEngineStateMachine;
 import io.seatkeeper.replication.storage.DataDirectory;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -57,7 +57,7 @@ final class ConsistentPointFinder {
     BackedUpLog catalogue = Objects.requireNonNull(point.copies().get(DataDirectory.MAIN));
     List<Move> moves = new ArrayList<>();
     long[] since = {0};
-    try (OfflineState offlineState = catalogue.replay(SeatState.FACTORY, null)) {
+    try (OfflineState offlineState = catalogue.replay(SeatEngineStateMachine.FACTORY, null)) {
       catalogue.each(
           entry -> {
             offlineState.apply(entry.place(), entry.bytes());
@@ -83,7 +83,7 @@ final class ConsistentPointFinder {
 
   private static boolean isMoving(OfflineState offlineState) {
     return offlineState.read(ShardView::placements).stream()
-        .map(PlacementView::movingTo)
+        .map(ShardPlacementView::movingTo)
         .anyMatch(Objects::nonNull);
   }
 }

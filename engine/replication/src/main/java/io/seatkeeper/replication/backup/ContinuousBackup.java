@@ -143,7 +143,7 @@ public final class ContinuousBackup implements AutoCloseable {
       }
       try {
         follow();
-      } catch (OtherHistoryException e) {
+      } catch (BackupHistoryMismatchException e) {
         LOGGER.warn("{}; the backup continues in a new folder", e.getMessage());
         begin(life + 1);
         follow();

@@ -7,7 +7,7 @@ import io.seatkeeper.replication.snapshot.SnapshotFile;
 import io.seatkeeper.replication.snapshot.SnapshotId;
 import io.seatkeeper.replication.snapshot.SnapshotStore;
 import io.seatkeeper.replication.storage.DurableFiles;
-import io.seatkeeper.replication.storage.GroupDirectory;
+import io.seatkeeper.replication.storage.RaftGroupDirectory;
 import io.seatkeeper.replication.time.TimeSource;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,7 +37,7 @@ final class LogBackupWriter {
   private static final long PAUSE_MILLIS = 20;
 
   private final Replica replica;
-  private final GroupDirectory source;
+  private final RaftGroupDirectory source;
   private final LogBackupFolder folder;
   private final long incarnation;
   private final long keepMillis;
@@ -72,7 +72,7 @@ final class LogBackupWriter {
   /**
    * Copies what is new.
    *
-   * @throws OtherHistoryException when what is in the folder did not become this log
+   * @throws BackupHistoryMismatchException when what is in the folder did not become this log
    */
   void follow() throws IOException, InterruptedException {
     BackupSegment.Writer open = writer;
@@ -137,7 +137,7 @@ final class LogBackupWriter {
     if (own == null
         || own.getTerm() != last.place().term()
         || !Arrays.equals(commands(own), last.bytes())) {
-      throw new OtherHistoryException(
+      throw new BackupHistoryMismatchException(
           folder.place() + " ends with an entry that is not in the log");
     }
   }

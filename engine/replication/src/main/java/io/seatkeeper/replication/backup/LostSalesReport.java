@@ -8,7 +8,7 @@ import io.seatkeeper.replication.personaldata.PersonalDataRecord;
 import io.seatkeeper.replication.personaldata.PersonalDataState;
 import io.seatkeeper.replication.personaldata.PersonalDataView;
 import io.seatkeeper.replication.state.OfflineState;
-import io.seatkeeper.replication.state.SeatState;
+import io.seatkeeper.replication.state.SeatEngineStateMachine;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -75,7 +75,7 @@ public final class LostSalesReport {
       Map<Name, Map<String, Integer>> before,
       Map<Name, Sale> last)
       throws IOException, InterruptedException {
-    try (OfflineState offlineState = copy.replay(SeatState.FACTORY, null)) {
+    try (OfflineState offlineState = copy.replay(SeatEngineStateMachine.FACTORY, null)) {
       boolean[] passed = {false};
       copy.each(
           entry -> {

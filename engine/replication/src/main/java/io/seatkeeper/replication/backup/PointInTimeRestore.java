@@ -6,11 +6,11 @@ import io.seatkeeper.replication.personaldata.PersonalDataState;
 import io.seatkeeper.replication.snapshot.SnapshotStore;
 import io.seatkeeper.replication.state.OfflineState;
 import io.seatkeeper.replication.state.ReplicatedState;
-import io.seatkeeper.replication.state.SeatState;
+import io.seatkeeper.replication.state.SeatEngineStateMachine;
 import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.replication.storage.DurableFiles;
-import io.seatkeeper.replication.storage.GroupDirectory;
 import io.seatkeeper.replication.storage.NodeIdentity;
+import io.seatkeeper.replication.storage.RaftGroupDirectory;
 import io.seatkeeper.replication.storage.StorageException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -70,11 +70,12 @@ public final class PointInTimeRestore {
     }
   }
 
-  private void fill(GroupDirectory directory, BackedUpLog copy)
+  private void fill(RaftGroupDirectory directory, BackedUpLog copy)
       throws IOException, InterruptedException {
     boolean people = directory.group().equals(NodeIdentity.PEOPLE);
     boolean catalogue = identity.shards() > 1 && directory.group().equals(DataDirectory.MAIN);
-    ReplicatedState.Factory states = people ? PersonalDataState.FACTORY : SeatState.FACTORY;
+    ReplicatedState.Factory states =
+        people ? PersonalDataState.FACTORY : SeatEngineStateMachine.FACTORY;
     DurableFiles.copyTree(copy.folder().trails(), directory.audit());
     try (OfflineState offlineState = copy.replay(states, directory.audit())) {
       copy.each(

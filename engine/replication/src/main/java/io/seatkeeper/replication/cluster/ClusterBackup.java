@@ -1,6 +1,6 @@
 package io.seatkeeper.replication.cluster;
 
-import io.seatkeeper.core.state.PlacementView;
+import io.seatkeeper.core.state.ShardPlacementView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.peer.PeerChannels;
 import io.seatkeeper.replication.peer.PeerMethod;
@@ -13,9 +13,9 @@ import io.seatkeeper.replication.state.SnapshotContents;
 import io.seatkeeper.replication.state.SnapshotDownload;
 import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.replication.storage.DurableFiles;
-import io.seatkeeper.replication.storage.GroupDirectory;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.replication.storage.PrivateFolder;
+import io.seatkeeper.replication.storage.RaftGroupDirectory;
 import io.seatkeeper.replication.storage.StorageException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -58,11 +58,11 @@ public final class ClusterBackup {
   public static BackupManifest copy(
       PeerChannels peers,
       List<PeerStatus> nodes,
-      Supplier<List<PlacementView>> placements,
+      Supplier<List<ShardPlacementView>> placements,
       Path target)
       throws IOException {
     refuseFilled(target);
-    List<PlacementView> before = placements.get();
+    List<ShardPlacementView> before = placements.get();
     refuseMoves(before, before);
     make(target);
     PeerStatus first = nodes.getFirst();
@@ -83,10 +83,10 @@ public final class ClusterBackup {
   }
 
   /** A move that was begun and given up meanwhile counts too: a shard may show it frozen. */
-  private static void refuseMoves(List<PlacementView> before, List<PlacementView> after) {
+  private static void refuseMoves(List<ShardPlacementView> before, List<ShardPlacementView> after) {
     Map<String, Long> epochs = new TreeMap<>();
     before.forEach(each -> epochs.put(each.group(), each.lastEpoch()));
-    for (PlacementView each : after) {
+    for (ShardPlacementView each : after) {
       if (each.movingTo() != null
           || each.lastEpoch() != epochs.getOrDefault(each.group(), NEVER_MOVED)) {
         throw new PeerRefusedException(
@@ -105,7 +105,7 @@ public final class ClusterBackup {
   public static Map<String, SnapshotId> snapshots(List<Replica> replicas)
       throws IOException, InterruptedException {
     Replica catalogue = replicas.getFirst();
-    List<PlacementView> before = catalogue.shard().read(ShardView::placements);
+    List<ShardPlacementView> before = catalogue.shard().read(ShardView::placements);
     refuseMoves(before, before);
     Map<String, SnapshotId> snapshots = new TreeMap<>();
     for (Replica replica : replicas.reversed()) {
@@ -213,7 +213,7 @@ public final class ClusterBackup {
   }
 
   private static void fill(
-      Path from, BackupManifest manifest, GroupDirectory directory, NodeIdentity identity)
+      Path from, BackupManifest manifest, RaftGroupDirectory directory, NodeIdentity identity)
       throws IOException {
     SnapshotStore store = SnapshotStore.open(directory.snapshots());
     SnapshotId backedUp = manifest.snapshots().get(directory.group());

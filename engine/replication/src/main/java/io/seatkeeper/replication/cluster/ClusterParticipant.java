@@ -1,8 +1,8 @@
 package io.seatkeeper.replication.cluster;
 
-import io.seatkeeper.core.log.LogView;
-import io.seatkeeper.replication.Build;
+import io.seatkeeper.core.log.StateMachineProgressView;
 import io.seatkeeper.replication.ClusterConfig;
+import io.seatkeeper.replication.NodeBuildInfo;
 import io.seatkeeper.replication.NodeConfig;
 import io.seatkeeper.replication.QuorumStatus;
 import io.seatkeeper.replication.cluster.PeerMonitor.Neighbour;
@@ -12,11 +12,11 @@ import io.seatkeeper.replication.peer.PeerMethod;
 import io.seatkeeper.replication.peer.PeerReader;
 import io.seatkeeper.replication.peer.PeerRefusedException;
 import io.seatkeeper.replication.peer.PeerService;
-import io.seatkeeper.replication.raft.MemberCalls;
+import io.seatkeeper.replication.raft.RaftMemberRpcClient;
 import io.seatkeeper.replication.raft.RaftNode;
 import io.seatkeeper.replication.state.AppliedShard;
 import io.seatkeeper.replication.storage.NodeIdentity;
-import io.seatkeeper.replication.time.Lease;
+import io.seatkeeper.replication.time.PeerLivenessWindow;
 import io.seatkeeper.replication.time.TimeSource;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -51,7 +51,7 @@ public final class ClusterParticipant implements AutoCloseable {
   private final MembershipController controller;
   private final NodeRemoval removal;
   private final HungDiskDetector disk;
-  private final MemberCalls calls;
+  private final RaftMemberRpcClient calls;
   private final MembershipTask admission;
   private final DiskRollbackDetector ages;
   private final Map<String, String> callers = new ConcurrentHashMap<>();
@@ -84,7 +84,7 @@ public final class ClusterParticipant implements AutoCloseable {
     this.calls = raft.members();
     this.admission =
         new MembershipTask(identity, cluster, replicas, peers, peerMonitor, this::others, time);
-    List<GroupMember> groups = replicas.stream().map(Replica::member).toList();
+    List<RaftGroupMember> groups = replicas.stream().map(Replica::member).toList();
     this.controller =
         new MembershipController(
             raft, cluster, groups, peerMonitor, ages::nameOf, config.scheduler(), steps);
@@ -160,7 +160,7 @@ public final class ClusterParticipant implements AutoCloseable {
                 replica.shard().logMillis(),
                 info.getLeaderId() == null ? "" : info.getLeaderId().toString(),
                 replica.member().peers(),
-                replica.applied().readLog(LogView::behaviourVersion)));
+                replica.applied().readLog(StateMachineProgressView::behaviourVersion)));
       } catch (IOException e) {
         LOGGER.debug("{} is not open yet", replica.group(), e);
       }
@@ -178,7 +178,7 @@ public final class ClusterParticipant implements AutoCloseable {
         time.millis(),
         clocks(),
         logs,
-        Build.own(),
+        NodeBuildInfo.own(),
         disk.isTrusted(),
         said,
         openMillis());
@@ -279,7 +279,8 @@ public final class ClusterParticipant implements AutoCloseable {
     return addresses;
   }
 
-  private void heard(PeerStatus status, long askedNanos, Lease sinceAsked, boolean again) {
+  private void heard(
+      PeerStatus status, long askedNanos, PeerLivenessWindow sinceAsked, boolean again) {
     if (!isOwn(status)) {
       // Another cluster stands where one of this one's nodes stood: its log times say nothing here.
       return;

@@ -1,6 +1,6 @@
 package io.seatkeeper.replication.cluster;
 
-import io.seatkeeper.core.state.PlacementView;
+import io.seatkeeper.core.state.ShardPlacementView;
 import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.replication.NodeConfig;
 import io.seatkeeper.replication.NodeHealth;
@@ -355,8 +355,8 @@ public final class ClusterSetup implements AutoCloseable {
   }
 
   /** Which placement group is where, by the catalogue's leader. */
-  public List<PlacementView> placements() {
-    return PlacementsMessage.of(
+  public List<ShardPlacementView> placements() {
+    return ShardPlacementsMessage.of(
         OperatorCommandRouter.answer(
             peers.call(catalogueLeader(), PeerMethod.GROUPS, new byte[0], GROUPS_MILLIS)));
   }

@@ -1,7 +1,7 @@
 package io.seatkeeper.replication.cluster;
 
 import io.seatkeeper.replication.NodeHealth;
-import io.seatkeeper.replication.raft.VoteSteps;
+import io.seatkeeper.replication.raft.VoteSendPreconditions;
 import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.replication.storage.PeerAgesFile;
 import io.seatkeeper.replication.storage.StopReason;
@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * <p>Until enough peers have responded to form a majority with it, the node grants no vote and
  * acknowledges no entry.
  */
-public final class DiskRollbackDetector implements VoteSteps.Step {
+public final class DiskRollbackDetector implements VoteSendPreconditions.Step {
   private static final Logger LOGGER = LoggerFactory.getLogger(DiskRollbackDetector.class);
   private static final long KEEP_NANOS = Duration.ofSeconds(10).toNanos();
 

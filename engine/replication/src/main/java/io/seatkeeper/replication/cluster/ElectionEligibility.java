@@ -28,7 +28,7 @@ public final class ElectionEligibility implements AutoCloseable {
   /** Who could lead better does so within that time, or cannot. */
   private static final long NOBODY_LEADS_NANOS = Duration.ofSeconds(3).toNanos();
 
-  private final Map<GroupMember, Standing> groups = new HashMap<>();
+  private final Map<RaftGroupMember, Standing> groups = new HashMap<>();
   private final TimeSource time;
   private final ScheduledTask task;
 
@@ -70,7 +70,7 @@ public final class ElectionEligibility implements AutoCloseable {
     }
   }
 
-  public ElectionEligibility(List<GroupMember> groups, Scheduler scheduler) {
+  public ElectionEligibility(List<RaftGroupMember> groups, Scheduler scheduler) {
     this.time = scheduler.time();
     groups.forEach(group -> this.groups.put(group, new Standing(time.nanos())));
     this.task =
@@ -81,7 +81,7 @@ public final class ElectionEligibility implements AutoCloseable {
     task.start();
   }
 
-  private void attend(GroupMember group, Standing standing) {
+  private void attend(RaftGroupMember group, Standing standing) {
     try {
       long now = time.nanos();
       if (group.leader() != null) {
@@ -110,7 +110,8 @@ public final class ElectionEligibility implements AutoCloseable {
     }
   }
 
-  private static void note(GroupMember group, Standing standing, Reason reason, boolean against) {
+  private static void note(
+      RaftGroupMember group, Standing standing, Reason reason, boolean against) {
     if (standing.isAgainst(reason) != against) {
       standing.against.put(reason, against);
       LOGGER
@@ -120,7 +121,7 @@ public final class ElectionEligibility implements AutoCloseable {
     }
   }
 
-  private static void missLeaderAgain(GroupMember group) {
+  private static void missLeaderAgain(RaftGroupMember group) {
     try {
       group.missLeaderAgain();
     } catch (IOException e) {

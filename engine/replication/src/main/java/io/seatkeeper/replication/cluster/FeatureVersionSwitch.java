@@ -4,7 +4,7 @@ import io.seatkeeper.core.command.Command.SwitchBehaviour;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.BehaviourSwitched;
-import io.seatkeeper.replication.Build;
+import io.seatkeeper.replication.NodeBuildInfo;
 import io.seatkeeper.replication.NodeHealth;
 import io.seatkeeper.replication.peer.PeerChannels;
 import io.seatkeeper.replication.peer.PeerMethod;
@@ -79,7 +79,7 @@ final class FeatureVersionSwitch {
   /** Says why a shard cannot be switched while a node is its member. */
   static String unknownTo(PeerStatus node, int version) {
     String what =
-        node.build().equals(Build.UNSAID)
+        node.build().equals(NodeBuildInfo.UNSAID)
             ? "does not report which feature versions its build supports"
             : "supports feature versions only up to " + node.build().behaviour();
     return "%s (%s) %s, so nothing was switched to %d. Upgrade it first, then try again."

@@ -36,17 +36,17 @@ final class HungDiskDetector implements AutoCloseable {
   /** A disk works no faster when the node's time is advanced. */
   private static final TimeSource DISK_TIME = TimeSource.SYSTEM;
 
-  private final Map<GroupMember, FlushStallTimer> paces;
+  private final Map<RaftGroupMember, FlushStallTimer> paces;
   private final PeerMonitor peerMonitor;
   private final DiskProbation probation = new DiskProbation();
-  private final Set<GroupMember> handingOver = ConcurrentHashMap.newKeySet();
+  private final Set<RaftGroupMember> handingOver = ConcurrentHashMap.newKeySet();
   private final long hungMillis;
   private final TimeSource time;
   private final ScheduledTask task;
   private long lookedNanos;
 
   HungDiskDetector(
-      List<GroupMember> groups, PeerMonitor peerMonitor, long hungMillis, TimeSource time) {
+      List<RaftGroupMember> groups, PeerMonitor peerMonitor, long hungMillis, TimeSource time) {
     this.paces =
         groups.stream().collect(Collectors.toMap(group -> group, _ -> new FlushStallTimer()));
     this.peerMonitor = peerMonitor;
@@ -76,7 +76,7 @@ final class HungDiskDetector implements AutoCloseable {
     lookedNanos = DISK_TIME.nanos();
   }
 
-  private void look(GroupMember group, FlushStallTimer timer) {
+  private void look(RaftGroupMember group, FlushStallTimer timer) {
     try {
       RaftServer.Division division = group.division();
       long flushed = division.getRaftLog().getFlushIndex();
@@ -101,7 +101,7 @@ final class HungDiskDetector implements AutoCloseable {
     }
   }
 
-  private void handOver(GroupMember group, List<RaftPeer> ready) {
+  private void handOver(RaftGroupMember group, List<RaftPeer> ready) {
     try {
       RaftPeerId next = best(ready).getId();
       LOGGER

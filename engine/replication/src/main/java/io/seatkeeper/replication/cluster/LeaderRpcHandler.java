@@ -33,7 +33,7 @@ final class LeaderRpcHandler {
   private final CommandBatcher batcher;
   private final @Nullable PeerChannels peers;
   private final CommandTrace.Source traces;
-  private final Supplier<GroupMember> member;
+  private final Supplier<RaftGroupMember> member;
   private final Supplier<byte[]> tick;
   private final CoalescedCall<Long> confirmation = new CoalescedCall<>(this::confirm);
 
@@ -49,7 +49,7 @@ final class LeaderRpcHandler {
       CommandBatcher batcher,
       @Nullable PeerChannels peers,
       CommandTrace.Source traces,
-      Supplier<GroupMember> member,
+      Supplier<RaftGroupMember> member,
       Supplier<byte[]> tick) {
     this.group = group;
     this.batcher = batcher;

@@ -43,10 +43,10 @@ final class LeadershipBalancer {
 
   private final RaftNode node;
   private final ClusterConfig cluster;
-  private final List<GroupMember> groups;
+  private final List<RaftGroupMember> groups;
   private final PeerMonitor peerMonitor;
   private final UnaryOperator<String> names;
-  private final Map<GroupMember, Long> leadsSinceNanos = new HashMap<>();
+  private final Map<RaftGroupMember, Long> leadsSinceNanos = new HashMap<>();
   private final TimeSource time;
   private long spreadNanos;
 
@@ -56,7 +56,7 @@ final class LeadershipBalancer {
   LeadershipBalancer(
       RaftNode node,
       ClusterConfig cluster,
-      List<GroupMember> groups,
+      List<RaftGroupMember> groups,
       PeerMonitor peerMonitor,
       UnaryOperator<String> names,
       TimeSource time) {
@@ -74,11 +74,11 @@ final class LeadershipBalancer {
    *
    * @throws PeerRefusedException when this node does not lead it, or it could not be handed over
    */
-  void transfer(GroupMember member, String target) {
+  void transfer(RaftGroupMember member, String target) {
     transfer(member, target, TRANSFER_MILLIS);
   }
 
-  private void transfer(GroupMember member, String target, long timeoutMillis) {
+  private void transfer(RaftGroupMember member, String target, long timeoutMillis) {
     String group = member.group();
     try {
       member.requireLeading();
@@ -121,7 +121,7 @@ final class LeadershipBalancer {
   }
 
   /** Hands a log to a caught-up voter, rather to one that has been open for a while. */
-  void handOver(GroupMember member) {
+  void handOver(RaftGroupMember member) {
     try {
       if (!member.isOpen() || !member.division().getInfo().isLeader()) {
         return;
@@ -153,12 +153,12 @@ final class LeadershipBalancer {
   }
 
   /** This node does not lead a log now. */
-  void follows(GroupMember member) {
+  void follows(RaftGroupMember member) {
     leadsSinceNanos.remove(member);
   }
 
   /** This node leads a log, and nothing else is to be done for it: somebody else may take it. */
-  void leads(GroupMember member) throws IOException {
+  void leads(RaftGroupMember member) throws IOException {
     long now = time.nanos();
     long since = leadsSinceNanos.computeIfAbsent(member, _ -> now);
     if (now - since > SPREAD_AFTER_NANOS && now - spreadNanos > SPREAD_EVERY_NANOS) {
@@ -167,7 +167,7 @@ final class LeadershipBalancer {
   }
 
   /** Hands the log to the voter whose turn it is by its place in the row. */
-  private void spread(GroupMember member) throws IOException {
+  private void spread(RaftGroupMember member) throws IOException {
     boolean one = groups.stream().filter(group -> !isOfPeople(group)).count() == 1;
     if (one || isOfPeople(member)) {
       return;
@@ -194,7 +194,7 @@ final class LeadershipBalancer {
   }
 
   /** Little goes through that log: it may be led by anybody. */
-  private static boolean isOfPeople(GroupMember member) {
+  private static boolean isOfPeople(RaftGroupMember member) {
     return member.group().equals(NodeIdentity.PEOPLE);
   }
 
@@ -209,7 +209,7 @@ final class LeadershipBalancer {
     return neighbour == null ? 0 : neighbour.hello().openMillis();
   }
 
-  private boolean canLead(GroupMember member, RaftPeer peer) throws IOException {
+  private boolean canLead(RaftGroupMember member, RaftPeer peer) throws IOException {
     Neighbour neighbour = peerMonitor.byId(peer.getId().toString());
     return neighbour != null
         && neighbour.hello().diskTrusted()
@@ -219,7 +219,7 @@ final class LeadershipBalancer {
   }
 
   /** The node is open, was heard of just now, and lacks little of the log. */
-  boolean isCaughtUp(GroupMember member, RaftPeer peer) throws IOException {
+  boolean isCaughtUp(RaftGroupMember member, RaftPeer peer) throws IOException {
     Neighbour neighbour = peerMonitor.byId(peer.getId().toString());
     if (neighbour == null
         || !neighbour.isFresh()
@@ -236,7 +236,7 @@ final class LeadershipBalancer {
     return false;
   }
 
-  private static long appliedIndex(GroupMember member) throws IOException {
+  private static long appliedIndex(RaftGroupMember member) throws IOException {
     return member.division().getInfo().getLastAppliedIndex();
   }
 }

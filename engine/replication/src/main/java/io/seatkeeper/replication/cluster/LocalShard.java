@@ -2,10 +2,10 @@ package io.seatkeeper.replication.cluster;
 
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Request;
-import io.seatkeeper.core.log.LogView;
+import io.seatkeeper.core.log.StateMachineProgressView;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Outcome.Ticked;
-import io.seatkeeper.core.snapshot.GroupExport;
+import io.seatkeeper.core.snapshot.PlacementGroupExport;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.AuditReader;
 import io.seatkeeper.replication.CancellationCheck;
@@ -30,7 +30,7 @@ import io.seatkeeper.replication.state.AppliedShard;
 import io.seatkeeper.replication.state.ReplicatedState;
 import io.seatkeeper.replication.state.ShardStateMachine;
 import io.seatkeeper.replication.state.SnapshotScheduler;
-import io.seatkeeper.replication.storage.GroupDirectory;
+import io.seatkeeper.replication.storage.RaftGroupDirectory;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -53,7 +53,7 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
 
   private final String group;
   private final long incarnation;
-  private final GroupDirectory directory;
+  private final RaftGroupDirectory directory;
   private final ReplicatedState.Factory states;
   private final AppliedShard applied;
   private final CommandBatcher batcher;
@@ -80,7 +80,7 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
   LocalShard(
       String group,
       long incarnation,
-      GroupDirectory directory,
+      RaftGroupDirectory directory,
       ReplicatedState.Factory states,
       AppliedShard applied,
       CommandBatcher batcher,
@@ -185,7 +185,7 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
   }
 
   /** Reads any kind of state machine, also the personal data log's. */
-  public <T> T readLog(Function<? super LogView, ? extends T> reader) {
+  public <T> T readLog(Function<? super StateMachineProgressView, ? extends T> reader) {
     requireOpen();
     return applied.readLog(reader);
   }
@@ -202,7 +202,7 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
   }
 
   @Override
-  public @Nullable GroupExport export(String placementGroup, long epoch) {
+  public @Nullable PlacementGroupExport export(String placementGroup, long epoch) {
     if (closed || health.isBroken()) {
       throw closedNow();
     }

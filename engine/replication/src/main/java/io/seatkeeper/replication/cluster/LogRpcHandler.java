@@ -1,6 +1,6 @@
 package io.seatkeeper.replication.cluster;
 
-import io.seatkeeper.core.log.LogView;
+import io.seatkeeper.core.log.StateMachineProgressView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.batch.ForwardMessage;
 import io.seatkeeper.replication.peer.PeerMethod;
@@ -51,7 +51,7 @@ record LogRpcHandler(
     int knows = request.hasMore() ? (int) request.number() : Integer.MAX_VALUE;
     membership.alone(
         () -> {
-          int needed = replica(group).applied().readLog(LogView::behaviourVersion);
+          int needed = replica(group).applied().readLog(StateMachineProgressView::behaviourVersion);
           if (knows < needed) {
             throw new PeerRefusedException(
                 "%s is at feature version %d, but the node's build supports only up to %d: start the"
@@ -81,7 +81,7 @@ record LogRpcHandler(
   }
 
   private byte[] groups() {
-    return PlacementsMessage.toBytes(replicas.getFirst().shard().read(ShardView::placements));
+    return ShardPlacementsMessage.toBytes(replicas.getFirst().shard().read(ShardView::placements));
   }
 
   private byte[] transfer(PeerReader request) {

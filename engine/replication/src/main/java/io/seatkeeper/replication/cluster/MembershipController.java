@@ -37,7 +37,7 @@ final class MembershipController implements AutoCloseable {
 
   private final RaftNode node;
   private final ClusterConfig cluster;
-  private final List<GroupMember> groups;
+  private final List<RaftGroupMember> groups;
   private final PeerMonitor peerMonitor;
   private final UnaryOperator<String> names;
   private final LeadershipBalancer leadershipBalancer;
@@ -52,7 +52,7 @@ final class MembershipController implements AutoCloseable {
   MembershipController(
       RaftNode node,
       ClusterConfig cluster,
-      List<GroupMember> groups,
+      List<RaftGroupMember> groups,
       PeerMonitor peerMonitor,
       UnaryOperator<String> names,
       Scheduler scheduler,
@@ -85,7 +85,7 @@ final class MembershipController implements AutoCloseable {
     if (!task.isAlive()) {
       throw new PeerRefusedException("This node is starting. Try again in a second.");
     }
-    GroupMember member = member(group);
+    RaftGroupMember member = member(group);
     try {
       member.requireLeading();
       // Whoever is taken in fetches a snapshot from where the members say that this node is.
@@ -122,8 +122,8 @@ final class MembershipController implements AutoCloseable {
     leadershipBalancer.handOverAll();
   }
 
-  private GroupMember member(String group) {
-    for (GroupMember member : groups) {
+  private RaftGroupMember member(String group) {
+    for (RaftGroupMember member : groups) {
       if (member.group().equals(group)) {
         return member;
       }
@@ -135,7 +135,7 @@ final class MembershipController implements AutoCloseable {
    * Has the members know where the others are now; whether that was to be done. Who has moved keeps
    * its vote meanwhile.
    */
-  private synchronized boolean locate(GroupMember member) throws IOException {
+  private synchronized boolean locate(RaftGroupMember member) throws IOException {
     RaftMembers members = RaftMembers.of(member.members());
     boolean moved = members.locate(node.self());
     for (RaftPeer peer : members.all()) {
@@ -153,7 +153,7 @@ final class MembershipController implements AutoCloseable {
     return moved;
   }
 
-  private void move(GroupMember member, RaftMembers members) throws IOException {
+  private void move(RaftGroupMember member, RaftMembers members) throws IOException {
     change(member, members, members.isHalfMoved() ? 0 : 1, "updates its members' addresses");
     RaftMembers moved = RaftMembers.of(member.members());
     if (moved.isHalfMoved()) {
@@ -162,12 +162,12 @@ final class MembershipController implements AutoCloseable {
   }
 
   /** Gives a log other members than those it was decided for. */
-  void change(GroupMember member, RaftMembers members, String what) throws IOException {
+  void change(RaftGroupMember member, RaftMembers members, String what) throws IOException {
     change(member, members, 0, what);
   }
 
   private synchronized void change(
-      GroupMember member, RaftMembers decided, int priority, String what) throws IOException {
+      RaftGroupMember member, RaftMembers decided, int priority, String what) throws IOException {
     decided.locate(node.self());
     RaftMembers members = decided.ranked(priority);
     LOGGER.atInfo().addKeyValue("shard", member.group()).log("{} {}", member.group(), what);
@@ -201,7 +201,7 @@ final class MembershipController implements AutoCloseable {
             + (failure == null ? "no reason given" : NodeHealth.rootMessage(failure)));
   }
 
-  private void attend(GroupMember member) {
+  private void attend(RaftGroupMember member) {
     try {
       if (!member.isOpen() || !member.division().getInfo().isLeaderReady()) {
         leadershipBalancer.follows(member);
@@ -221,7 +221,7 @@ final class MembershipController implements AutoCloseable {
    * a lost voter's place gets that one's vote at once: until then the next loss may be one too
    * many.
    */
-  private boolean repair(GroupMember member) throws IOException {
+  private boolean repair(RaftGroupMember member) throws IOException {
     RaftMembers members = RaftMembers.of(member.members());
     List<RaftPeer> ready = new ArrayList<>();
     for (RaftPeer follower : members.listeners()) {
@@ -264,7 +264,7 @@ final class MembershipController implements AutoCloseable {
    * voter is let go instead of being made a follower. Who finds itself let go asks to be taken in.
    */
   private synchronized void promote(
-      GroupMember member, RaftPeer follower, @Nullable RaftPeer lost, String why)
+      RaftGroupMember member, RaftPeer follower, @Nullable RaftPeer lost, String why)
       throws IOException {
     RaftMembers without = RaftMembers.of(member.members());
     without.remove(follower.getId());
@@ -285,7 +285,7 @@ final class MembershipController implements AutoCloseable {
    *
    * @param heir who must get the vote; null for anybody, or nobody where there is none
    */
-  synchronized void letGo(GroupMember member, RaftPeer leaving, @Nullable RaftPeer heir)
+  synchronized void letGo(RaftGroupMember member, RaftPeer leaving, @Nullable RaftPeer heir)
       throws IOException {
     RaftMembers members = RaftMembers.of(member.members());
     if (members.votes(leaving.getId())) {
@@ -307,7 +307,7 @@ final class MembershipController implements AutoCloseable {
   }
 
   /** How long each voter but this node has been silent. */
-  private List<SilentVoter> otherVoters(GroupMember member, RaftMembers members)
+  private List<SilentVoter> otherVoters(RaftGroupMember member, RaftMembers members)
       throws IOException {
     Map<RaftPeerId, Long> logMillis = member.silentMillis();
     long now = time.nanos();

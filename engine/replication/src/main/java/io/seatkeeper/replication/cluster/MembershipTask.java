@@ -1,7 +1,7 @@
 package io.seatkeeper.replication.cluster;
 
-import io.seatkeeper.replication.Build;
 import io.seatkeeper.replication.ClusterConfig;
+import io.seatkeeper.replication.NodeBuildInfo;
 import io.seatkeeper.replication.NodeHealth;
 import io.seatkeeper.replication.cluster.PeerMonitor.Neighbour;
 import io.seatkeeper.replication.peer.PeerChannels;
@@ -135,7 +135,7 @@ final class MembershipTask {
                 .text(identity.node().toString())
                 .text(cluster.address())
                 .yes(cluster.votes())
-                .number(Build.own().behaviour())
+                .number(NodeBuildInfo.own().behaviour())
                 .toBytes(),
             ADMIT_MILLIS)
         .handle(
@@ -185,6 +185,6 @@ final class MembershipTask {
     return own > 0
         ? own + " other nodes respond"
         : "the nodes that respond belong to another cluster. To join them, start this node with an"
-              + " empty data directory, after 'seatkeeper admin join'";
+            + " empty data directory, after 'seatkeeper admin join'";
   }
 }

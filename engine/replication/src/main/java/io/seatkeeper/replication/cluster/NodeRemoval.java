@@ -67,7 +67,7 @@ final class NodeRemoval {
    * @throws PeerRefusedException when the log's other voters would be no living majority, or this
    *     node does not lead it
    */
-  byte[] carryOut(GroupMember member, PeerReader order) {
+  byte[] carryOut(RaftGroupMember member, PeerReader order) {
     String node = order.text();
     String heir = order.text();
     boolean onlyAsks = order.yes();
@@ -91,7 +91,7 @@ final class NodeRemoval {
   }
 
   private void remove(
-      GroupMember member, RaftMembers members, RaftPeer leaving, String heir, boolean onlyAsks)
+      RaftGroupMember member, RaftMembers members, RaftPeer leaving, String heir, boolean onlyAsks)
       throws IOException {
     RaftPeer next = heir.isEmpty() ? null : named(members.all(), heir);
     if (!heir.isEmpty() && next == null) {
@@ -118,7 +118,7 @@ final class NodeRemoval {
   }
 
   /** The others must be able to go on without the node, and without anybody who is away now. */
-  private void requireMajority(GroupMember member, RaftMembers members, RaftPeer leaving) {
+  private void requireMajority(RaftGroupMember member, RaftMembers members, RaftPeer leaving) {
     List<RaftPeer> others =
         members.voters().stream().filter(voter -> !voter.getId().equals(leaving.getId())).toList();
     long living = others.stream().filter(voter -> member.isSelf(voter) || isHeard(voter)).count();

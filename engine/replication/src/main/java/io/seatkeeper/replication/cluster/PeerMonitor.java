@@ -4,7 +4,7 @@ import io.seatkeeper.replication.entry.VoterClocks;
 import io.seatkeeper.replication.peer.PeerChannels;
 import io.seatkeeper.replication.peer.PeerMethod;
 import io.seatkeeper.replication.peer.PeerUnreachableException;
-import io.seatkeeper.replication.time.Lease;
+import io.seatkeeper.replication.time.PeerLivenessWindow;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
@@ -50,7 +50,7 @@ final class PeerMonitor implements AutoCloseable {
       long clockOffsetMillis,
       long roundTripMillis,
       long heardNanos,
-      Lease fresh) {
+      PeerLivenessWindow fresh) {
     boolean isFresh() {
       return fresh.isValid();
     }
@@ -73,7 +73,7 @@ final class PeerMonitor implements AutoCloseable {
      * @param sinceAsked began when it was asked
      * @param again whether it had been silent until then
      */
-    void heard(PeerStatus hello, long askedNanos, Lease sinceAsked, boolean again);
+    void heard(PeerStatus hello, long askedNanos, PeerLivenessWindow sinceAsked, boolean again);
   }
 
   /**
@@ -124,7 +124,7 @@ final class PeerMonitor implements AutoCloseable {
   }
 
   private void ask(String address) {
-    Lease sinceAsked = Lease.startingNow(FRESH);
+    PeerLivenessWindow sinceAsked = PeerLivenessWindow.startingNow(FRESH);
     long askedNanos = time.nanos();
     long askedMillis = time.millis();
     var _ =
@@ -146,7 +146,11 @@ final class PeerMonitor implements AutoCloseable {
   }
 
   private void note(
-      String address, PeerStatus hello, long askedNanos, long askedMillis, Lease sinceAsked) {
+      String address,
+      PeerStatus hello,
+      long askedNanos,
+      long askedMillis,
+      PeerLivenessWindow sinceAsked) {
     long now = time.nanos();
     if (now - askedNanos > sinceAsked.ageNanos()) {
       // Time was advanced meanwhile: nobody knows on which side of that the peer read its clocks.
@@ -158,7 +162,8 @@ final class PeerMonitor implements AutoCloseable {
     Neighbour before = byId(hello.node());
     boolean again = before != null && !before.isFresh();
     byAddress.put(
-        address, new Neighbour(hello, offset, roundTripMillis, now, Lease.startingNow(FRESH)));
+        address,
+        new Neighbour(hello, offset, roundTripMillis, now, PeerLivenessWindow.startingNow(FRESH)));
     forgetWhereItWas(hello);
     heard.heard(hello, askedNanos, sinceAsked, again);
   }

@@ -1,6 +1,6 @@
 package io.seatkeeper.replication.cluster;
 
-import io.seatkeeper.replication.Build;
+import io.seatkeeper.replication.NodeBuildInfo;
 import io.seatkeeper.replication.peer.PeerReader;
 import io.seatkeeper.replication.peer.PeerRefusedException;
 import io.seatkeeper.replication.peer.PeerWriter;
@@ -41,7 +41,7 @@ public record PeerStatus(
     long wallMillis,
     List<Clock> clocks,
     List<Log> groups,
-    Build build,
+    NodeBuildInfo build,
     boolean diskTrusted,
     Ages ages,
     long openMillis) {
@@ -67,7 +67,7 @@ public record PeerStatus(
       long wallMillis,
       List<Clock> clocks,
       List<Log> groups,
-      Build build) {
+      NodeBuildInfo build) {
     this(
         node,
         cluster,
@@ -210,12 +210,12 @@ public record PeerStatus(
             reader.number(),
             reader.list(from -> new Clock(from.text(), from.number(), from.number())),
             reader.list(PeerStatus::readLog),
-            Build.UNSAID);
+            NodeBuildInfo.UNSAID);
     return reader.hasMore() ? old.readBuild(reader) : old;
   }
 
   private PeerStatus readBuild(PeerReader reader) {
-    Build build = new Build(reader.text(), (int) reader.number());
+    NodeBuildInfo build = new NodeBuildInfo(reader.text(), (int) reader.number());
     List<Integer> behaviours = reader.list(from -> (int) from.number());
     if (behaviours.size() != groups.size()) {
       throw new PeerRefusedException(

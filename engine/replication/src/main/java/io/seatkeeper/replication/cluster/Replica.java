@@ -26,9 +26,9 @@ import io.seatkeeper.replication.state.SnapshotContents;
 import io.seatkeeper.replication.state.SnapshotScheduler;
 import io.seatkeeper.replication.state.SnapshotTransfer;
 import io.seatkeeper.replication.state.StartupIntegrityCheck;
-import io.seatkeeper.replication.storage.GroupDirectory;
 import io.seatkeeper.replication.storage.LogVerifier;
 import io.seatkeeper.replication.storage.NodeIdentity;
+import io.seatkeeper.replication.storage.RaftGroupDirectory;
 import io.seatkeeper.replication.storage.StopReason;
 import io.seatkeeper.replication.time.TimeSource;
 import java.io.IOException;
@@ -57,7 +57,7 @@ public final class Replica implements ShardStateMachine.Restorer {
   private static final long SNAPSHOT_PAUSE_MILLIS = 10;
 
   private final String group;
-  private final GroupDirectory directory;
+  private final RaftGroupDirectory directory;
   private final NodeHealth health;
   private final TimeSource time;
   private final ReplicatedState.Factory states;
@@ -71,7 +71,7 @@ public final class Replica implements ShardStateMachine.Restorer {
   private final ShardStateMachine stateMachine;
   private volatile ShardAuditLogs audit;
   private volatile boolean replacing;
-  private @Nullable GroupMember member;
+  private @Nullable RaftGroupMember member;
 
   /**
    * Loads the newest snapshot.
@@ -80,7 +80,7 @@ public final class Replica implements ShardStateMachine.Restorer {
    * @param traces who is told of commands that other nodes send
    */
   public Replica(
-      GroupDirectory directory,
+      RaftGroupDirectory directory,
       NodeIdentity identity,
       NodeConfig config,
       ReplicatedState.Factory states,
@@ -154,7 +154,7 @@ public final class Replica implements ShardStateMachine.Restorer {
   }
 
   /** Ties the replica to its log, before that is opened. */
-  public void join(GroupMember itsMember) {
+  public void join(RaftGroupMember itsMember) {
     this.member = itsMember;
     if (peers == null) {
       shard.join(null, _ -> {}, () -> true);
@@ -173,7 +173,7 @@ public final class Replica implements ShardStateMachine.Restorer {
   }
 
   /** What the node keeps of the log. */
-  public GroupDirectory directory() {
+  public RaftGroupDirectory directory() {
     return directory;
   }
 
@@ -281,7 +281,7 @@ public final class Replica implements ShardStateMachine.Restorer {
     return applied;
   }
 
-  public GroupMember member() {
+  public RaftGroupMember member() {
     return Objects.requireNonNull(member);
   }
 

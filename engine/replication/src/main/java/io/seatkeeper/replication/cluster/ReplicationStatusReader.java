@@ -56,7 +56,7 @@ public final class ReplicationStatusReader {
         replica.group(), known, replica.shard().leaderChanges(), snapshot, leadership);
   }
 
-  private @Nullable Leadership leadership(GroupMember member) throws IOException {
+  private @Nullable Leadership leadership(RaftGroupMember member) throws IOException {
     RaftServer.Division division = member.division();
     if (!division.getInfo().isLeader()) {
       return null;

@@ -3,7 +3,7 @@ package io.seatkeeper.replication.cluster;
 import io.seatkeeper.replication.NodeConfig;
 import io.seatkeeper.replication.NodeStartException;
 import io.seatkeeper.replication.peer.PeerUnreachableException;
-import io.seatkeeper.replication.raft.VoteSteps;
+import io.seatkeeper.replication.raft.VoteSendPreconditions;
 import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import java.io.IOException;
@@ -30,7 +30,7 @@ public final class RestoredDiskHandler {
   private RestoredDiskHandler() {}
 
   /** Before a node votes: a copy that was made earlier does not know of it. */
-  public static VoteSteps.Step outdating(DataDirectory directory) {
+  public static VoteSendPreconditions.Step outdating(DataDirectory directory) {
     NodeIdentity identity = directory.identity();
     return log -> {
       for (String group : identity.logs()) {

@@ -3,7 +3,7 @@ package io.seatkeeper.replication.cluster;
 import io.seatkeeper.replication.batch.CommandBatcher;
 import io.seatkeeper.replication.entry.LogClock;
 import io.seatkeeper.replication.state.AppliedShard;
-import io.seatkeeper.replication.time.Lease;
+import io.seatkeeper.replication.time.PeerLivenessWindow;
 import io.seatkeeper.replication.time.TimeSource;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +17,7 @@ final class ShardTime {
   private final CommandBatcher batcher;
   private final TimeSource time;
   private volatile @Nullable Heard heard;
-  private volatile Lease fresh = Lease.EXPIRED;
+  private volatile PeerLivenessWindow fresh = PeerLivenessWindow.EXPIRED;
   private volatile @Nullable Heard led;
 
   /** What a leader said between two moments of this process' monotonic clock. */
@@ -76,7 +76,7 @@ final class ShardTime {
    * @param askedNanos when the leader was asked, by this process' monotonic clock
    * @param valid for how long the answer counts as recent
    */
-  void heard(long logMillis, long appliedIndex, long askedNanos, Lease valid) {
+  void heard(long logMillis, long appliedIndex, long askedNanos, PeerLivenessWindow valid) {
     heard = new Heard(logMillis, appliedIndex, askedNanos, time.nanos());
     fresh = valid;
     led = null;

@@ -1,6 +1,6 @@
 package io.seatkeeper.replication.election;
 
-import io.seatkeeper.replication.cluster.GroupMember;
+import io.seatkeeper.replication.cluster.RaftGroupMember;
 import io.seatkeeper.replication.peer.PeerChannels;
 import io.seatkeeper.replication.peer.PeerMethod;
 import io.seatkeeper.replication.peer.PeerReader;
@@ -37,14 +37,14 @@ public final class EarlyElection implements AutoCloseable {
 
   private static final long PAUSE_NANOS = 15_000_000;
 
-  private final Map<GroupMember, LeaderSilenceTimer> watches = new HashMap<>();
+  private final Map<RaftGroupMember, LeaderSilenceTimer> watches = new HashMap<>();
   private final PeerChannels peers;
-  private final Set<GroupMember> lookedAt = ConcurrentHashMap.newKeySet();
+  private final Set<RaftGroupMember> lookedAt = ConcurrentHashMap.newKeySet();
   private final CountDownLatch closed = new CountDownLatch(1);
 
   /** Answers other nodes from now on. */
   public EarlyElection(
-      List<GroupMember> members, PeerChannels peers, PeerService service, long timeoutMillis) {
+      List<RaftGroupMember> members, PeerChannels peers, PeerService service, long timeoutMillis) {
     this.peers = peers;
     members.forEach(
         member -> watches.put(member, new LeaderSilenceTimer(member, peers, timeoutMillis)));
@@ -63,14 +63,14 @@ public final class EarlyElection implements AutoCloseable {
 
   /** A connection on which entries came has broken: looks whether its leader is still there. */
   private void lookForLeaders() {
-    for (GroupMember member : watches.keySet()) {
+    for (RaftGroupMember member : watches.keySet()) {
       if (lookedAt.add(member)) {
         Thread.ofVirtual().name(member.group() + "-early-election").start(() -> look(member));
       }
     }
   }
 
-  private void look(GroupMember member) {
+  private void look(RaftGroupMember member) {
     try {
       for (int look = 0; look < LOOKS && !isSettled(member); look++) {
         LockSupport.parkNanos(PAUSE_NANOS);
@@ -83,7 +83,7 @@ public final class EarlyElection implements AutoCloseable {
   }
 
   /** Whether there is no more to do here: the leader lives, or an election has begun. */
-  private boolean isSettled(GroupMember member) throws IOException {
+  private boolean isSettled(RaftGroupMember member) throws IOException {
     FollowerTerm followerTerm = FollowerTerm.of(member);
     if (followerTerm == null) {
       return true;
@@ -155,8 +155,8 @@ public final class EarlyElection implements AutoCloseable {
     long term = question.number();
     // Only a port that refuses is called for the answer: a silent one would hold it up.
     boolean refused = question.yes();
-    for (Map.Entry<GroupMember, LeaderSilenceTimer> watched : watches.entrySet()) {
-      GroupMember member = watched.getKey();
+    for (Map.Entry<RaftGroupMember, LeaderSilenceTimer> watched : watches.entrySet()) {
+      RaftGroupMember member = watched.getKey();
       FollowerTerm followerTerm = member.group().equals(group) ? FollowerTerm.of(member) : null;
       if (followerTerm != null
           && followerTerm.term() == term

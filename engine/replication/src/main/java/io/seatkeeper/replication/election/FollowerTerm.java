@@ -1,6 +1,6 @@
 package io.seatkeeper.replication.election;
 
-import io.seatkeeper.replication.cluster.GroupMember;
+import io.seatkeeper.replication.cluster.RaftGroupMember;
 import java.io.IOException;
 import java.util.List;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param others the voters besides this node and the leader
  */
 record FollowerTerm(
-    GroupMember member,
+    RaftGroupMember member,
     RaftPeer leader,
     long term,
     List<RaftPeer> others,
@@ -25,7 +25,7 @@ record FollowerTerm(
   /**
    * How it is now; null where this node leads, has no vote, knows no leader, or the members change.
    */
-  static @Nullable FollowerTerm of(GroupMember member) throws IOException {
+  static @Nullable FollowerTerm of(RaftGroupMember member) throws IOException {
     RaftServer.Division division = member.division();
     // The library's own lock keeps term, leader and members together.
     synchronized (division) {

@@ -1,6 +1,6 @@
 package io.seatkeeper.replication.election;
 
-import io.seatkeeper.replication.cluster.GroupMember;
+import io.seatkeeper.replication.cluster.RaftGroupMember;
 import io.seatkeeper.replication.peer.PeerChannels;
 import java.io.IOException;
 import java.util.concurrent.CountDownLatch;
@@ -23,7 +23,7 @@ final class LeaderSilenceTimer {
   /** The other voters may have heard a later word. */
   private static final long AGAIN_MILLIS = 25;
 
-  private final GroupMember member;
+  private final RaftGroupMember member;
   private final PeerChannels peers;
   private final long timeoutMillis;
   private volatile long unansweredTerm = NO_TERM;
@@ -34,7 +34,7 @@ final class LeaderSilenceTimer {
     void attempt(FollowerTerm followerTerm) throws IOException;
   }
 
-  LeaderSilenceTimer(GroupMember member, PeerChannels peers, long timeoutMillis) {
+  LeaderSilenceTimer(RaftGroupMember member, PeerChannels peers, long timeoutMillis) {
     this.member = member;
     this.peers = peers;
     this.timeoutMillis = timeoutMillis;

@@ -3,7 +3,7 @@ package io.seatkeeper.replication.entry;
 import io.seatkeeper.core.command.Command.Checkpoint;
 import io.seatkeeper.core.command.Command.Tick;
 import io.seatkeeper.core.command.Request;
-import io.seatkeeper.core.log.LogView;
+import io.seatkeeper.core.log.StateMachineProgressView;
 import io.seatkeeper.replication.NodeConfig.Upkeep;
 import java.time.Duration;
 import java.util.function.Function;
@@ -44,7 +44,7 @@ public final class InternalCommands {
     /** Commands applied so far. */
     long position();
 
-    <T> T readLog(Function<? super LogView, ? extends T> reader);
+    <T> T readLog(Function<? super StateMachineProgressView, ? extends T> reader);
   }
 
   public InternalCommands(

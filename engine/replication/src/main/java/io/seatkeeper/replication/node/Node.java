@@ -14,9 +14,9 @@ import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.cluster.ClusterParticipant;
 import io.seatkeeper.replication.cluster.DiskRollbackDetector;
 import io.seatkeeper.replication.cluster.ElectionEligibility;
-import io.seatkeeper.replication.cluster.GroupMember;
 import io.seatkeeper.replication.cluster.MembershipStep;
 import io.seatkeeper.replication.cluster.ProgressWatchdog;
+import io.seatkeeper.replication.cluster.RaftGroupMember;
 import io.seatkeeper.replication.cluster.Replica;
 import io.seatkeeper.replication.cluster.ReplicationStatusReader;
 import io.seatkeeper.replication.cluster.RestoredDiskHandler;
@@ -32,7 +32,7 @@ import io.seatkeeper.replication.raft.RaftMetric;
 import io.seatkeeper.replication.raft.RaftMetricsReader;
 import io.seatkeeper.replication.raft.RaftNode;
 import io.seatkeeper.replication.state.ReplicatedState;
-import io.seatkeeper.replication.state.SeatState;
+import io.seatkeeper.replication.state.SeatEngineStateMachine;
 import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.replication.storage.Stop;
@@ -134,7 +134,7 @@ public final class Node implements AutoCloseable {
             ages,
             RestoredDiskHandler.outdating(directory));
     for (Replica replica : replicas) {
-      replica.join(new GroupMember(raft, replica.group()));
+      replica.join(new RaftGroupMember(raft, replica.group()));
     }
     this.participant =
         cluster == null || peers == null
@@ -144,7 +144,7 @@ public final class Node implements AutoCloseable {
     this.statusReader =
         new ReplicationStatusReader(replicas, participant == null ? id -> id : participant::nameOf);
     this.raftMetricsReader = logs.meters();
-    List<GroupMember> members = replicas.stream().map(Replica::member).toList();
+    List<RaftGroupMember> members = replicas.stream().map(Replica::member).toList();
     this.electionEligibility = new ElectionEligibility(members, config.scheduler());
     this.election =
         cluster == null || peers == null
@@ -186,7 +186,8 @@ public final class Node implements AutoCloseable {
    */
   public static Node open(
       NodeConfig config, FatalHandler fatalHandler, CommandTrace.Source traces) {
-    return open(config, fatalHandler, SeatState.FACTORY, MembershipStep.Listener.NONE, traces);
+    return open(
+        config, fatalHandler, SeatEngineStateMachine.FACTORY, MembershipStep.Listener.NONE, traces);
   }
 
   public static Node open(
@@ -395,7 +396,7 @@ public final class Node implements AutoCloseable {
   }
 
   /** A node's part in a log, for tests that break it. */
-  public GroupMember member(String group) {
+  public RaftGroupMember member(String group) {
     return replica(group).member();
   }
 

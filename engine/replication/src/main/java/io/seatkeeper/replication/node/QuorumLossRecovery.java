@@ -6,10 +6,10 @@ import io.seatkeeper.replication.peer.PeerRefusedException;
 import io.seatkeeper.replication.peer.PeerUnreachableException;
 import io.seatkeeper.replication.state.LogReplay;
 import io.seatkeeper.replication.state.ReplicatedState;
-import io.seatkeeper.replication.state.SeatState;
+import io.seatkeeper.replication.state.SeatEngineStateMachine;
 import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.replication.storage.NodeIdentity;
-import io.seatkeeper.replication.storage.StoppedNode;
+import io.seatkeeper.replication.storage.OfflineDataDirectory;
 import io.seatkeeper.replication.storage.StorageException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class QuorumLossRecovery implements AutoCloseable {
   private final Path place;
-  private final @Nullable StoppedNode own;
-  private final List<StoppedNode> survivors;
+  private final @Nullable OfflineDataDirectory own;
+  private final List<OfflineDataDirectory> survivors;
   private final ReplicatedState.Factory states;
   private final Map<String, List<Copy>> copies = new LinkedHashMap<>();
 
@@ -42,8 +42,8 @@ public final class QuorumLossRecovery implements AutoCloseable {
 
   private QuorumLossRecovery(
       Path place,
-      @Nullable StoppedNode own,
-      List<StoppedNode> survivors,
+      @Nullable OfflineDataDirectory own,
+      List<OfflineDataDirectory> survivors,
       ReplicatedState.Factory states) {
     this.place = place;
     this.own = own;
@@ -60,21 +60,21 @@ public final class QuorumLossRecovery implements AutoCloseable {
    * @throws StorageException when the directories are not of one cluster, or cannot be read
    */
   public static QuorumLossRecovery open(ClusterSetup setup, List<Path> others) throws IOException {
-    return open(setup, others, SeatState.FACTORY);
+    return open(setup, others, SeatEngineStateMachine.FACTORY);
   }
 
   public static QuorumLossRecovery open(
       ClusterSetup setup, List<Path> others, ReplicatedState.Factory states) throws IOException {
     Path place = setup.dataDirectory();
-    List<StoppedNode> survivors = new ArrayList<>();
+    List<OfflineDataDirectory> survivors = new ArrayList<>();
     try {
-      StoppedNode own = null;
+      OfflineDataDirectory own = null;
       if (DataDirectory.isNodes(place)) {
-        own = StoppedNode.open(place);
+        own = OfflineDataDirectory.open(place);
         survivors.add(own);
       }
       for (Path other : others) {
-        survivors.add(StoppedNode.open(other));
+        survivors.add(OfflineDataDirectory.open(other));
       }
       if (survivors.isEmpty()) {
         throw new StorageException(
@@ -86,14 +86,14 @@ public final class QuorumLossRecovery implements AutoCloseable {
       recovery.compare();
       return recovery;
     } catch (IOException | RuntimeException e) {
-      survivors.forEach(StoppedNode::close);
+      survivors.forEach(OfflineDataDirectory::close);
       throw e;
     }
   }
 
-  private static void requireOneCluster(List<StoppedNode> survivors) {
-    StoppedNode first = survivors.getFirst();
-    for (StoppedNode other : survivors) {
+  private static void requireOneCluster(List<OfflineDataDirectory> survivors) {
+    OfflineDataDirectory first = survivors.getFirst();
+    for (OfflineDataDirectory other : survivors) {
       if (!other.identity().cluster().equals(first.identity().cluster())
           || other.identity().incarnation() != first.identity().incarnation()) {
         throw new StorageException(
@@ -121,7 +121,7 @@ public final class QuorumLossRecovery implements AutoCloseable {
                 + (sells
                     ? "It has a leader, so nothing is lost: start this node and it will catch up."
                     : "Stop it and specify its data directory too: it may have more entries than"
-                          + " this one."));
+                        + " this one."));
       }
     }
   }
@@ -129,7 +129,7 @@ public final class QuorumLossRecovery implements AutoCloseable {
   private void compare() throws IOException {
     for (String log : survivors.getFirst().identity().logs()) {
       List<LogReplay.Extent> extents = new ArrayList<>();
-      for (StoppedNode survivor : survivors) {
+      for (OfflineDataDirectory survivor : survivors) {
         extents.add(replay(survivor, log).extent());
       }
       int most = 0;
@@ -146,7 +146,7 @@ public final class QuorumLossRecovery implements AutoCloseable {
     }
   }
 
-  private LogReplay replay(StoppedNode survivor, String log) {
+  private LogReplay replay(OfflineDataDirectory survivor, String log) {
     return new LogReplay(
         survivor.group(log), survivor.identity().incarnation(), NodeLogs.statesOf(log, states));
   }
@@ -188,6 +188,6 @@ public final class QuorumLossRecovery implements AutoCloseable {
 
   @Override
   public void close() {
-    survivors.forEach(StoppedNode::close);
+    survivors.forEach(OfflineDataDirectory::close);
   }
 }

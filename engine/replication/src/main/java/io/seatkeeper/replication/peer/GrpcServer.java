@@ -24,7 +24,8 @@ import org.apache.ratis.thirdparty.io.netty.channel.local.LocalServerChannel;
 import org.apache.ratis.thirdparty.io.netty.util.concurrent.DefaultThreadFactory;
 
 /**
- * The gRPC server for older builds. It has no port: {@link GrpcCallers} passes connections to it.
+ * The gRPC server for older builds. It has no port: {@link LegacyGrpcConnectionBridge} passes
+ * connections to it.
  */
 final class GrpcServer implements AutoCloseable {
   /** Older builds ping while they wait, which a server forbids by itself. */

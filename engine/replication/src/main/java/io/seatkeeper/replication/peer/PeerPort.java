@@ -32,7 +32,7 @@ public final class PeerPort implements AutoCloseable {
 
   private final PeerThreads threads = new PeerThreads("peer-port");
   private final PeerService service;
-  private final GrpcCallers older;
+  private final LegacyGrpcConnectionBridge older;
   private final Channel listening;
 
   /**
@@ -43,7 +43,7 @@ public final class PeerPort implements AutoCloseable {
   public PeerPort(InetSocketAddress address, @Nullable SslContext tls, PeerService service)
       throws IOException {
     this.service = service;
-    this.older = new GrpcCallers(service, threads.aside());
+    this.older = new LegacyGrpcConnectionBridge(service, threads.aside());
     ChannelFuture bound =
         new ServerBootstrap()
             .group(threads.loop())

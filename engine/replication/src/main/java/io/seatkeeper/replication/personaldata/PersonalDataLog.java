@@ -11,7 +11,7 @@ import io.seatkeeper.replication.personaldata.PersonalDataCommand.Change;
 import io.seatkeeper.replication.personaldata.PersonalDataCommand.Fill;
 import io.seatkeeper.replication.personaldata.PersonalDataCommand.Filled;
 import io.seatkeeper.replication.raft.RaftSettings;
-import io.seatkeeper.replication.time.Lease;
+import io.seatkeeper.replication.time.PeerLivenessWindow;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
@@ -61,7 +61,7 @@ public final class PersonalDataLog implements AutoCloseable {
   private long cleanNanos;
   private boolean cleaning;
   private int steps;
-  private volatile Lease lease = Lease.EXPIRED;
+  private volatile PeerLivenessWindow lease = PeerLivenessWindow.EXPIRED;
   private volatile boolean trusted;
 
   /**
@@ -167,14 +167,14 @@ public final class PersonalDataLog implements AutoCloseable {
     long now = time.nanos();
     long cleanFrom = replica.shard().readLog(view -> PersonalDataView.of(view).cleanFrom());
     if (!trusted || now - cleanNanos > LOOK_AGAIN_NANOS || !replica.isCleanFrom(cleanFrom)) {
-      Lease sinceAsked = Lease.startingNow(TRUSTED);
+      PeerLivenessWindow sinceAsked = PeerLivenessWindow.startingNow(TRUSTED);
       replica.shard().awaitLatest(LATEST).get();
       clean(now, sinceAsked);
     }
   }
 
   /** Takes a step towards a disk without what is to be forgotten, if there is one to take. */
-  private void clean(long askedNanos, Lease sinceAsked)
+  private void clean(long askedNanos, PeerLivenessWindow sinceAsked)
       throws InterruptedException, ExecutionException, IOException {
     long cleanFrom = replica.shard().readLog(view -> PersonalDataView.of(view).cleanFrom());
     cleaning = !replica.isCleanFrom(cleanFrom);

@@ -11,7 +11,7 @@ import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.engine.SeatEngine;
 import io.seatkeeper.core.engine.StateDivergedException;
 import io.seatkeeper.core.engine.UpgradeNeededException;
-import io.seatkeeper.core.log.LogView;
+import io.seatkeeper.core.log.StateMachineProgressView;
 import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.BehaviourSwitched;
@@ -233,7 +233,7 @@ public final class PersonalDataState implements ReplicatedState {
   }
 
   @Override
-  public LogView view() {
+  public StateMachineProgressView view() {
     return new PersonalDataView(this);
   }
 

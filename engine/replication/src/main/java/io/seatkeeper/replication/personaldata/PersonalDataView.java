@@ -1,18 +1,18 @@
 package io.seatkeeper.replication.personaldata;
 
-import io.seatkeeper.core.log.LogView;
+import io.seatkeeper.core.log.StateMachineProgressView;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A read-only view of personal data, valid between two log entries. */
-public final class PersonalDataView implements LogView {
+public final class PersonalDataView implements StateMachineProgressView {
   private final PersonalDataState state;
 
   PersonalDataView(PersonalDataState state) {
     this.state = state;
   }
 
-  static PersonalDataView of(LogView view) {
+  static PersonalDataView of(StateMachineProgressView view) {
     return (PersonalDataView) view;
   }
 

@@ -41,8 +41,8 @@ final class LogReplicator extends LogAppenderBase {
   /** Entries this close to the end of the log are in memory. */
   private static final int NEAR_ENTRIES = 16;
 
-  private final MemberCalls calls;
-  private final VoteSteps steps;
+  private final RaftMemberRpcClient calls;
+  private final VoteSendPreconditions steps;
   private final Set<LogReplicator> running;
   private final FollowerProgress progress;
   private final AtomicLong callIds = new AtomicLong();
@@ -63,8 +63,8 @@ final class LogReplicator extends LogAppenderBase {
       RaftServer.Division division,
       LeaderState leader,
       FollowerInfo follower,
-      MemberCalls calls,
-      VoteSteps steps,
+      RaftMemberRpcClient calls,
+      VoteSendPreconditions steps,
       Set<LogReplicator> running) {
     super(division, leader, follower);
     this.calls = calls;

@@ -35,9 +35,9 @@ import org.jspecify.annotations.Nullable;
 /** The Raft library's transport, over this node's own connections. */
 final class MemberTransport implements ServerFactory, RaftServerRpc {
   private final MemberNetwork network;
-  private final VoteSteps steps;
+  private final VoteSendPreconditions steps;
   private final Map<RaftGroupId, String> logs;
-  private final MemberCalls calls;
+  private final RaftMemberRpcClient calls;
   private final Map<RaftGroupId, Set<LogReplicator>> senders = new HashMap<>();
   private volatile @Nullable RaftRpcHandler handler;
   private volatile @Nullable PeerPort port;
@@ -45,11 +45,12 @@ final class MemberTransport implements ServerFactory, RaftServerRpc {
   /**
    * @param logs the names of all that this node may have
    */
-  MemberTransport(MemberNetwork network, VoteSteps steps, Map<RaftGroupId, String> logs) {
+  MemberTransport(
+      MemberNetwork network, VoteSendPreconditions steps, Map<RaftGroupId, String> logs) {
     this.network = network;
     this.steps = steps;
     this.logs = Map.copyOf(logs);
-    this.calls = new MemberCalls(network.peers());
+    this.calls = new RaftMemberRpcClient(network.peers());
     logs.keySet().forEach(log -> senders.put(log, ConcurrentHashMap.newKeySet()));
   }
 
@@ -57,7 +58,7 @@ final class MemberTransport implements ServerFactory, RaftServerRpc {
     return network;
   }
 
-  MemberCalls calls() {
+  RaftMemberRpcClient calls() {
     return calls;
   }
 
@@ -87,7 +88,7 @@ final class MemberTransport implements ServerFactory, RaftServerRpc {
 
   @Override
   public RpcType getRpcType() {
-    return new MemberRpc();
+    return new RaftMemberRpcType();
   }
 
   @Override

@@ -40,7 +40,7 @@ public final class RaftNode implements AutoCloseable {
   private final @Nullable ClusterConfig cluster;
   private final ClientId clientId;
   private final Path logs;
-  private final VoteSteps votes;
+  private final VoteSendPreconditions votes;
   private final @Nullable MemberTransport transport;
   private final RaftServer server;
   private final AtomicLong callIds = new AtomicLong();
@@ -50,7 +50,7 @@ public final class RaftNode implements AutoCloseable {
       @Nullable ClusterConfig cluster,
       ClientId clientId,
       Path logs,
-      VoteSteps votes,
+      VoteSendPreconditions votes,
       @Nullable MemberTransport transport,
       RaftServer server) {
     this.identity = identity;
@@ -76,21 +76,22 @@ public final class RaftNode implements AutoCloseable {
       ClientId clientId,
       Map<String, StateMachine> stateMachines,
       NodeHealth health,
-      VoteSteps.Step... voteSteps)
+      VoteSendPreconditions.Step... voteSteps)
       throws IOException {
     NodeIdentity identity = directory.identity();
     Map<RaftGroupId, String> logs = new HashMap<>();
     identity.logs().forEach(name -> logs.put(groupId(identity, name), name));
     Parameters parameters = new Parameters();
     RaftProperties properties;
-    VoteSteps votes = new VoteSteps(new VoteFlush(directory.raft(), health), voteSteps);
+    VoteSendPreconditions votes =
+        new VoteSendPreconditions(new VoteFlush(directory.raft(), health), voteSteps);
     MemberTransport transport = null;
     if (network == null) {
       properties = RaftSettings.ofLoneNode(directory.raft());
     } else {
       properties = RaftSettings.ofMember(directory.raft(), network.cluster());
       transport = new MemberTransport(network, votes, logs);
-      MemberRpc.use(properties, parameters, transport);
+      RaftMemberRpcType.use(properties, parameters, transport);
     }
     RaftServer server =
         RaftServer.newBuilder()
@@ -157,7 +158,7 @@ public final class RaftNode implements AutoCloseable {
   }
 
   /** The way to the other members, for a cluster's node. */
-  public MemberCalls members() {
+  public RaftMemberRpcClient members() {
     return Objects.requireNonNull(transport).calls();
   }
 

@@ -25,11 +25,12 @@ import org.apache.ratis.server.raftlog.RaftLog;
 
 /**
  * Handles the Raft calls of a log's other members by delegating to the Raft library, with a few
- * corrections. No response is sent before the {@link VoteSteps} for its vote or term are complete.
+ * corrections. No response is sent before the {@link VoteSendPreconditions} for its vote or term
+ * are complete.
  */
 final class RaftRpcHandler implements AutoCloseable {
   private final RaftServer server;
-  private final VoteSteps steps;
+  private final VoteSendPreconditions steps;
   private final AppendSequencer sequencer;
 
   /** A log may have to wait for its lock: that holds up no other log, and no connection. */
@@ -38,7 +39,7 @@ final class RaftRpcHandler implements AutoCloseable {
   /**
    * @param logs the names of all that this node may have
    */
-  RaftRpcHandler(RaftServer server, VoteSteps steps, Map<RaftGroupId, String> logs) {
+  RaftRpcHandler(RaftServer server, VoteSendPreconditions steps, Map<RaftGroupId, String> logs) {
     this.server = server;
     this.steps = steps;
     this.sequencer = new AppendSequencer(server);
@@ -73,7 +74,8 @@ final class RaftRpcHandler implements AutoCloseable {
   }
 
   private CompletableFuture<byte[]> take(byte[] bytes) {
-    AppendEntriesRequestProto request = MemberCalls.read(AppendEntriesRequestProto.parser(), bytes);
+    AppendEntriesRequestProto request =
+        RaftMemberRpcClient.read(AppendEntriesRequestProto.parser(), bytes);
     RaftGroupId log = ownLog(request.getServerRequest());
     return CompletableFuture.completedFuture(request)
         .thenComposeAsync(sequencer::take, threads.get(log))
@@ -118,9 +120,10 @@ final class RaftRpcHandler implements AutoCloseable {
    * plain no is the right answer.
    */
   private byte[] vote(byte[] bytes) throws IOException {
-    RequestVoteRequestProto request = MemberCalls.read(RequestVoteRequestProto.parser(), bytes);
+    RequestVoteRequestProto request =
+        RaftMemberRpcClient.read(RequestVoteRequestProto.parser(), bytes);
     RaftGroupId log = ownLog(request.getServerRequest());
-    NewVoter.begin(server, request);
+    JoiningVoterActivator.begin(server, request);
     RequestVoteReplyProto reply = server.requestVote(request);
     try {
       steps.beforeVote(log, reply.getTerm());
@@ -132,7 +135,7 @@ final class RaftRpcHandler implements AutoCloseable {
 
   private byte[] takeOffer(byte[] bytes) throws IOException {
     InstallSnapshotRequestProto request =
-        MemberCalls.read(InstallSnapshotRequestProto.parser(), bytes);
+        RaftMemberRpcClient.read(InstallSnapshotRequestProto.parser(), bytes);
     RaftGroupId log = ownLog(request.getServerRequest());
     InstallSnapshotReplyProto reply = server.installSnapshot(request);
     vouchForTerm(log, Math.max(request.getLeaderTerm(), reply.getTerm()));
@@ -141,7 +144,7 @@ final class RaftRpcHandler implements AutoCloseable {
 
   private byte[] stand(byte[] bytes) throws IOException {
     StartLeaderElectionRequestProto request =
-        MemberCalls.read(StartLeaderElectionRequestProto.parser(), bytes);
+        RaftMemberRpcClient.read(StartLeaderElectionRequestProto.parser(), bytes);
     ownLog(request.getServerRequest());
     return server.startLeaderElection(request).toByteArray();
   }

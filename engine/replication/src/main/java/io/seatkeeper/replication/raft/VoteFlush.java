@@ -12,7 +12,7 @@ import org.apache.ratis.protocol.RaftGroupId;
  * renames it, but does not flush the directory. The node could restart with its previous vote and
  * vote twice in the same term.
  */
-final class VoteFlush implements VoteSteps.Step {
+final class VoteFlush implements VoteSendPreconditions.Step {
   private final Path logs;
   private final NodeHealth health;
 

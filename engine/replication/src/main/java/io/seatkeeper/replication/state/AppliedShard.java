@@ -2,11 +2,11 @@ package io.seatkeeper.replication.state;
 
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Request;
-import io.seatkeeper.core.log.LogView;
+import io.seatkeeper.core.log.StateMachineProgressView;
 import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.Outcome.Refused;
-import io.seatkeeper.core.snapshot.GroupExport;
+import io.seatkeeper.core.snapshot.PlacementGroupExport;
 import io.seatkeeper.core.state.DeletedEvent;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.ShardObserver;
@@ -213,7 +213,7 @@ public final class AppliedShard implements InternalCommands.AppliedState {
 
   /** A copy of a group that is frozen for a move; null when it is not. */
   @Nullable
-  public GroupExport export(String group, long epoch) {
+  public PlacementGroupExport export(String group, long epoch) {
     lock.lock();
     try {
       return state.export(group, epoch);
@@ -228,7 +228,7 @@ public final class AppliedShard implements InternalCommands.AppliedState {
   }
 
   @Override
-  public <T> T readLog(Function<? super LogView, ? extends T> reader) {
+  public <T> T readLog(Function<? super StateMachineProgressView, ? extends T> reader) {
     lock.lock();
     try {
       return reader.apply(state.view());
@@ -238,7 +238,7 @@ public final class AppliedShard implements InternalCommands.AppliedState {
   }
 
   private void publish() {
-    LogView view = state.view();
+    StateMachineProgressView view = state.view();
     logMillis = view.logMillis();
     wallMillis = view.wallMillis();
     position = view.position();

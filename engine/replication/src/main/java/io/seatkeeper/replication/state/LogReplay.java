@@ -1,13 +1,13 @@
 package io.seatkeeper.replication.state;
 
-import io.seatkeeper.core.log.LogView;
+import io.seatkeeper.core.log.StateMachineProgressView;
 import io.seatkeeper.replication.entry.EntryFormat;
 import io.seatkeeper.replication.snapshot.DamagedSnapshotException;
 import io.seatkeeper.replication.snapshot.SnapshotId;
 import io.seatkeeper.replication.snapshot.SnapshotStore;
 import io.seatkeeper.replication.storage.DurableFiles;
-import io.seatkeeper.replication.storage.GroupDirectory;
 import io.seatkeeper.replication.storage.NodeIdentity;
+import io.seatkeeper.replication.storage.RaftGroupDirectory;
 import io.seatkeeper.replication.storage.StorageException;
 import io.seatkeeper.replication.storage.StoredLog;
 import java.io.IOException;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class LogReplay {
   private static final byte[] NO_COMMANDS = {};
 
-  private final GroupDirectory directory;
+  private final RaftGroupDirectory directory;
   private final long incarnation;
   private final ReplicatedState.Factory states;
 
@@ -32,7 +32,7 @@ public final class LogReplay {
    * @param incarnation the history that the log tells
    * @param states how its state is made
    */
-  public LogReplay(GroupDirectory directory, long incarnation, ReplicatedState.Factory states) {
+  public LogReplay(RaftGroupDirectory directory, long incarnation, ReplicatedState.Factory states) {
     this.directory = directory;
     this.incarnation = incarnation;
     this.states = states;
@@ -74,7 +74,7 @@ public final class LogReplay {
     if (!snapshots.isEmpty() && snapshots.getLast().index() > reached.last.index()) {
       try (OfflineState newest = begin(null)) {
         reached.last = newest.last();
-        reached.wallMillis = newest.readLog(LogView::wallMillis);
+        reached.wallMillis = newest.readLog(StateMachineProgressView::wallMillis);
       }
     }
     return new Extent(
@@ -89,7 +89,7 @@ public final class LogReplay {
    *
    * @param next whose directory that is
    */
-  public void writeTo(GroupDirectory target, NodeIdentity next) throws IOException {
+  public void writeTo(RaftGroupDirectory target, NodeIdentity next) throws IOException {
     DurableFiles.copyTree(trails(), target.audit());
     try (OfflineState offlineState = begin(target.audit())) {
       StoredLog.read(

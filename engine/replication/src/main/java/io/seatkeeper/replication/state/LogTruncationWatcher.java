@@ -1,7 +1,7 @@
 package io.seatkeeper.replication.state;
 
 import io.seatkeeper.replication.NodeHealth;
-import io.seatkeeper.replication.storage.GroupDirectory;
+import io.seatkeeper.replication.storage.RaftGroupDirectory;
 import io.seatkeeper.replication.storage.StopReason;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -19,11 +19,11 @@ import org.slf4j.LoggerFactory;
 public final class LogTruncationWatcher implements StateMachine.DataApi {
   private static final Logger LOGGER = LoggerFactory.getLogger(LogTruncationWatcher.class);
 
-  private final GroupDirectory directory;
+  private final RaftGroupDirectory directory;
   private final NodeHealth health;
   private volatile long appliedBefore = -1;
 
-  public LogTruncationWatcher(GroupDirectory directory, NodeHealth health) {
+  public LogTruncationWatcher(RaftGroupDirectory directory, NodeHealth health) {
     this.directory = directory;
     this.health = health;
   }

@@ -1,6 +1,6 @@
 package io.seatkeeper.replication.state;
 
-import io.seatkeeper.core.log.LogView;
+import io.seatkeeper.core.log.StateMachineProgressView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.audit.ShardAuditLogs;
 import io.seatkeeper.replication.snapshot.SnapshotId;
@@ -86,7 +86,7 @@ public final class OfflineState implements AutoCloseable {
   }
 
   /** Reads any kind of state machine, also the personal data log's. */
-  public <T> T readLog(Function<? super LogView, ? extends T> reader) {
+  public <T> T readLog(Function<? super StateMachineProgressView, ? extends T> reader) {
     return applied.readLog(reader);
   }
 

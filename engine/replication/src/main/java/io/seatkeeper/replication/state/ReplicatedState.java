@@ -2,10 +2,10 @@ package io.seatkeeper.replication.state;
 
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Request;
-import io.seatkeeper.core.log.LogView;
+import io.seatkeeper.core.log.StateMachineProgressView;
 import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Outcome.Refused;
-import io.seatkeeper.core.snapshot.GroupExport;
+import io.seatkeeper.core.snapshot.PlacementGroupExport;
 import io.seatkeeper.core.state.DeletedEvent;
 import io.seatkeeper.replication.snapshot.FrameWriter;
 import java.io.IOException;
@@ -36,13 +36,13 @@ public interface ReplicatedState {
   }
 
   /** The state, for reading. */
-  LogView view();
+  StateMachineProgressView view();
 
   /** An image of the state as it is now, cheap to take, written later by another thread. */
   FrameWriter capture();
 
   /** A copy of a group that is frozen for a move; null when it is not. */
-  default @Nullable GroupExport export(String group, long epoch) {
+  default @Nullable PlacementGroupExport export(String group, long epoch) {
     return null;
   }
 

@@ -7,7 +7,7 @@ import io.seatkeeper.replication.peer.PeerWriter;
 import io.seatkeeper.replication.snapshot.SnapshotId;
 import io.seatkeeper.replication.snapshot.SnapshotStore;
 import io.seatkeeper.replication.storage.DurableFiles;
-import io.seatkeeper.replication.storage.GroupDirectory;
+import io.seatkeeper.replication.storage.RaftGroupDirectory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -24,10 +24,10 @@ import org.jspecify.annotations.Nullable;
 public final class SnapshotTransfer {
   private static final int PIECE_BYTES = 1024 * 1024;
 
-  private final GroupDirectory directory;
+  private final RaftGroupDirectory directory;
   private final SnapshotStore store;
 
-  public SnapshotTransfer(GroupDirectory directory, SnapshotStore store) {
+  public SnapshotTransfer(RaftGroupDirectory directory, SnapshotStore store) {
     this.directory = directory;
     this.store = store;
   }
@@ -85,7 +85,7 @@ public final class SnapshotTransfer {
    *
    * @param isHere whether what a snapshot shows is here already
    * @return null when there is none that shows more; otherwise the snapshot: its file is at {@link
-   *     SnapshotStore#incoming}, the trails at {@link GroupDirectory#incomingAudit}
+   *     SnapshotStore#incoming}, the trails at {@link RaftGroupDirectory#incomingAudit}
    */
   @Nullable
   public SnapshotId fetch(PeerChannels peers, String address, Predicate<SnapshotId> isHere)

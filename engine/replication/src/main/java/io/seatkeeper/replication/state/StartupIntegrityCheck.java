@@ -5,8 +5,8 @@ import io.seatkeeper.core.codec.UnreadableException;
 import io.seatkeeper.replication.snapshot.DamagedSnapshotException;
 import io.seatkeeper.replication.snapshot.SnapshotId;
 import io.seatkeeper.replication.snapshot.SnapshotStore;
-import io.seatkeeper.replication.storage.GroupDirectory;
 import io.seatkeeper.replication.storage.LogVerifier;
+import io.seatkeeper.replication.storage.RaftGroupDirectory;
 import io.seatkeeper.replication.storage.StorageException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -26,7 +26,7 @@ public final class StartupIntegrityCheck {
    * @return the first index the log has
    * @throws StorageException naming what is missing
    */
-  public static long check(GroupDirectory directory, SnapshotStore store) throws IOException {
+  public static long check(RaftGroupDirectory directory, SnapshotStore store) throws IOException {
     Path logDirectory = directory.log();
     SnapshotId newest = store.newest();
     LogVerifier.VerifiedLog log = LogVerifier.verify(logDirectory);

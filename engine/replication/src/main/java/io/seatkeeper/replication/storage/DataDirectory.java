@@ -41,7 +41,7 @@ public final class DataDirectory implements AutoCloseable {
   private final FileChannel lockChannel;
   private final NodeIdentity identity;
   private final LastBackupFile lastBackupFile;
-  private final Map<String, GroupDirectory> groups = new LinkedHashMap<>();
+  private final Map<String, RaftGroupDirectory> groups = new LinkedHashMap<>();
 
   private DataDirectory(Path root, FileChannel lockChannel, NodeIdentity identity, boolean formed)
       throws IOException {
@@ -58,7 +58,7 @@ public final class DataDirectory implements AutoCloseable {
           formed && (main || Files.exists(file)) ? DurableMarker.open(file) : null;
       groups.put(
           group,
-          new GroupDirectory(
+          new RaftGroupDirectory(
               group,
               place,
               raft().resolve(identity.groupId(group).toString()),
@@ -243,7 +243,7 @@ public final class DataDirectory implements AutoCloseable {
    * may have voted, and acknowledged sales that nobody else has.
    */
   public boolean isCopy() {
-    return groups.values().stream().anyMatch(GroupDirectory::isCopied);
+    return groups.values().stream().anyMatch(RaftGroupDirectory::isCopied);
   }
 
   /** The type of the file system that it is on; empty where nobody can tell. */
@@ -253,7 +253,7 @@ public final class DataDirectory implements AutoCloseable {
 
   /** Makes every copy of the directory older than it, and the directory itself none. */
   public void outdateCopies() throws IOException {
-    for (GroupDirectory group : groups.values()) {
+    for (RaftGroupDirectory group : groups.values()) {
       group.outdateCopies();
     }
   }
@@ -263,12 +263,12 @@ public final class DataDirectory implements AutoCloseable {
    * disk was put back to an earlier state. Waits for no disk.
    */
   public long age() {
-    return groups.values().stream().mapToLong(GroupDirectory::age).sum();
+    return groups.values().stream().mapToLong(RaftGroupDirectory::age).sum();
   }
 
   /** Has the directory pass for a copy: its node joins as a new one when it starts again. */
   public void disown() throws IOException {
-    for (GroupDirectory group : groups.values()) {
+    for (RaftGroupDirectory group : groups.values()) {
       group.disown();
     }
   }
@@ -427,7 +427,7 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   /** What belongs to one of the node's logs. */
-  public GroupDirectory group(String group) {
+  public RaftGroupDirectory group(String group) {
     return Objects.requireNonNull(groups.get(group), group);
   }
 

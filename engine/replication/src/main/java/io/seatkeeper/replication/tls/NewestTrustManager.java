@@ -109,7 +109,7 @@ final class NewestTrustManager extends X509ExtendedTrustManager {
                   + chain[0].getSubjectX500Principal()
                   + ", serial number "
                   + chain[0].getSerialNumber().toString(16);
-      log.refused(who + subject, RefusalReason.of(e));
+      log.refused(who + subject, CertificateRejectionReason.of(e));
       throw e;
     }
   }

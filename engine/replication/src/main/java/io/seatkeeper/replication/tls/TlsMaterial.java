@@ -188,7 +188,11 @@ record TlsMaterial(List<X509Certificate> chain, PrivateKey key, X509ExtendedTrus
       trust.checkServerTrusted(array, "UNKNOWN");
     } catch (CertificateException e) {
       throw new TlsFileException(
-          file.name() + " would be rejected by other nodes: " + RefusalReason.of(e) + ".", e);
+          file.name()
+              + " would be rejected by other nodes: "
+              + CertificateRejectionReason.of(e)
+              + ".",
+          e);
     }
   }
 }

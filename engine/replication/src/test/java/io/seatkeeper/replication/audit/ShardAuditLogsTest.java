@@ -14,7 +14,7 @@ import io.seatkeeper.replication.AuditReader.AuditQuery;
 import io.seatkeeper.replication.AuditReader.AuditRecord;
 import io.seatkeeper.replication.AuditReader.Direction;
 import io.seatkeeper.replication.state.AppliedShard;
-import io.seatkeeper.replication.state.SeatState;
+import io.seatkeeper.replication.state.SeatEngineStateMachine;
 import io.seatkeeper.replication.state.SnapshotContents;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
@@ -134,7 +134,8 @@ class ShardAuditLogsTest {
 
   @Test
   void shouldNotWaitInALogThatHasNoEntryYet(@TempDir Path empty) throws IOException {
-    SnapshotContents.Restored nothing = new SnapshotContents(1, SeatState.FACTORY).nothing();
+    SnapshotContents.Restored nothing =
+        new SnapshotContents(1, SeatEngineStateMachine.FACTORY).nothing();
     AppliedShard applied = new AppliedShard(nothing);
     try (ShardAuditLogs logs =
         ShardAuditLogs.open(empty, List.of(), nothing.after().index(), _ -> {})) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.core.codec.CommandCodec;
 import io.seatkeeper.core.command.Command.Tick;
 import io.seatkeeper.core.command.Request;
-import io.seatkeeper.core.log.LogView;
+import io.seatkeeper.core.log.StateMachineProgressView;
 import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Outcome.Ticked;
 import io.seatkeeper.replication.CancellationCheck;
@@ -239,7 +239,7 @@ class CommandBatcherTest {
     }
 
     @Override
-    public <T> T readLog(Function<? super LogView, ? extends T> reader) {
+    public <T> T readLog(Function<? super StateMachineProgressView, ? extends T> reader) {
       return reader.apply(state.view());
     }
   }

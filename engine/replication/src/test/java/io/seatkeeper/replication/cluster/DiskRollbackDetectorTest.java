@@ -3,7 +3,7 @@ package io.seatkeeper.replication.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.seatkeeper.replication.Build;
+import io.seatkeeper.replication.NodeBuildInfo;
 import io.seatkeeper.replication.NodeHealth;
 import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.replication.storage.NodeIdentity;
@@ -57,7 +57,7 @@ class DiskRollbackDetectorTest {
         1,
         List.of(),
         List.of(),
-        Build.UNSAID,
+        NodeBuildInfo.UNSAID,
         true,
         new PeerStatus.Ages(age, known),
         0);

@@ -8,8 +8,8 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.engine.SeatEngine;
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.replication.Build;
 import io.seatkeeper.replication.Cluster;
+import io.seatkeeper.replication.NodeBuildInfo;
 import io.seatkeeper.replication.Nodes;
 import io.seatkeeper.replication.peer.PeerRefusedException;
 import java.nio.file.Path;
@@ -33,7 +33,7 @@ class FeatureVersionSwitchTest {
       Nodes.submit(cluster.node(0), Request.unkeyed(new SwitchBehaviour(OLDER)));
       assertThat(operator.hellos())
           .hasSize(3)
-          .allSatisfy(node -> assertThat(node.build()).isEqualTo(Build.own()));
+          .allSatisfy(node -> assertThat(node.build()).isEqualTo(NodeBuildInfo.own()));
 
       operator.switchBehaviour("main", NEWEST);
 
@@ -75,9 +75,9 @@ class FeatureVersionSwitchTest {
 
   @Test
   void shouldKnowWhatItsOwnBuildKnows() {
-    assertThat(new Build("0.1.0", OLDER).knows(NEWEST)).isFalse();
-    assertThat(Build.UNSAID.knows(SeatEngine.OLDEST_BEHAVIOUR)).isFalse();
-    assertThat(Build.own().behaviour()).isEqualTo(NEWEST);
-    assertThat(Build.own().version()).isNotEqualTo("unknown").doesNotContain("$");
+    assertThat(new NodeBuildInfo("0.1.0", OLDER).knows(NEWEST)).isFalse();
+    assertThat(NodeBuildInfo.UNSAID.knows(SeatEngine.OLDEST_BEHAVIOUR)).isFalse();
+    assertThat(NodeBuildInfo.own().behaviour()).isEqualTo(NEWEST);
+    assertThat(NodeBuildInfo.own().version()).isNotEqualTo("unknown").doesNotContain("$");
   }
 }

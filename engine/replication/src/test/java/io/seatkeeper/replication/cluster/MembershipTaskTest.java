@@ -2,7 +2,7 @@ package io.seatkeeper.replication.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.replication.Build;
+import io.seatkeeper.replication.NodeBuildInfo;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -38,6 +38,6 @@ final class MembershipTaskTest {
         1,
         List.of(),
         List.of(),
-        Build.UNSAID);
+        NodeBuildInfo.UNSAID);
   }
 }

@@ -11,9 +11,9 @@ import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.core.state.PlacementView;
-import io.seatkeeper.replication.Build;
+import io.seatkeeper.core.state.ShardPlacementView;
 import io.seatkeeper.replication.CausalToken;
+import io.seatkeeper.replication.NodeBuildInfo;
 import io.seatkeeper.replication.Releases;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.batch.ForwardMessage;
@@ -21,7 +21,7 @@ import io.seatkeeper.replication.batch.LeaderForwarder;
 import io.seatkeeper.replication.peer.PeerReader;
 import io.seatkeeper.replication.peer.PeerRefusedException;
 import io.seatkeeper.replication.peer.PeerWriter;
-import io.seatkeeper.replication.state.SeatState;
+import io.seatkeeper.replication.state.SeatEngineStateMachine;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -44,7 +44,7 @@ class PeerFormatTest {
         .orElseThrow();
   }
 
-  private static PeerStatus hello(Build build, int behaviour) {
+  private static PeerStatus hello(NodeBuildInfo build, int behaviour) {
     return new PeerStatus(
         "n1",
         "c",
@@ -75,30 +75,30 @@ class PeerFormatTest {
 
   @Test
   void shouldReadTheHelloOfABuildThatDoesNotSayWhatItKnows() throws IOException {
-    assertThat(PeerStatus.of(kept("hello"))).isEqualTo(hello(Build.UNSAID, 0));
+    assertThat(PeerStatus.of(kept("hello"))).isEqualTo(hello(NodeBuildInfo.UNSAID, 0));
   }
 
   @Test
   void shouldSayHelloSoThatAnEarlierBuildReadsIt() throws IOException {
-    byte[] said = hello(new Build("0.2.0", 4), 3).toBytes();
+    byte[] said = hello(new NodeBuildInfo("0.2.0", 4), 3).toBytes();
 
     assertThat(Arrays.copyOf(said, kept("hello").length)).isEqualTo(kept("hello"));
   }
 
   @Test
   void shouldReadTheHelloOfALaterBuildThatSaysMore() throws IOException {
-    byte[] said = hello(new Build("0.2.0", 4), 3).toBytes();
+    byte[] said = hello(new NodeBuildInfo("0.2.0", 4), 3).toBytes();
 
     PeerStatus read = PeerStatus.of(Arrays.copyOf(said, said.length + 5));
 
-    assertThat(read).isEqualTo(hello(new Build("0.2.0", 4), 3));
+    assertThat(read).isEqualTo(hello(new NodeBuildInfo("0.2.0", 4), 3));
     assertThat(read.build().knows(4)).isTrue();
     assertThat(read.build().knows(5)).isFalse();
   }
 
   @Test
   void shouldReadTheHelloOfABuildThatDoesNotSayHowOldDirectoriesAre() {
-    byte[] said = hello(new Build("0.2.0", 4), 3).toBytes();
+    byte[] said = hello(new NodeBuildInfo("0.2.0", 4), 3).toBytes();
 
     PeerStatus read = PeerStatus.of(Arrays.copyOf(said, said.length - 3 * Long.BYTES));
 
@@ -107,7 +107,7 @@ class PeerFormatTest {
 
   @Test
   void shouldNotWaitForABuildThatDoesNotSayForHowLongItIsOpen() {
-    byte[] said = hello(new Build("0.2.0", 4), 3).toBytes();
+    byte[] said = hello(new NodeBuildInfo("0.2.0", 4), 3).toBytes();
 
     PeerStatus read = PeerStatus.of(Arrays.copyOf(said, said.length - Long.BYTES));
 
@@ -134,10 +134,10 @@ class PeerFormatTest {
   @Test
   void shouldReadAndSayForwardedCommandsAsAnEarlierBuild() throws IOException {
     byte[] book =
-        SeatState.FACTORY.encode(
+        SeatEngineStateMachine.FACTORY.encode(
             Request.unkeyed(
                 new BookObjects(0, "o1", "", List.of(Selection.of(1, 1)), ChannelAccess.GENERAL)));
-    byte[] tick = SeatState.FACTORY.encode(Request.unkeyed(new Tick()));
+    byte[] tick = SeatEngineStateMachine.FACTORY.encode(Request.unkeyed(new Tick()));
 
     ForwardMessage.Ask read = ForwardMessage.Ask.of(kept("forward"));
 
@@ -169,13 +169,13 @@ class PeerFormatTest {
 
   @Test
   void shouldReadAndSayWhichGroupIsWhereAsAnEarlierBuild() throws IOException {
-    List<PlacementView> read = PlacementsMessage.of(kept("placements"));
+    List<ShardPlacementView> read = ShardPlacementsMessage.of(kept("placements"));
 
     assertThat(read)
         .containsExactly(
-            new PlacementView("opera", "s1", 3, "s2", 4, 4),
-            new PlacementView("arena", "s2", 1, null, 0, 1));
-    assertThat(PlacementsMessage.toBytes(read)).isEqualTo(kept("placements"));
+            new ShardPlacementView("opera", "s1", 3, "s2", 4, 4),
+            new ShardPlacementView("arena", "s2", 1, null, 0, 1));
+    assertThat(ShardPlacementsMessage.toBytes(read)).isEqualTo(kept("placements"));
   }
 
   @Test

@@ -6,7 +6,7 @@ import io.seatkeeper.core.codec.CommandCodec;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.Checkpoint;
 import io.seatkeeper.core.command.Command.Tick;
-import io.seatkeeper.core.log.LogView;
+import io.seatkeeper.core.log.StateMachineProgressView;
 import io.seatkeeper.replication.LedgerState;
 import io.seatkeeper.replication.NodeConfig.Upkeep;
 import java.time.Duration;
@@ -54,7 +54,7 @@ class InternalCommandsTest {
     }
 
     @Override
-    public <T> T readLog(Function<? super LogView, ? extends T> reader) {
+    public <T> T readLog(Function<? super StateMachineProgressView, ? extends T> reader) {
       return reader.apply(state.view());
     }
   }

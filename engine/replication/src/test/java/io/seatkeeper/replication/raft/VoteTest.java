@@ -164,7 +164,7 @@ final class VoteTest {
     NodeHealth health = new NodeHealth((_, _) -> {});
     RaftGroupId log = RaftGroupId.randomId();
     Files.createDirectories(temporary.resolve(log.getUuid().toString()).resolve("current"));
-    VoteSteps steps = new VoteSteps(new VoteFlush(temporary, health));
+    VoteSendPreconditions steps = new VoteSendPreconditions(new VoteFlush(temporary, health));
 
     Thread.currentThread().interrupt();
     steps.beforeVote(log, TERM);
@@ -179,7 +179,7 @@ final class VoteTest {
       RaftPeerRole role,
       Consumer<RequestVoteRequestProto> onVote,
       Consumer<AppendEntriesRequestProto> onEntries,
-      VoteSteps.Step... steps)
+      VoteSendPreconditions.Step... steps)
       throws IOException {
     Path root = disk.resolve("data");
     DataDirectory.found(root, NodeIdentity.founder(1));

@@ -10,7 +10,7 @@ import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.entry.DroppedEntriesReport;
 import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.storage.DataDirectory;
-import io.seatkeeper.replication.storage.GroupDirectory;
+import io.seatkeeper.replication.storage.RaftGroupDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -113,7 +113,7 @@ final class LogTruncationWatcherTest {
     }
     NodeHealth health = new NodeHealth((_, _) -> {});
     try (DataDirectory directory = DataDirectory.open(place)) {
-      GroupDirectory group = directory.group("main");
+      RaftGroupDirectory group = directory.group("main");
       LogTruncationWatcher replaced = new LogTruncationWatcher(group, health);
 
       replaced.truncate(group.promisedIndex() + 1).join();
@@ -135,7 +135,7 @@ final class LogTruncationWatcherTest {
       Nodes.submit(node, Nodes.book("first-buyer"));
     }
     try (DataDirectory directory = DataDirectory.open(place)) {
-      GroupDirectory group = directory.group("main");
+      RaftGroupDirectory group = directory.group("main");
       long shown = group.promisedIndex() + 3;
 
       assertThat(group.appliedBefore(shown)).isEqualTo(shown);

@@ -9,7 +9,7 @@ import io.seatkeeper.replication.peer.PeerService;
 import io.seatkeeper.replication.snapshot.SnapshotId;
 import io.seatkeeper.replication.snapshot.SnapshotStore;
 import io.seatkeeper.replication.storage.DataDirectory;
-import io.seatkeeper.replication.storage.GroupDirectory;
+import io.seatkeeper.replication.storage.RaftGroupDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -31,7 +31,7 @@ final class SnapshotTransferTest {
     try (DataDirectory from = DataDirectory.open(root.resolve("from"));
         DataDirectory to = DataDirectory.open(root.resolve("to"));
         PeerChannels peers = new PeerChannels(null)) {
-      GroupDirectory source = from.group(DataDirectory.MAIN);
+      RaftGroupDirectory source = from.group(DataDirectory.MAIN);
       SnapshotStore store = SnapshotStore.open(source.snapshots());
       write(store, 10);
       Path trail = Files.createDirectories(source.audit().resolve("7")).resolve("1");
@@ -55,7 +55,7 @@ final class SnapshotTransferTest {
                   }));
       try (PeerPort port =
           new PeerPort(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), null, service)) {
-        GroupDirectory target = to.group(DataDirectory.MAIN);
+        RaftGroupDirectory target = to.group(DataDirectory.MAIN);
         SnapshotStore taken = SnapshotStore.open(target.snapshots());
 
         SnapshotId fetched =

@@ -79,13 +79,13 @@ final class AdjustableTimeTest {
 
   @Test
   void shouldEndALeaseByRealTimeOnly() {
-    Lease hour = Lease.startingNow(Duration.ofHours(1));
-    Lease moment = Lease.startingNow(Duration.ofMillis(1));
+    PeerLivenessWindow hour = PeerLivenessWindow.startingNow(Duration.ofHours(1));
+    PeerLivenessWindow moment = PeerLivenessWindow.startingNow(Duration.ofMillis(1));
 
     time.advance(DAY);
 
     Until.holds("the short lease has run out", () -> !moment.isValid());
     assertThat(hour.isValid()).isTrue();
-    assertThat(Lease.EXPIRED.isValid()).isFalse();
+    assertThat(PeerLivenessWindow.EXPIRED.isValid()).isFalse();
   }
 }

@@ -20,10 +20,10 @@ import io.seatkeeper.server.api.salesrules.SalesRulesFeature;
 import io.seatkeeper.server.api.seats.SeatsFeature;
 import io.seatkeeper.server.api.seatsio.SeatsioFeature;
 import io.seatkeeper.server.api.settlements.SettlementsFeature;
-import io.seatkeeper.server.api.setup.OutsideSettings;
+import io.seatkeeper.server.api.setup.IntegrationFileSettings;
 import io.seatkeeper.server.api.setup.SetupFeature;
+import io.seatkeeper.server.api.shows.EventDetailsFeature;
 import io.seatkeeper.server.api.shows.EventListingCache;
-import io.seatkeeper.server.api.shows.ShowsFeature;
 import io.seatkeeper.server.api.texts.CustomTextStore;
 import io.seatkeeper.server.api.texts.CustomTextsFeature;
 import io.seatkeeper.server.api.tickets.TicketsFeature;
@@ -41,7 +41,7 @@ import java.util.concurrent.CompletionStage;
 /** Assembles API v1, without the live map, from its features in dependency order. */
 public final class Api implements AutoCloseable {
   private final ApiContext context;
-  private final ShowsFeature shows;
+  private final EventDetailsFeature shows;
   private final CustomTextsFeature texts;
   private final PaymentsFeature money;
   private final SetupFeature setup;
@@ -61,13 +61,13 @@ public final class Api implements AutoCloseable {
       ApiContext context,
       ApiKeyCache keys,
       NodeCondition condition,
-      OutsideSettings outside,
+      IntegrationFileSettings outside,
       Duration handover) {
     this.context = context;
     SalesRulesFeature terms = with(new SalesRulesFeature(context));
     with(new SeatsFeature(context, terms));
     ChartsFeature houses = with(new ChartsFeature(context));
-    shows = with(new ShowsFeature(context, terms));
+    shows = with(new EventDetailsFeature(context, terms));
     with(new PricesFeature(context, terms));
     texts = with(new CustomTextsFeature(context));
     with(new WaitingRoomFeature(context, terms, shows, texts, outside.webhooks()));

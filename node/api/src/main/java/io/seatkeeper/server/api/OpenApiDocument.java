@@ -8,8 +8,8 @@ import io.seatkeeper.server.api.charts.ChartResponses;
 import io.seatkeeper.server.api.cluster.BackupResponses;
 import io.seatkeeper.server.api.cluster.ClusterResponses;
 import io.seatkeeper.server.api.context.ClasspathFile;
+import io.seatkeeper.server.api.context.CommonRequests;
 import io.seatkeeper.server.api.context.CommonResponses;
-import io.seatkeeper.server.api.context.Requests;
 import io.seatkeeper.server.api.events.DeletionBodies;
 import io.seatkeeper.server.api.events.EventRequests;
 import io.seatkeeper.server.api.events.EventResponses;
@@ -19,8 +19,8 @@ import io.seatkeeper.server.api.orders.CorrectionBodies;
 import io.seatkeeper.server.api.orders.OrderBodies;
 import io.seatkeeper.server.api.payments.DisputeBodies;
 import io.seatkeeper.server.api.payments.PaymentMethodRequests;
+import io.seatkeeper.server.api.payments.PaymentWebhookEndpoint;
 import io.seatkeeper.server.api.payments.TillRequests;
-import io.seatkeeper.server.api.payments.WebhookEndpoint;
 import io.seatkeeper.server.api.receipts.SellerRequests;
 import io.seatkeeper.server.api.salesrules.PriceBodies;
 import io.seatkeeper.server.api.salesrules.PromoCodeRequests;
@@ -31,15 +31,15 @@ import io.seatkeeper.server.api.seats.SeatResponses;
 import io.seatkeeper.server.api.settlements.SettlementBodies;
 import io.seatkeeper.server.api.setup.SetupBodies;
 import io.seatkeeper.server.api.shows.EventCancellationBodies;
-import io.seatkeeper.server.api.shows.ShowRequests;
+import io.seatkeeper.server.api.shows.EventDetailsBodies;
 import io.seatkeeper.server.api.texts.TextRequests;
 import io.seatkeeper.server.api.tickets.CheckInBodies;
-import io.seatkeeper.server.api.waitingroom.DrawEndpoints;
 import io.seatkeeper.server.api.waitingroom.QueueBodies;
+import io.seatkeeper.server.api.waitingroom.QueueDrawEndpoints;
 import io.seatkeeper.server.api.waitingroom.QueueEndpoints;
 import io.seatkeeper.server.api.waitingroom.QueueJoinEndpoint;
+import io.seatkeeper.server.api.waitingroom.QueueRegistrationEndpoints;
 import io.seatkeeper.server.api.waitingroom.QueueRequests;
-import io.seatkeeper.server.api.waitingroom.RegistrationEndpoints;
 import io.seatkeeper.server.api.waitingroom.WaitingRoomEndpoints;
 import io.seatkeeper.server.json.BodySchemas;
 import io.seatkeeper.server.problem.Problem;
@@ -93,7 +93,7 @@ final class OpenApiDocument {
     PARTS.forEach(part -> merger.add(part, json(ClasspathFile.read("openapi/" + part + ".json"))));
     merger.add(
         BodySchemas.in(
-            Requests.class,
+            CommonRequests.class,
             SeatRequests.class,
             EventRequests.class,
             KeyRequests.class,
@@ -101,7 +101,7 @@ final class OpenApiDocument {
             SaleRequests.class,
             EventCancellationBodies.class,
             DeletionBodies.class,
-            ShowRequests.class,
+            EventDetailsBodies.class,
             PersonalDataRequests.class,
             QueueRequests.class,
             OrderBodies.class,
@@ -133,14 +133,14 @@ final class OpenApiDocument {
             MailRequests.class,
             ReceiptBodies.class,
             TicketBodies.class,
-            DrawEndpoints.class,
+            QueueDrawEndpoints.class,
             QueueBodies.class,
             QueueEndpoints.class,
             QueueJoinEndpoint.class,
-            RegistrationEndpoints.class,
+            QueueRegistrationEndpoints.class,
             WaitingRoomEndpoints.class,
             SaleBodies.class,
-            WebhookEndpoint.class));
+            PaymentWebhookEndpoint.class));
     JsonObject document = merger.whole().put("x-problems", problems());
     ExtensibleSchemas.in(document);
     ExampleCompleter.in(document);

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.cells;
 
-import io.seatkeeper.server.cells.ListColumns.Column;
+import io.seatkeeper.server.cells.SeatListColumnMapping.Column;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -87,7 +87,7 @@ public final class ColumnGuesser {
   }
 
   /** Adds to the columns that are known. */
-  public static ListColumns of(List<SheetRow> lines, ListColumns known) {
+  public static SeatListColumnMapping of(List<SheetRow> lines, SeatListColumnMapping known) {
     List<SheetRow> telling = lines.stream().limit(TELLING_LINES).toList();
     int width = telling.stream().mapToInt(SheetRow::width).max().orElse(0);
     List<String> words = known.words(width);
@@ -99,7 +99,7 @@ public final class ColumnGuesser {
                 .filter(content -> content.filled() > 0)
                 .toList());
     boolean hasRanges = free.stream().anyMatch(Content::hasRanges);
-    ListColumns columns = known;
+    SeatListColumnMapping columns = known;
     if (!columns.has(Column.SEAT)) {
       columns =
           take(
@@ -149,8 +149,8 @@ public final class ColumnGuesser {
   }
 
   /** Gives the first of some columns a meaning, if there is one. */
-  private static ListColumns take(
-      ListColumns columns, Column meaning, List<Content> free, List<Content> likely) {
+  private static SeatListColumnMapping take(
+      SeatListColumnMapping columns, Column meaning, List<Content> free, List<Content> likely) {
     if (likely.isEmpty()) {
       return columns;
     }

@@ -69,7 +69,7 @@ public final class ListDateParser {
         for (TextStyle style :
             List.of(TextStyle.FULL, TextStyle.SHORT, TextStyle.SHORT_STANDALONE)) {
           months.put(
-              HeaderNormalizer.plain(month.getDisplayName(style, Locale.of(language))),
+              ColumnHeaderNormalizer.plain(month.getDisplayName(style, Locale.of(language))),
               month.getValue());
         }
       }
@@ -138,7 +138,7 @@ public final class ListDateParser {
     int month = 0;
     for (MatchResult part : PART.matcher(text).results().toList()) {
       if (part.group(1) == null) {
-        month = MONTHS.getOrDefault(HeaderNormalizer.plain(part.group()), month);
+        month = MONTHS.getOrDefault(ColumnHeaderNormalizer.plain(part.group()), month);
       } else {
         numbers.add(Integer.parseInt(part.group(1)));
       }

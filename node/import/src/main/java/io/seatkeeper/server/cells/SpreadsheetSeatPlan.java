@@ -1,6 +1,6 @@
 package io.seatkeeper.server.cells;
 
-import io.seatkeeper.server.cells.PlanRow.Cell;
+import io.seatkeeper.server.cells.SpreadsheetSeatPlanRow.Cell;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -85,7 +85,7 @@ public final class SpreadsheetSeatPlan {
     int counting = 0;
     boolean isWide = false;
     for (SheetRow each : lines.subList(0, Math.min(lines.size(), TELLING_LINES))) {
-      PlanRow line = PlanRow.of(each);
+      SpreadsheetSeatPlanRow line = SpreadsheetSeatPlanRow.of(each);
       int pairs = line.numbered().size() - 1;
       int steps = line.steps();
       numbered += pairs > 1 ? 1 : 0;
@@ -101,14 +101,16 @@ public final class SpreadsheetSeatPlan {
   /** Reads lines that are a plan. */
   public static SpreadsheetSeatPlan of(List<SheetRow> sheet) {
     SpreadsheetSeatPlan plan = new SpreadsheetSeatPlan();
-    List<PlanRow> lines = sheet.stream().map(PlanRow::of).toList();
-    List<PlanRow> rows = lines.stream().filter(SpreadsheetSeatPlan::isRow).toList();
+    List<SpreadsheetSeatPlanRow> lines = sheet.stream().map(SpreadsheetSeatPlanRow::of).toList();
+    List<SpreadsheetSeatPlanRow> rows = lines.stream().filter(SpreadsheetSeatPlan::isRow).toList();
     Set<Integer> sides =
         new HashSet<>(
-            List.of(PlanRow.numbersOfRows(rows, true), PlanRow.numbersOfRows(rows, false)));
+            List.of(
+                SpreadsheetSeatPlanRow.numbersOfRows(rows, true),
+                SpreadsheetSeatPlanRow.numbersOfRows(rows, false)));
     boolean areNamed =
         rows.stream().filter(row -> nameOf(row, sides).isEmpty()).count() * 2 < rows.size();
-    for (PlanRow line : lines) {
+    for (SpreadsheetSeatPlanRow line : lines) {
       if (!isRow(line)) {
         plan.takeTexts(line);
       } else if (areNamed
@@ -124,7 +126,7 @@ public final class SpreadsheetSeatPlan {
     return plan;
   }
 
-  private static boolean isRow(PlanRow line) {
+  private static boolean isRow(SpreadsheetSeatPlanRow line) {
     int seats = line.numbered().size();
     return seats > 1
         || (seats == 1
@@ -138,11 +140,11 @@ public final class SpreadsheetSeatPlan {
   }
 
   static boolean isStage(String text) {
-    return STAGE.contains(HeaderNormalizer.plain(text));
+    return STAGE.contains(ColumnHeaderNormalizer.plain(text));
   }
 
   /** The name that a cell gives its row; empty for a seat or another text. */
-  private static String rowIn(PlanRow line, Cell cell, Set<Integer> sides) {
+  private static String rowIn(SpreadsheetSeatPlanRow line, Cell cell, Set<Integer> sides) {
     if (cell.isNumbered() && cell.letters().isEmpty()) {
       return sides.contains(cell.column()) ? cell.text() : "";
     }
@@ -157,11 +159,11 @@ public final class SpreadsheetSeatPlan {
   }
 
   /** What the seats of a line begin with, as in A1, A2, A3. */
-  private static String lettersOf(PlanRow line) {
+  private static String lettersOf(SpreadsheetSeatPlanRow line) {
     return line.filled().get(line.filled().size() / 2).letters();
   }
 
-  private static String nameOf(PlanRow line, Set<Integer> sides) {
+  private static String nameOf(SpreadsheetSeatPlanRow line, Set<Integer> sides) {
     return line.filled().stream()
         .map(cell -> rowIn(line, cell, sides))
         .filter(name -> !name.isEmpty())
@@ -169,11 +171,11 @@ public final class SpreadsheetSeatPlan {
         .orElseGet(() -> lettersOf(line));
   }
 
-  private void takeTexts(PlanRow line) {
+  private void takeTexts(SpreadsheetSeatPlanRow line) {
     List<Cell> texts = new ArrayList<>();
     boolean isStage = false;
     for (Cell cell : line.filled()) {
-      String word = HeaderNormalizer.plain(cell.text());
+      String word = ColumnHeaderNormalizer.plain(cell.text());
       if (STAGE.contains(word)) {
         stageLine = line.number();
         stage = cell.text();
@@ -194,7 +196,7 @@ public final class SpreadsheetSeatPlan {
     }
   }
 
-  private void takeRow(PlanRow line, Set<Integer> sides) {
+  private void takeRow(SpreadsheetSeatPlanRow line, Set<Integer> sides) {
     sections = headings.isEmpty() ? sections : headings;
     headings = List.of();
     String name = nameOf(line, sides);
@@ -225,8 +227,8 @@ public final class SpreadsheetSeatPlan {
   }
 
   /** Takes a text in a row's line: before the row it names the section. */
-  private void takeBeside(PlanRow line, Cell cell, boolean isFirst) {
-    String word = HeaderNormalizer.plain(cell.text());
+  private void takeBeside(SpreadsheetSeatPlanRow line, Cell cell, boolean isFirst) {
+    String word = ColumnHeaderNormalizer.plain(cell.text());
     if (WAYS.contains(word)) {
       return;
     }

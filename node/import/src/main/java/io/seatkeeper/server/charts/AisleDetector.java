@@ -13,7 +13,7 @@ final class AisleDetector {
   private AisleDetector() {}
 
   /** Splits a row, given in order, into its runs of seats that stand next to each other. */
-  static List<List<PlacedObject>> split(List<PlacedObject> row) {
+  static List<List<PositionedDrawingObject>> split(List<PositionedDrawingObject> row) {
     return split(
         row, find(row.stream().map(seat -> new Outline.Point(seat.x(), seat.y())).toList()));
   }
@@ -40,8 +40,9 @@ final class AisleDetector {
   }
 
   /** Splits a row before the seats that are said to have an aisle there, counted from 0. */
-  static List<List<PlacedObject>> split(List<PlacedObject> row, List<Integer> aisles) {
-    List<List<PlacedObject>> runs = new ArrayList<>();
+  static List<List<PositionedDrawingObject>> split(
+      List<PositionedDrawingObject> row, List<Integer> aisles) {
+    List<List<PositionedDrawingObject>> runs = new ArrayList<>();
     int start = 0;
     for (int aisle : aisles.stream().sorted().distinct().toList()) {
       if (aisle > start && aisle < row.size()) {

@@ -32,7 +32,7 @@ public final class DemoArena {
   private static final int UPPER_ROWS = 20;
   private static final double UPPER_DEPTH = BOX_DEPTH + 50;
 
-  private final DrawingWriter out = new DrawingWriter();
+  private final SeatsioDrawingWriter out = new SeatsioDrawingWriter();
 
   private DemoArena() {}
 
@@ -341,7 +341,11 @@ public final class DemoArena {
   }
 
   private void section(
-      String label, String zone, String category, String list, DrawingWriter.Content content) {
+      String label,
+      String zone,
+      String category,
+      String list,
+      SeatsioDrawingWriter.Content content) {
     out.object(
         () -> {
           out.field("label", label);

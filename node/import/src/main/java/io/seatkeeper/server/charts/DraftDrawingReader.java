@@ -34,8 +34,8 @@ public final class DraftDrawingReader {
     try (JsonParser parser =
         DrawingImporter.parser(DrawingDecoder.of(new BoundedStream(source.open(), MAX_BYTES)))) {
       parser.nextToken();
-      SeatkeeperReader reader =
-          new SeatkeeperReader(
+      NativeDrawingReader reader =
+          new NativeDrawingReader(
               new DrawingCursor(parser, faults, DrawingImporter.MAX_ELEMENTS), faults);
       Drawing drawing = reader.read();
       parser.skipChildren();
@@ -63,7 +63,7 @@ public final class DraftDrawingReader {
   private static List<ImportError> other() {
     return List.of(
         new ImportError(
-            SeatkeeperReader.VERSION_FIELD,
+            NativeDrawingReader.VERSION_FIELD,
             "",
             ImportError.Code.UNKNOWN_FORMAT,
             "A draft must be a drawing in Seatkeeper's own format, with \"seatkeeperDrawing\": 1."

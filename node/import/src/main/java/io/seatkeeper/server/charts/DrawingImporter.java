@@ -136,7 +136,7 @@ public final class DrawingImporter {
     Drawing drawing = readDrawing(source, errors);
     return drawing == null
         ? null
-        : new VenueAssembler(drawing, errors, new UnsupportedMarksFilter(behaviour));
+        : new VenueAssembler(drawing, errors, new UnsupportedChartFeatureFilter(behaviour));
   }
 
   /** A parser that is bounded in all that can be long. */
@@ -169,7 +169,7 @@ public final class DrawingImporter {
       DrawingCursor cursor = new DrawingCursor(parser, errors, MAX_OBJECTS);
       Drawing drawing =
           switch (format) {
-            case SEATKEEPER -> new SeatkeeperReader(cursor, errors).read();
+            case SEATKEEPER -> new NativeDrawingReader(cursor, errors).read();
             case SEATS_IO -> new SeatsioReader(cursor, errors).read();
             default -> new PretixReader(cursor, errors).read();
           };
@@ -212,7 +212,7 @@ public final class DrawingImporter {
     while (parser.nextToken() == JsonToken.FIELD_NAME) {
       String name = parser.currentName();
       JsonToken value = parser.nextToken();
-      if (name.equals(SeatkeeperReader.VERSION_FIELD)) {
+      if (name.equals(NativeDrawingReader.VERSION_FIELD)) {
         return Format.SEATKEEPER;
       }
       boolean seatsio =

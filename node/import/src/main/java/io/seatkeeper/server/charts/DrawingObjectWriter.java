@@ -205,7 +205,8 @@ final class DrawingObjectWriter {
     boolean round = corners.size() == GeometryFields.ROUND_CORNERS;
     boolean sized =
         maySize
-            && ObjectPlacer.corners(at, GeometryFields.sized(round, width, height)).equals(corners);
+            && DrawingObjectPositioner.corners(at, GeometryFields.sized(round, width, height))
+                .equals(corners);
     if (sized) {
       json.text("shape", round ? "round" : "");
       json.number("width", width);

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.charts;
 
-import io.seatkeeper.server.question.ListQuestion;
+import io.seatkeeper.server.question.SeatListImportQuestion;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 final class ImportErrors {
   private final List<ImportError> faults = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
-  private @Nullable ListQuestion question;
+  private @Nullable SeatListImportQuestion question;
   private long more;
 
   void add(String place, String label, ImportError.Code code, String message) {
@@ -26,11 +26,11 @@ final class ImportErrors {
   }
 
   /** Asks what would make a fault go away: one thing at a time. */
-  void ask(ListQuestion asked) {
+  void ask(SeatListImportQuestion asked) {
     question = question == null ? asked : question;
   }
 
-  @Nullable ListQuestion question() {
+  @Nullable SeatListImportQuestion question() {
     return question;
   }
 

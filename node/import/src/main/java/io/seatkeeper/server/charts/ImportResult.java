@@ -1,8 +1,8 @@
 package io.seatkeeper.server.charts;
 
 import io.seatkeeper.core.chart.Venue;
-import io.seatkeeper.server.question.ListQuestion;
 import io.seatkeeper.server.question.ListSample;
+import io.seatkeeper.server.question.SeatListImportQuestion;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +37,7 @@ public sealed interface ImportResult {
    *     DrawingImporter#MAX_FAULTS}, the last one then saying that there are more
    * @param question whose answer would make them go away; null for none
    */
-  record Refused(List<ImportError> faults, @Nullable ListQuestion question)
+  record Refused(List<ImportError> faults, @Nullable SeatListImportQuestion question)
       implements ImportResult {
     /** Keeps its own list. */
     public Refused {

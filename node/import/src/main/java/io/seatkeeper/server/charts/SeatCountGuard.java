@@ -1,7 +1,7 @@
 package io.seatkeeper.server.charts;
 
-import io.seatkeeper.server.cells.ListColumns;
-import io.seatkeeper.server.cells.ListColumns.Column;
+import io.seatkeeper.server.cells.SeatListColumnMapping;
+import io.seatkeeper.server.cells.SeatListColumnMapping.Column;
 import io.seatkeeper.server.cells.SeatRangeCell;
 import io.seatkeeper.server.cells.SheetRow;
 import io.seatkeeper.server.sheets.RowCollector;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SeatCountGuard implements RowInspector {
   private final boolean isRead;
-  private @Nullable ListColumns columns;
+  private @Nullable SeatListColumnMapping columns;
   private int lines;
   private int places;
 
@@ -25,12 +25,12 @@ final class SeatCountGuard implements RowInspector {
    *
    * @param sheet what it is called; empty for the only one of a text
    */
-  SeatCountGuard(String sheet, ListOptions options) {
+  SeatCountGuard(String sheet, SeatListImportOptions options) {
     this.isRead =
         options.columns().isEmpty()
             && (sheet.isEmpty()
                 || options.sheet().isEmpty()
-                || options.sheet().equals(ListOptions.ALL_SHEETS)
+                || options.sheet().equals(SeatListImportOptions.ALL_SHEETS)
                 || options.sheet().equals(sheet));
   }
 
@@ -44,8 +44,8 @@ final class SeatCountGuard implements RowInspector {
     if (!isRead) {
       return;
     }
-    ListColumns named =
-        columns == null && lines >= ListHeaderRow.WITHIN ? null : ListColumns.of(row);
+    SeatListColumnMapping named =
+        columns == null && lines >= SeatListHeaderRow.WITHIN ? null : SeatListColumnMapping.of(row);
     lines++;
     if (named != null) {
       columns = named;

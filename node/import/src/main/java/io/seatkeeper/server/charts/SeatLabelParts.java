@@ -28,7 +28,10 @@ record SeatLabelParts(String name, String shown, String label, String labelShown
     /** What the labels of a row's seats, or a table's chairs, have in common. */
     static Group of(Section section, List<VenueObject> seats) {
       String name = shared(section.label(), seats.stream().map(VenueObject::label).toList());
-      String shown = shared(RowNames.label(section), seats.stream().map(RowNames::label).toList());
+      String shown =
+          shared(
+              SeatLabelRowSplitter.label(section),
+              seats.stream().map(SeatLabelRowSplitter::label).toList());
       return name.equals(NO_NAME)
           ? NONE
           : new Group(name, shown.equals(name) || name.isEmpty() ? "" : shown);
@@ -68,16 +71,17 @@ record SeatLabelParts(String name, String shown, String label, String labelShown
             && !name.equals(NO_NAME)
             && joined(section.label(), group.name(), name).equals(object.label());
     String named = name.isEmpty() || name.equals(NO_NAME) ? object.label() : name;
-    String read = RowNames.label(object);
+    String read = SeatLabelRowSplitter.label(object);
     String groupShown = group.shown().isEmpty() ? group.name() : group.shown();
-    String shown = rest(read, RowNames.label(section), groupShown);
+    String shown = rest(read, SeatLabelRowSplitter.label(section), groupShown);
     shown = shown.equals(named) ? "" : shown;
     boolean nothingShown =
         section.displayedLabel().isEmpty() && group.shown().isEmpty() && shown.isEmpty();
     String shownByParts =
         nothingShown
             ? object.label()
-            : joined(RowNames.label(section), groupShown, shown.isEmpty() ? named : shown);
+            : joined(
+                SeatLabelRowSplitter.label(section), groupShown, shown.isEmpty() ? named : shown);
     return shownByParts.equals(read)
         ? new SeatLabelParts(named, shown, made ? "" : object.label(), "")
         : new SeatLabelParts(named, "", made ? "" : object.label(), read);

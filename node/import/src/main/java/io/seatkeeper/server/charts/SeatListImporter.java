@@ -4,13 +4,13 @@ import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.engine.SeatEngine;
 import io.seatkeeper.server.cells.CellFills;
 import io.seatkeeper.server.cells.EncodingDetector;
-import io.seatkeeper.server.cells.ListColumns;
+import io.seatkeeper.server.cells.SeatListColumnMapping;
 import io.seatkeeper.server.cells.SheetRow;
 import io.seatkeeper.server.cells.WrongFileDetector;
 import io.seatkeeper.server.charts.ImportResult.Imported;
 import io.seatkeeper.server.charts.ImportResult.Refused;
-import io.seatkeeper.server.question.ListQuestion;
 import io.seatkeeper.server.question.ListSample;
+import io.seatkeeper.server.question.SeatListImportQuestion;
 import io.seatkeeper.server.sheets.RowCollector;
 import io.seatkeeper.server.sheets.SheetFills;
 import io.seatkeeper.server.sheets.TableFile;
@@ -34,7 +34,7 @@ public final class SeatListImporter {
   }
 
   /** Reads a list, with all its marks. */
-  public static ImportResult read(DrawingImporter.Source source, ListOptions options) {
+  public static ImportResult read(DrawingImporter.Source source, SeatListImportOptions options) {
     return read(source, options, SeatEngine.NEWEST_BEHAVIOUR);
   }
 
@@ -44,7 +44,7 @@ public final class SeatListImporter {
    * @param behaviour the behaviour version that every shard has
    */
   public static ImportResult read(
-      DrawingImporter.Source source, ListOptions options, int behaviour) {
+      DrawingImporter.Source source, SeatListImportOptions options, int behaviour) {
     ImportErrors errors = new ImportErrors();
     try {
       Drawn drawn =
@@ -52,7 +52,7 @@ public final class SeatListImporter {
               TableFile.bytes(source.open()),
               options,
               errors,
-              new UnsupportedMarksFilter(behaviour));
+              new UnsupportedChartFeatureFilter(behaviour));
       Venue venue = drawn == null || !errors.isEmpty() ? null : drawn.assembler.assemble();
       return drawn == null || venue == null || !errors.isEmpty()
           ? new Refused(errors.list(), errors.question())
@@ -75,7 +75,10 @@ public final class SeatListImporter {
 
   /** Null, with a fault, where it is not clear what the list says. */
   private static @Nullable Drawn draw(
-      byte[] bytes, ListOptions options, ImportErrors errors, UnsupportedMarksFilter kept)
+      byte[] bytes,
+      SeatListImportOptions options,
+      ImportErrors errors,
+      UnsupportedChartFeatureFilter kept)
       throws IOException {
     String other = WrongFileDetector.toldOfTable(bytes);
     if (other != null) {
@@ -88,8 +91,8 @@ public final class SeatListImporter {
         file.isBook()
             ? SheetSelector.lines(file.sheets(), options, errors)
             : text(file, options, errors);
-    ListCategories categories = new ListCategories();
-    if (errors.isEmpty() && options.columns().isEmpty() && PlanReader.isPlan(all)) {
+    SeatListCategories categories = new SeatListCategories();
+    if (errors.isEmpty() && options.columns().isEmpty() && SpreadsheetSeatPlanReader.isPlan(all)) {
       CellFills fills =
           file.sheets().stream()
               .filter(sheet -> file.isBook() && sheet.lines().equals(all))
@@ -97,16 +100,17 @@ public final class SeatListImporter {
               .map(sheet -> SheetFills.of(bytes, sheet.name()))
               .orElseGet(CellFills::new);
       return new Drawn(
-          new VenueAssembler(PlanReader.read(all, fills, categories, errors), errors, kept),
-          ListSampler.sample(all, 0, ListColumns.chosen(List.of())),
+          new VenueAssembler(
+              SpreadsheetSeatPlanReader.read(all, fills, categories, errors), errors, kept),
+          SeatListSampler.sample(all, 0, SeatListColumnMapping.chosen(List.of())),
           categories.prices());
     }
-    List<SheetRow> lines = errors.isEmpty() ? VenueSelector.lines(all, options, errors) : all;
-    ListHeaderRow row = errors.isEmpty() ? ListHeaderRow.of(lines, options, errors) : null;
+    List<SheetRow> lines = errors.isEmpty() ? SeatListVenueFilter.lines(all, options, errors) : all;
+    SeatListHeaderRow row = errors.isEmpty() ? SeatListHeaderRow.of(lines, options, errors) : null;
     if (row == null) {
       return null;
     }
-    ListSample sample = ListSampler.sample(lines, row.header(), row.columns());
+    ListSample sample = SeatListSampler.sample(lines, row.header(), row.columns());
     Drawing drawing = new SeatListReader(lines, row, categories, errors).read(options, sample);
     return new Drawn(new VenueAssembler(drawing, errors, kept), sample, categories.prices());
   }
@@ -117,7 +121,8 @@ public final class SeatListImporter {
   }
 
   /** The lines of a text, with a note or a question where its encoding was guessed. */
-  private static List<SheetRow> text(TableFile file, ListOptions options, ImportErrors errors) {
+  private static List<SheetRow> text(
+      TableFile file, SeatListImportOptions options, ImportErrors errors) {
     List<SheetRow> lines = file.sheets().getFirst().lines();
     String note = file.encodingNote();
     if (file.guessed().size() > 1 && options.asks()) {
@@ -127,18 +132,19 @@ public final class SeatListImporter {
           ImportError.Code.UNCLEAR,
           "The list is not in UTF-8, and its letters with accents can be read in several ways."
               + " Specify its encoding, or save it as \"CSV UTF-8\".");
-      List<ListQuestion.Choice> choices = new ArrayList<>();
+      List<SeatListImportQuestion.Choice> choices = new ArrayList<>();
       file.guessed()
           .forEach(
-              (charset, example) -> choices.add(new ListQuestion.Choice(charset.name(), example)));
+              (charset, example) ->
+                  choices.add(new SeatListImportQuestion.Choice(charset.name(), example)));
       errors.ask(
-          new ListQuestion(
-              ListQuestion.Code.ENCODING,
+          new SeatListImportQuestion(
+              SeatListImportQuestion.Code.ENCODING,
               "encoding",
               choices.getFirst().value(),
               List.of(),
               choices,
-              ListSampler.sample(lines, 0, ListColumns.chosen(List.of()))));
+              SeatListSampler.sample(lines, 0, SeatListColumnMapping.chosen(List.of()))));
     } else if (note != null) {
       errors.note(note);
     }

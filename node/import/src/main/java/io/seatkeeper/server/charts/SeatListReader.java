@@ -2,8 +2,8 @@ package io.seatkeeper.server.charts;
 
 import io.seatkeeper.server.cells.CorruptedCellDetector;
 import io.seatkeeper.server.cells.ExampleCollector;
-import io.seatkeeper.server.cells.ListColumns;
-import io.seatkeeper.server.cells.ListColumns.Column;
+import io.seatkeeper.server.cells.SeatListColumnMapping;
+import io.seatkeeper.server.cells.SeatListColumnMapping.Column;
 import io.seatkeeper.server.cells.SeatRangeCell;
 import io.seatkeeper.server.cells.SheetRow;
 import io.seatkeeper.server.charts.Drawing.Area;
@@ -42,32 +42,32 @@ final class SeatListReader {
   private static final SheetRow NOTHING = new SheetRow(0, List.of());
 
   private final List<SheetRow> lines;
-  private final ListHeaderRow listHeaderRow;
+  private final SeatListHeaderRow listHeaderRow;
   private final ImportErrors errors;
-  private final Map<String, ListVenueBuilder.Section> sections = new LinkedHashMap<>();
+  private final Map<String, SeatListDrawingBuilder.Section> sections = new LinkedHashMap<>();
 
-  private final ListCategories categories;
-  private final ListImportNotes notes = new ListImportNotes();
+  private final SeatListCategories categories;
+  private final SeatListImportNotes notes = new SeatListImportNotes();
 
   /** The block that each row has reached, where a second column for sections is not read. */
-  private final Map<ListRow, String> blocks = new HashMap<>();
+  private final Map<ImportedSeatRow, String> blocks = new HashMap<>();
 
   private int blockColumn = -1;
-  private @Nullable ListRow lastRow;
-  private final ListSections names;
+  private @Nullable ImportedSeatRow lastRow;
+  private final SeatListSectionAssigner names;
   private SheetRow headers = NOTHING;
   private boolean placed;
   private int places;
 
   SeatListReader(
       List<SheetRow> lines,
-      ListHeaderRow listHeaderRow,
-      ListCategories categories,
+      SeatListHeaderRow listHeaderRow,
+      SeatListCategories categories,
       ImportErrors errors) {
     this.categories = categories;
     this.lines = lines;
     this.listHeaderRow = listHeaderRow;
-    this.names = new ListSections(lines, listHeaderRow);
+    this.names = new SeatListSectionAssigner(lines, listHeaderRow);
     this.errors = errors;
   }
 
@@ -76,14 +76,15 @@ final class SeatListReader {
    *
    * @throws RowCollector.TooMuchException when there are more places than a house has
    */
-  Drawing read(ListOptions options, ListSample sample) throws RowCollector.TooMuchException {
-    ListColumns columns = listHeaderRow.columns();
+  Drawing read(SeatListImportOptions options, ListSample sample)
+      throws RowCollector.TooMuchException {
+    SeatListColumnMapping columns = listHeaderRow.columns();
     below(
         listHeaderRow.header() < 0 ? NOTHING : lines.get(listHeaderRow.header()), columns, options);
     placed = columns.has(Column.X) && columns.has(Column.Y);
     SheetRow above = NOTHING;
     for (SheetRow sheetRow : lines.subList(listHeaderRow.header() + 1, lines.size())) {
-      ListColumns named = sheetRow.isEmpty() ? null : ListColumns.of(sheetRow);
+      SeatListColumnMapping named = sheetRow.isEmpty() ? null : SeatListColumnMapping.of(sheetRow);
       if (named != null && !sheetRow.cells().equals(headers.cells()) && !listHeaderRow.isChosen()) {
         columns = named;
         below(sheetRow, columns, options);
@@ -98,23 +99,25 @@ final class SeatListReader {
     categories.tell(columns, errors);
     String title = title(lines.subList(0, Math.max(0, listHeaderRow.header())));
     if (placed) {
-      return ListVenueBuilder.placed(sections, categories, null).drawing(title, "");
+      return SeatListDrawingBuilder.placed(sections, categories, null).drawing(title, "");
     }
     SeatOrderResolver resolver = new SeatOrderResolver(sections, options.order());
     resolver.tell(errors, options.asks() && errors.isEmpty(), sample);
-    return ListVenueBuilder.laid(sections, categories, resolver).drawing(title, "");
+    return SeatListDrawingBuilder.laid(sections, categories, resolver).drawing(title, "");
   }
 
-  private void below(SheetRow sheetRow, ListColumns columns, ListOptions options) {
+  private void below(
+      SheetRow sheetRow, SeatListColumnMapping columns, SeatListImportOptions options) {
     headers = sheetRow;
-    notes.below(sheetRow, columns, options.venue().isEmpty() ? -1 : VenueSelector.column(sheetRow));
+    notes.below(
+        sheetRow, columns, options.venue().isEmpty() ? -1 : SeatListVenueFilter.column(sheetRow));
     List<String> words = columns.words(sheetRow.width());
     blockColumn =
         IntStream.range(0, sheetRow.width())
             .filter(
                 at ->
                     words.get(at).isEmpty()
-                        && ListColumns.called(sheetRow.cell(at)) == Column.SECTION)
+                        && SeatListColumnMapping.called(sheetRow.cell(at)) == Column.SECTION)
             .findFirst()
             .orElse(-1);
   }
@@ -137,7 +140,7 @@ final class SeatListReader {
    *
    * @return the line that tells this for the next
    */
-  private SheetRow take(ListColumns columns, SheetRow sheetRow, SheetRow above)
+  private SheetRow take(SeatListColumnMapping columns, SheetRow sheetRow, SheetRow above)
       throws RowCollector.TooMuchException {
     String seat = seatsOf(columns, sheetRow);
     String capacity = columns.cell(sheetRow, Column.CAPACITY);
@@ -181,7 +184,7 @@ final class SeatListReader {
    * Whether a date or an error stands where a name should; in columns that nobody reads they do no
    * harm.
    */
-  private boolean isSpoiled(ListColumns columns, SheetRow sheetRow) {
+  private boolean isSpoiled(SeatListColumnMapping columns, SheetRow sheetRow) {
     boolean isSpoiled = false;
     for (Column column : columns.all()) {
       String told =
@@ -196,7 +199,7 @@ final class SeatListReader {
   }
 
   /** The seats of a line, however it says them; empty for none. */
-  private static String seatsOf(ListColumns columns, SheetRow sheetRow) {
+  private static String seatsOf(SeatListColumnMapping columns, SheetRow sheetRow) {
     String seat = columns.cell(sheetRow, Column.SEAT);
     String from = columns.cell(sheetRow, Column.FROM);
     String to = columns.cell(sheetRow, Column.TO);
@@ -225,7 +228,7 @@ final class SeatListReader {
     }
   }
 
-  private void seats(ListColumns columns, SheetRow sheetRow, String seat)
+  private void seats(SeatListColumnMapping columns, SheetRow sheetRow, String seat)
       throws RowCollector.TooMuchException {
     SeatRangeCell seats = SeatRangeCell.of(seat, !columns.has(Column.ROW), sheetRow);
     if (seats.names().isEmpty() || (placed && seats.names().size() > 1)) {
@@ -249,7 +252,11 @@ final class SeatListReader {
   }
 
   private void add(
-      ListColumns columns, SheetRow sheetRow, SeatRangeCell seats, String section, ListRow row) {
+      SeatListColumnMapping columns,
+      SheetRow sheetRow,
+      SeatRangeCell seats,
+      String section,
+      ImportedSeatRow row) {
     String category = categories.of(columns, headers, sheetRow, section);
     String aisles = columns.cell(sheetRow, Column.AISLE);
     Set<String> after =
@@ -278,7 +285,8 @@ final class SeatListReader {
     lastRow = row;
   }
 
-  private Seat seat(ListColumns columns, SheetRow sheetRow, String name, String category) {
+  private Seat seat(
+      SeatListColumnMapping columns, SheetRow sheetRow, String name, String category) {
     return new Seat(
         Seat.OF_LIST,
         sheetRow.number(),
@@ -293,22 +301,22 @@ final class SeatListReader {
         Drawing.Given.NOTHING);
   }
 
-  private static boolean says(ListColumns columns, SheetRow sheetRow, Column column) {
+  private static boolean says(SeatListColumnMapping columns, SheetRow sheetRow, Column column) {
     return columns.has(column)
         && !NO.contains(columns.cell(sheetRow, column).toLowerCase(Locale.ROOT));
   }
 
-  private Position position(ListColumns columns, SheetRow sheetRow) {
+  private Position position(SeatListColumnMapping columns, SheetRow sheetRow) {
     return placed
         ? new Position(
             number(columns.cell(sheetRow, Column.X)), number(columns.cell(sheetRow, Column.Y)))
         : Position.UNKNOWN;
   }
 
-  private void area(ListColumns columns, SheetRow sheetRow, String capacity) {
+  private void area(SeatListColumnMapping columns, SheetRow sheetRow, String capacity) {
     String row = columns.cell(sheetRow, Column.ROW);
     String section = names.section(sheetRow, columns);
-    ListVenueBuilder.Section content = section(section);
+    SeatListDrawingBuilder.Section content = section(section);
     (row.isEmpty() ? content.whole : content.areas)
         .add(
             new Area(
@@ -321,8 +329,8 @@ final class SeatListReader {
                 new Shape(position(columns, sheetRow), List.of())));
   }
 
-  private ListVenueBuilder.Section section(String name) {
-    return sections.computeIfAbsent(name, _ -> new ListVenueBuilder.Section());
+  private SeatListDrawingBuilder.Section section(String name) {
+    return sections.computeIfAbsent(name, _ -> new SeatListDrawingBuilder.Section());
   }
 
   private static double number(String text) {

@@ -3,11 +3,11 @@ package io.seatkeeper.server.charts;
 import io.seatkeeper.server.cells.SeatOrder;
 import io.seatkeeper.server.cells.SeatOrder.Kind;
 import io.seatkeeper.server.charts.Drawing.Seat;
-import io.seatkeeper.server.charts.ListOptions.Order;
-import io.seatkeeper.server.charts.ListRow.Laid;
-import io.seatkeeper.server.question.ListQuestion;
-import io.seatkeeper.server.question.ListQuestion.Choice;
+import io.seatkeeper.server.charts.ImportedSeatRow.Laid;
+import io.seatkeeper.server.charts.SeatListImportOptions.Order;
 import io.seatkeeper.server.question.ListSample;
+import io.seatkeeper.server.question.SeatListImportQuestion;
+import io.seatkeeper.server.question.SeatListImportQuestion.Choice;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,10 +27,10 @@ final class SeatOrderResolver {
   /** Two seats are in order, whichever comes first. */
   private static final int LEAST_TELLING = 3;
 
-  private record Known(String name, ListRow row, SeatOrder numbers, Kind kind) {}
+  private record Known(String name, ImportedSeatRow row, SeatOrder numbers, Kind kind) {}
 
-  private final Map<ListRow, Known> rows = new LinkedHashMap<>();
-  private final Map<ListRow, Laid> laid = new HashMap<>();
+  private final Map<ImportedSeatRow, Known> rows = new LinkedHashMap<>();
+  private final Map<ImportedSeatRow, Laid> laid = new HashMap<>();
   private final @Nullable Order said;
   private final boolean hasOrder;
   private final boolean hasSides;
@@ -40,7 +40,7 @@ final class SeatOrderResolver {
    *
    * @param said null where the list is to tell
    */
-  SeatOrderResolver(Map<String, ListVenueBuilder.Section> sections, @Nullable Order said) {
+  SeatOrderResolver(Map<String, SeatListDrawingBuilder.Section> sections, @Nullable Order said) {
     this.said = said;
     sections.forEach(
         (section, content) ->
@@ -59,7 +59,7 @@ final class SeatOrderResolver {
   }
 
   /** A row from the left. */
-  Laid of(ListRow row) {
+  Laid of(ImportedSeatRow row) {
     Known known = Objects.requireNonNull(rows.get(row));
     return laid.computeIfAbsent(row, _ -> lay(known, order(known)));
   }
@@ -155,14 +155,14 @@ final class SeatOrderResolver {
     return known.name().isEmpty() ? "the row" : "row " + known.name();
   }
 
-  private ListQuestion question(Known known, ListSample list) {
+  private SeatListImportQuestion question(Known known, ListSample list) {
     Map<String, Choice> choices = new LinkedHashMap<>();
     for (Order order : List.of(order(known), Order.SIDES, Order.COUNTED, Order.LISTED)) {
       String example = shown(lay(known, order));
       choices.putIfAbsent(example, new Choice(order.word(), example));
     }
-    return new ListQuestion(
-        ListQuestion.Code.ORDER,
+    return new SeatListImportQuestion(
+        SeatListImportQuestion.Code.ORDER,
         "order",
         order(known).word(),
         List.of(),

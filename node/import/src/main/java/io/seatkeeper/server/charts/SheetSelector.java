@@ -1,11 +1,11 @@
 package io.seatkeeper.server.charts;
 
-import io.seatkeeper.server.cells.ListColumns;
-import io.seatkeeper.server.cells.ListColumns.Column;
+import io.seatkeeper.server.cells.SeatListColumnMapping;
+import io.seatkeeper.server.cells.SeatListColumnMapping.Column;
 import io.seatkeeper.server.cells.SheetRow;
-import io.seatkeeper.server.question.ListQuestion;
-import io.seatkeeper.server.question.ListQuestion.Choice;
-import io.seatkeeper.server.question.ListQuestion.Code;
+import io.seatkeeper.server.question.SeatListImportQuestion;
+import io.seatkeeper.server.question.SeatListImportQuestion.Choice;
+import io.seatkeeper.server.question.SeatListImportQuestion.Code;
 import io.seatkeeper.server.sheets.NamedSheet;
 import io.seatkeeper.server.sheets.RowCollector;
 import java.util.ArrayList;
@@ -17,16 +17,19 @@ final class SheetSelector {
   private SheetSelector() {}
 
   /** Its lines; none, with a fault, when there is no such sheet, or several. */
-  static List<SheetRow> lines(List<NamedSheet> sheets, ListOptions options, ImportErrors errors)
+  static List<SheetRow> lines(
+      List<NamedSheet> sheets, SeatListImportOptions options, ImportErrors errors)
       throws RowCollector.TooMuchException {
     List<NamedSheet> headed =
-        sheets.stream().filter(sheet -> ListHeaderRow.find(sheet.lines()) >= 0).toList();
+        sheets.stream().filter(sheet -> SeatListHeaderRow.find(sheet.lines()) >= 0).toList();
     // A plan beside a list is only its picture.
     List<NamedSheet> lists =
         headed.isEmpty()
-            ? sheets.stream().filter(sheet -> PlanReader.isPlan(sheet.lines())).toList()
+            ? sheets.stream()
+                .filter(sheet -> SpreadsheetSeatPlanReader.isPlan(sheet.lines()))
+                .toList()
             : headed;
-    if (options.sheet().equals(ListOptions.ALL_SHEETS)) {
+    if (options.sheet().equals(SeatListImportOptions.ALL_SHEETS)) {
       return together(headed.isEmpty() ? sheets : headed);
     }
     if (!options.sheet().isEmpty()) {
@@ -61,30 +64,31 @@ final class SheetSelector {
         .orElse(List.of());
   }
 
-  private static ListQuestion whichPlan(List<NamedSheet> plans) {
-    return new ListQuestion(
+  private static SeatListImportQuestion whichPlan(List<NamedSheet> plans) {
+    return new SeatListImportQuestion(
         Code.SHEET,
         "sheet",
         plans.getFirst().name(),
         List.of(),
         plans.stream().map(sheet -> new Choice(sheet.name(), "")).toList(),
-        ListSampler.sample(plans.getFirst().lines(), 0, ListColumns.chosen(List.of())));
+        SeatListSampler.sample(
+            plans.getFirst().lines(), 0, SeatListColumnMapping.chosen(List.of())));
   }
 
-  private static ListQuestion question(List<NamedSheet> lists)
+  private static SeatListImportQuestion question(List<NamedSheet> lists)
       throws RowCollector.TooMuchException {
     List<Choice> choices = new ArrayList<>();
-    choices.add(new Choice(ListOptions.ALL_SHEETS, ""));
+    choices.add(new Choice(SeatListImportOptions.ALL_SHEETS, ""));
     lists.forEach(sheet -> choices.add(new Choice(sheet.name(), "")));
     List<SheetRow> all = together(lists);
-    int header = ListHeaderRow.find(all);
-    return new ListQuestion(
+    int header = SeatListHeaderRow.find(all);
+    return new SeatListImportQuestion(
         Code.SHEET,
         "sheet",
-        ListOptions.ALL_SHEETS,
+        SeatListImportOptions.ALL_SHEETS,
         List.of(),
         choices,
-        ListSampler.sample(all, header, ListColumns.named(all.get(header))));
+        SeatListSampler.sample(all, header, SeatListColumnMapping.named(all.get(header))));
   }
 
   /**
@@ -102,9 +106,9 @@ final class SheetSelector {
     List<SheetRow> all = new ArrayList<>();
     RowCollector collector = new RowCollector();
     for (NamedSheet sheet : sheets) {
-      int header = ListHeaderRow.find(sheet.lines());
+      int header = SeatListHeaderRow.find(sheet.lines());
       boolean isSection =
-          header < 0 || !ListColumns.named(sheet.lines().get(header)).has(Column.SECTION);
+          header < 0 || !SeatListColumnMapping.named(sheet.lines().get(header)).has(Column.SECTION);
       for (int at = Math.max(0, header); at < sheet.lines().size(); at++) {
         SheetRow row = sheet.lines().get(at);
         collector.count(row.number(), isSection ? width + 1 : row.width());

@@ -44,12 +44,12 @@ final class VenueAssembler {
 
   private Drawing drawing;
   private final ImportErrors errors;
-  private final UnsupportedMarksFilter filter;
+  private final UnsupportedChartFeatureFilter filter;
   private final Map<String, Integer> categories = new HashMap<>();
   private final Map<String, DrawnZone> zones = new HashMap<>();
   private final Map<String, Section> sections = new LinkedHashMap<>();
 
-  VenueAssembler(Drawing drawing, ImportErrors errors, UnsupportedMarksFilter filter) {
+  VenueAssembler(Drawing drawing, ImportErrors errors, UnsupportedChartFeatureFilter filter) {
     this.drawing = drawing;
     this.errors = errors;
     this.filter = filter;
@@ -57,7 +57,10 @@ final class VenueAssembler {
 
   /** Objects that stand in one part, in runs of neighbours or alone. */
   private record PlacedPart(
-      String zone, String section, List<List<PlacedObject>> runs, List<PlacedObject> alone) {}
+      String zone,
+      String section,
+      List<List<PositionedDrawingObject>> runs,
+      List<PositionedDrawingObject> alone) {}
 
   /** The venue, or null when the drawing has faults. */
   @Nullable Venue assemble() {
@@ -88,7 +91,7 @@ final class VenueAssembler {
 
   /** What is for sale, by floors; null when the drawing has faults. */
   private @Nullable List<List<PlacedPart>> place() {
-    ObjectPlacer placer = new ObjectPlacer(categories, errors);
+    DrawingObjectPositioner placer = new DrawingObjectPositioner(categories, errors);
     List<List<PlacedPart>> floors = new ArrayList<>();
     for (Floor floor : drawing.floors()) {
       List<PlacedPart> parts = new ArrayList<>();
@@ -188,7 +191,7 @@ final class VenueAssembler {
   }
 
   /** Whether a part can hold objects. */
-  private boolean checkSection(ObjectPlacer placer, Part part) {
+  private boolean checkSection(DrawingObjectPositioner placer, Part part) {
     boolean empty =
         part.rows().isEmpty()
             && part.tables().isEmpty()
@@ -232,11 +235,11 @@ final class VenueAssembler {
     return true;
   }
 
-  private PlacedPart place(ObjectPlacer placer, Part part) {
-    List<List<PlacedObject>> runs = new ArrayList<>();
-    List<PlacedObject> alone = new ArrayList<>();
+  private PlacedPart place(DrawingObjectPositioner placer, Part part) {
+    List<List<PositionedDrawingObject>> runs = new ArrayList<>();
+    List<PositionedDrawingObject> alone = new ArrayList<>();
     for (Row row : part.rows()) {
-      List<PlacedObject> seats = placer.row(part, row);
+      List<PositionedDrawingObject> seats = placer.row(part, row);
       runs.addAll(
           row.aisles() == null
               ? AisleDetector.split(seats)
@@ -248,7 +251,8 @@ final class VenueAssembler {
     return new PlacedPart(part.zone(), part.section(), runs, alone);
   }
 
-  private static void addIfSound(List<PlacedObject> objects, @Nullable PlacedObject object) {
+  private static void addIfSound(
+      List<PositionedDrawingObject> objects, @Nullable PositionedDrawingObject object) {
     if (object != null) {
       objects.add(object);
     }
@@ -296,10 +300,10 @@ final class VenueAssembler {
   private record Spot(int section, Position focalPoint, int down) {}
 
   private void add(VenueBuilder venue, PlacedPart part, Spot spot) {
-    for (List<PlacedObject> run : part.runs()) {
+    for (List<PositionedDrawingObject> run : part.runs()) {
       venue.run(run.stream().map(seat -> venueObject(seat, spot)).toList());
     }
-    for (PlacedObject object : part.alone()) {
+    for (PositionedDrawingObject object : part.alone()) {
       int index = venue.object(venueObject(object, spot));
       if (!object.corners().isEmpty()) {
         List<Outline.Point> corners =
@@ -314,7 +318,7 @@ final class VenueAssembler {
   /**
    * A category for wheelchairs may have the companions' seats, too: those are for no wheelchair.
    */
-  private VenueObject venueObject(PlacedObject object, Spot spot) {
+  private VenueObject venueObject(PositionedDrawingObject object, Spot spot) {
     double across = object.x() - spot.focalPoint().x() * 10;
     double down = object.y() - spot.focalPoint().y() * 10;
     boolean companion = filter.companion(object.companion());
@@ -353,16 +357,22 @@ final class VenueAssembler {
     }
     List<Outline.Point> drawn =
         scenery.shape().corners().stream()
-            .map(at -> new Outline.Point(ObjectPlacer.tenths(at.x()), ObjectPlacer.tenths(at.y())))
+            .map(
+                at ->
+                    new Outline.Point(
+                        DrawingObjectPositioner.tenths(at.x()),
+                        DrawingObjectPositioner.tenths(at.y())))
             .toList();
     Extent extent = new Extent();
-    extent.include(ObjectPlacer.tenths(center.x()), ObjectPlacer.tenths(center.y()));
+    extent.include(
+        DrawingObjectPositioner.tenths(center.x()), DrawingObjectPositioner.tenths(center.y()));
     drawn.forEach(corner -> extent.include(corner.x(), corner.y()));
     List<Outline.Point> corners = List.of();
     if (drawn.size() > 2 && !extent.isDrawnBy(drawn)) {
       corners =
           filter.corners(
-              ObjectPlacer.corners(new Position(0, down / 10.0), scenery.shape().corners()));
+              DrawingObjectPositioner.corners(
+                  new Position(0, down / 10.0), scenery.shape().corners()));
     }
     String text = scenery.text();
     return new Decoration(
@@ -400,7 +410,7 @@ final class VenueAssembler {
       lower = Math.max(lower, y);
     }
 
-    private void include(PlacedObject object) {
+    private void include(PositionedDrawingObject object) {
       include(object.x(), object.y());
       object.corners().forEach(corner -> include(corner.x(), corner.y()));
     }

@@ -178,7 +178,7 @@ public final class VenueJson {
     }
     json.writeFieldName("runs");
     json.writeArray(runs, 0, runs.length);
-    RowNames names = new RowNames(venue);
+    SeatLabelRowSplitter names = new SeatLabelRowSplitter(venue);
     int[] ends = IntStream.range(0, venue.runCount()).map(names::end).toArray();
     json.writeFieldName("rowEnds");
     json.writeArray(ends, 0, ends.length);

@@ -4,7 +4,7 @@ import de.siegmar.fastcsv.reader.CsvParseException;
 import de.siegmar.fastcsv.reader.CsvReader;
 import de.siegmar.fastcsv.reader.CsvRecord;
 import io.seatkeeper.server.cells.EncodingDetector;
-import io.seatkeeper.server.cells.ListColumns;
+import io.seatkeeper.server.cells.SeatListColumnMapping;
 import io.seatkeeper.server.cells.SheetRow;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -192,7 +192,7 @@ final class DelimitedTextReader {
   private static boolean isHeader(String line, char separator) {
     String beginning = line.substring(0, Math.min(line.length(), PIECE_CHARACTERS));
     List<String> cells = List.of(beginning.split(Pattern.quote(String.valueOf(separator)), -1));
-    return ListColumns.of(new SheetRow(0, cells)) != null;
+    return SeatListColumnMapping.of(new SheetRow(0, cells)) != null;
   }
 
   /** What divides headers, or else the most lines into as many cells as the line before has. */

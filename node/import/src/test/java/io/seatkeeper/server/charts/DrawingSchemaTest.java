@@ -62,6 +62,6 @@ class DrawingSchemaTest {
   }
 
   private static String written(Imported house) {
-    return new String(SeatkeeperWriter.write(house.venue()), UTF_8);
+    return new String(NativeDrawingWriter.write(house.venue()), UTF_8);
   }
 }

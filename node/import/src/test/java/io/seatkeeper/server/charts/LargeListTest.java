@@ -181,7 +181,7 @@ class LargeListTest {
   }
 
   private static ImportResult read(byte[] list) {
-    return SeatListImporter.read(() -> new ByteArrayInputStream(list), ListOptions.NONE);
+    return SeatListImporter.read(() -> new ByteArrayInputStream(list), SeatListImportOptions.NONE);
   }
 
   /** A row of seats, each in a line with something more. */

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.server.charts.ImportResult.Imported;
-import io.seatkeeper.server.charts.ListOptions.Order;
-import io.seatkeeper.server.question.ListQuestion;
-import io.seatkeeper.server.question.ListQuestion.Choice;
+import io.seatkeeper.server.charts.SeatListImportOptions.Order;
+import io.seatkeeper.server.question.SeatListImportQuestion;
+import io.seatkeeper.server.question.SeatListImportQuestion.Choice;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -102,12 +102,12 @@ class ListNeighboursTest {
 
   @Test
   void shouldAskWhenOddAndEvenNumbersMayBeSides() {
-    ListQuestion question =
+    SeatListImportQuestion question =
         Lists.refused(row("1 3 5 2 4 6").getBytes(UTF_8), Lists.ASKING).question();
 
     assertThat(question)
         .isNotNull()
-        .extracting(ListQuestion::choices)
+        .extracting(SeatListImportQuestion::choices)
         .isEqualTo(
             List.of(
                 new Choice("sides", "5 3 1 2 4 6"),
@@ -118,7 +118,7 @@ class ListNeighboursTest {
   @ParameterizedTest
   @CsvSource({"LISTED,A 2 1 4 3", "COUNTED,A 1 2 3 4", "SIDES,A 3 1 2 4"})
   void shouldStandAsSomebodySays(Order order, String expected) {
-    ListOptions options = new ListOptions("", "", List.of(), true, order, "");
+    SeatListImportOptions options = new SeatListImportOptions("", "", List.of(), true, order, "");
 
     assertThat(Lists.neighbours(Lists.imported(row("2 1 4 3").getBytes(UTF_8), options)))
         .isEqualTo(expected);

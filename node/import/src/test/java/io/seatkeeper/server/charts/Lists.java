@@ -19,25 +19,25 @@ import org.dhatim.fastexcel.Worksheet;
 
 /** Reads seat lists, and tells what came of them in a line. */
 final class Lists {
-  static final ListOptions ASKING = new ListOptions("", "", List.of(), true);
+  static final SeatListImportOptions ASKING = new SeatListImportOptions("", "", List.of(), true);
 
   private Lists() {}
 
-  static ImportResult read(byte[] list, ListOptions options) {
+  static ImportResult read(byte[] list, SeatListImportOptions options) {
     return SeatListImporter.read(() -> new ByteArrayInputStream(list), options);
   }
 
   static Imported imported(String list) {
-    return imported(list.getBytes(UTF_8), ListOptions.NONE);
+    return imported(list.getBytes(UTF_8), SeatListImportOptions.NONE);
   }
 
-  static Imported imported(byte[] list, ListOptions options) {
+  static Imported imported(byte[] list, SeatListImportOptions options) {
     ImportResult result = read(list, options);
     assertThat(result).isInstanceOf(Imported.class);
     return (Imported) result;
   }
 
-  static Refused refused(byte[] list, ListOptions options) {
+  static Refused refused(byte[] list, SeatListImportOptions options) {
     ImportResult result = read(list, options);
     assertThat(result).isInstanceOf(Refused.class);
     return (Refused) result;

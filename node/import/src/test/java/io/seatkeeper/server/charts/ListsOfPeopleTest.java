@@ -23,7 +23,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Seat lists as box offices, theatres and clubs write them, all of one small house. */
 class ListsOfPeopleTest {
   private static final Charset WINDOWS = Charset.forName("windows-1252");
-  private static final ListOptions ASKING = new ListOptions("", "", List.of(), true);
+  private static final SeatListImportOptions ASKING =
+      new SeatListImportOptions("", "", List.of(), true);
   private static final String HOUSE = "Parkett-A 1 2 3, Parkett-B 1 2, Balkon-A 1 2";
 
   /** What it is, the list, its encoding, and the house, the question's code or the message. */

@@ -13,7 +13,7 @@ final class OddHouse {
   private static final List<String> ZONES = List.of("east", "west", "north");
 
   private final Random random;
-  private final DrawingWriter json = new DrawingWriter();
+  private final SeatsioDrawingWriter json = new SeatsioDrawingWriter();
   private int named;
 
   private OddHouse(Random random) {
@@ -122,7 +122,7 @@ final class OddHouse {
                 }));
   }
 
-  private void repeat(int most, DrawingWriter.Content content) {
+  private void repeat(int most, SeatsioDrawingWriter.Content content) {
     for (int times = random.nextInt(most); times > 0; times--) {
       json.object(content);
     }

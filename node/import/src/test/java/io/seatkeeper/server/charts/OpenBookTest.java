@@ -79,7 +79,7 @@ class OpenBookTest {
   }
 
   private static ImportResult read(byte[] list) {
-    return SeatListImporter.read(() -> new ByteArrayInputStream(list), ListOptions.NONE);
+    return SeatListImporter.read(() -> new ByteArrayInputStream(list), SeatListImportOptions.NONE);
   }
 
   private static Venue venue(byte[] list) {
@@ -182,7 +182,9 @@ class OpenBookTest {
   void shouldRefuseATextThatNoCellHas() throws IOException {
     byte[] endless = book(sheet("ta1", row(text("Row"), text("x".repeat(2 << 20)))));
 
-    assertThat(SeatListImporter.read(() -> new ByteArrayInputStream(endless), ListOptions.NONE))
+    assertThat(
+            SeatListImporter.read(
+                () -> new ByteArrayInputStream(endless), SeatListImportOptions.NONE))
         .isInstanceOfSatisfying(
             Refused.class,
             result ->

@@ -44,7 +44,7 @@ class PlanColoursTest {
         }
       }
     }
-    return Lists.imported(bytes.toByteArray(), ListOptions.NONE);
+    return Lists.imported(bytes.toByteArray(), SeatListImportOptions.NONE);
   }
 
   /** Of the first seat of each row, and of the last seat. */

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.server.charts.ImportResult.Imported;
-import io.seatkeeper.server.question.ListQuestion;
-import io.seatkeeper.server.question.ListQuestion.Choice;
+import io.seatkeeper.server.question.SeatListImportQuestion;
+import io.seatkeeper.server.question.SeatListImportQuestion.Choice;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,11 +60,12 @@ class PlanInCellsTest {
 
   @Test
   void shouldAskWhichRoomIsMeant() {
-    ListQuestion question = Lists.refused(Lists.book(PLAN, PLAN), Lists.ASKING).question();
+    SeatListImportQuestion question =
+        Lists.refused(Lists.book(PLAN, PLAN), Lists.ASKING).question();
 
     assertThat(question)
         .isNotNull()
-        .extracting(ListQuestion::choices)
+        .extracting(SeatListImportQuestion::choices)
         .isEqualTo(List.of(new Choice("Room 1", ""), new Choice("Room 2", "")));
   }
 

@@ -18,7 +18,7 @@ class RandomHallsTest {
       SplittableRandom random = new SplittableRandom(seed);
       RandomHall hall = new RandomHall(random);
       for (Map.Entry<String, byte[]> file : hall.files(random).entrySet()) {
-        ImportResult result = Lists.read(file.getValue(), ListOptions.NONE);
+        ImportResult result = Lists.read(file.getValue(), SeatListImportOptions.NONE);
 
         assertThat(result)
             .as("seed %d, %s", seed, file.getKey())

@@ -9,7 +9,7 @@ import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.chart.VenueObject;
 import io.seatkeeper.server.charts.ImportResult.Imported;
 import io.seatkeeper.server.charts.ImportResult.Refused;
-import io.seatkeeper.server.question.ListQuestion;
+import io.seatkeeper.server.question.SeatListImportQuestion;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -39,7 +39,7 @@ class SeatListTest {
       List.of("Größe-A-1", "Größe-A-2", "Größe-A-10", "Größe-B-1");
 
   private static ImportResult read(byte[] list) {
-    return SeatListImporter.read(() -> new ByteArrayInputStream(list), ListOptions.NONE);
+    return SeatListImporter.read(() -> new ByteArrayInputStream(list), SeatListImportOptions.NONE);
   }
 
   private static Imported imported(byte[] list) {
@@ -223,11 +223,12 @@ class SeatListTest {
     assertThat(refused.faults().getFirst().code()).isEqualTo(ImportError.Code.TOO_MANY_OBJECTS);
     assertThat(refused.question())
         .isNotNull()
-        .satisfies(question -> assertThat(question.code()).isEqualTo(ListQuestion.Code.SHEET))
+        .satisfies(
+            question -> assertThat(question.code()).isEqualTo(SeatListImportQuestion.Code.SHEET))
         .satisfies(
             question ->
                 assertThat(question.choices())
-                    .extracting(ListQuestion.Choice::value)
+                    .extracting(SeatListImportQuestion.Choice::value)
                     .containsExactly("*", "Stalls", "Balcony"));
     assertThat(labels(ofSheet(list, "*")))
         .containsExactly("Stalls-A-1", "Stalls-A-2", "Balcony-A-1");
@@ -235,7 +236,7 @@ class SeatListTest {
   }
 
   private static Venue ofSheet(byte[] list, String sheet) {
-    ListOptions options = new ListOptions("", sheet, List.of(), true);
+    SeatListImportOptions options = new SeatListImportOptions("", sheet, List.of(), true);
     ImportResult result = SeatListImporter.read(() -> new ByteArrayInputStream(list), options);
     assertThat(result).isInstanceOf(Imported.class);
     return ((Imported) result).venue();

@@ -46,7 +46,7 @@ class SeatkeeperDrawingTest {
 
   private static List<String> shown(Venue venue) {
     return IntStream.range(0, venue.objectCount())
-        .mapToObj(object -> RowNames.label(venue.object(object)))
+        .mapToObj(object -> SeatLabelRowSplitter.label(venue.object(object)))
         .toList();
   }
 

@@ -159,11 +159,11 @@ public final class ApiKeyCache {
         byHash.put(key.hash(), credentials.of(key.hash(), key.secret(), key.role(), key.name()));
       }
       if (pageSells.test(workspace.mode())) {
-        String hash = WorkspaceKeys.hash(PageKey.of(workspace.mode(), tokenSecret));
+        String hash = WorkspaceKeys.hash(PagePublicApiKey.of(workspace.mode(), tokenSecret));
         byHash.put(hash, credentials.of(hash));
       }
       if (workspace.mode() == Mode.LIVE) {
-        String hash = WorkspaceKeys.hash(PageKey.ofLine(workspace.mode(), tokenSecret));
+        String hash = WorkspaceKeys.hash(PagePublicApiKey.ofLine(workspace.mode(), tokenSecret));
         byHash.put(hash, credentials.ofLine().of(hash));
       }
       if (operatorKeyHash != null && workspace.equals(leading(read.workspaces))) {

@@ -43,7 +43,7 @@ public final class LiveFeed implements AutoCloseable {
 
   private final TimeSource time;
   private final ShardRouter router;
-  private final EventMapCache cache;
+  private final EncodedSeatMapCache cache;
   private final Executor executor;
   private final LiveFeedLimits limits;
   private final LiveCounters counters = new LiveCounters();
@@ -61,7 +61,7 @@ public final class LiveFeed implements AutoCloseable {
    */
   public LiveFeed(
       ShardRouter router,
-      EventMapCache cache,
+      EncodedSeatMapCache cache,
       Executor executor,
       LiveFeedLimits limits,
       List<LiveAnnouncement> announcements,
@@ -157,7 +157,7 @@ public final class LiveFeed implements AutoCloseable {
   }
 
   private ShardFeed feedOf(String event) {
-    Shard shard = EventMapCache.shardOf(router, event);
+    Shard shard = EncodedSeatMapCache.shardOf(router, event);
     for (ShardFeed feed : feeds) {
       if (feed.shard().equals(shard)) {
         return feed;

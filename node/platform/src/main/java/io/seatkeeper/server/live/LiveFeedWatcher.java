@@ -1,7 +1,7 @@
 package io.seatkeeper.server.live;
 
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.live.EventMapCache.Reading;
+import io.seatkeeper.server.live.EncodedSeatMapCache.Reading;
 import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerResponse;
@@ -240,7 +240,7 @@ final class LiveFeedWatcher {
     if (state != State.WAITING) {
       return;
     }
-    EventMap map = reading.map();
+    EncodedSeatMap map = reading.map();
     if (map.event() != event) {
       end();
       return;

@@ -38,13 +38,13 @@ final class SseMessages {
   }
 
   /** What stands before a whole map. */
-  static Buffer snapshotHead(EventMap map) {
+  static Buffer snapshotHead(EncodedSeatMap map) {
     return buffer("id: " + map.token() + "\nevent: snapshot\ndata: ");
   }
 
   /** What stands after the shared part of a whole map. */
   static Buffer snapshotTail(long ageMillis) {
-    return Buffer.buffer(EventMap.ending(ageMillis)).appendString("\n\n");
+    return Buffer.buffer(EncodedSeatMap.ending(ageMillis)).appendString("\n\n");
   }
 
   /**
@@ -96,7 +96,7 @@ final class SseMessages {
     text.append(']');
     if (tellStatuses) {
       text.append(",\"statuses\":");
-      EventMap.appendStatuses(text, statuses);
+      EncodedSeatMap.appendStatuses(text, statuses);
     }
     if (fenced) {
       text.append(",\"fenced\":true");

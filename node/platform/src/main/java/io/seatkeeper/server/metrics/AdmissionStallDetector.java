@@ -35,7 +35,7 @@ final class AdmissionStallDetector {
      * The door of an event. It should move while the event is on sale, people wait to be called,
      * nobody has paused it, and more places are free than people look for some.
      */
-    static Door of(EventView event, WaitingRoomView room, WaitingRoomFigures figures) {
+    static Door of(EventView event, WaitingRoomView room, WaitingRoomStatistics figures) {
       boolean open =
           event.sale().state() == SaleState.ON_SALE
               && !event.sale().stopped()

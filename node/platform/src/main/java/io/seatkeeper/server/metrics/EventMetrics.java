@@ -4,7 +4,7 @@ import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.Change.ObjectChanged;
 import io.seatkeeper.core.state.EventView;
-import io.seatkeeper.core.state.PlaceCounts;
+import io.seatkeeper.core.state.InventoryCounts;
 import io.seatkeeper.replication.ChangeListener;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -137,13 +137,14 @@ final class EventMetrics implements ChangeListener {
    * @param onSale what of them is still to be sold to everybody
    * @param paused what of them everybody could have if the sale were not paused
    */
-  record Places(PlaceCounts byStatus, PlacesOnSale onSale, long paused) {
+  record Places(InventoryCounts byStatus, PublicSaleInventory onSale, long paused) {
     private static final Places NONE =
-        new Places(new PlaceCounts(0, 0, 0, 0, 0), PlacesOnSale.NONE, 0);
+        new Places(new InventoryCounts(0, 0, 0, 0, 0), PublicSaleInventory.NONE, 0);
 
     private static Places of(EventView event) {
       boolean paused = event.sale().state() == SaleState.PAUSED;
-      return new Places(event.counts(), PlacesOnSale.of(event), paused ? event.freeToAll() : 0);
+      return new Places(
+          event.counts(), PublicSaleInventory.of(event), paused ? event.freeToAll() : 0);
     }
 
     private Places plus(Places more) {
@@ -188,7 +189,7 @@ final class EventMetrics implements ChangeListener {
 
   private static void show(
       String event, Places places, EventCounts counts, MetricFamilies families) {
-    PlaceCounts byStatus = places.byStatus;
+    InventoryCounts byStatus = places.byStatus;
     objects(event, "free", byStatus.free(), families);
     objects(event, "held", byStatus.held(), families);
     objects(event, "booked", byStatus.booked(), families);

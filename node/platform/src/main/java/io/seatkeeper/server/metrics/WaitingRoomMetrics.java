@@ -27,7 +27,7 @@ final class WaitingRoomMetrics {
   }
 
   /** A waiting room as it was seen. */
-  record Room(String event, WaitingRoomFigures figures, AdmissionStallDetector.Door door) {}
+  record Room(String event, WaitingRoomStatistics figures, AdmissionStallDetector.Door door) {}
 
   /** Gathers the rooms of all shards. */
   static final class Gathering {
@@ -37,7 +37,7 @@ final class WaitingRoomMetrics {
     void see(ShardView view) {
       for (EventView event : view.eventsWithRooms()) {
         WaitingRoomView room = Objects.requireNonNull(event.room());
-        WaitingRoomFigures figures = WaitingRoomFigures.of(view, event, room);
+        WaitingRoomStatistics figures = WaitingRoomStatistics.of(view, event, room);
         see(
             event.event(),
             new Room(event.key(), figures, AdmissionStallDetector.Door.of(event, room, figures)));
@@ -50,16 +50,16 @@ final class WaitingRoomMetrics {
   }
 
   /** What is shown under one name. */
-  private record Shown(String event, WaitingRoomFigures figures, double stillSeconds) {
+  private record Shown(String event, WaitingRoomStatistics figures, double stillSeconds) {
     private static final Shown NOBODY =
-        new Shown(EventMetrics.OTHER, new WaitingRoomFigures(0, 0, 0, 0, 0, 0, 0), 0);
+        new Shown(EventMetrics.OTHER, new WaitingRoomStatistics(0, 0, 0, 0, 0, 0, 0), 0);
 
     Shown plus(Shown more) {
-      WaitingRoomFigures one = figures;
-      WaitingRoomFigures other = more.figures;
+      WaitingRoomStatistics one = figures;
+      WaitingRoomStatistics other = more.figures;
       return new Shown(
           EventMetrics.OTHER,
-          new WaitingRoomFigures(
+          new WaitingRoomStatistics(
               one.people() + other.people(),
               one.called() + other.called(),
               one.came() + other.came(),
@@ -101,7 +101,7 @@ final class WaitingRoomMetrics {
 
   private static void show(Shown room, MetricFamilies families) {
     String event = room.event();
-    WaitingRoomFigures figures = room.figures();
+    WaitingRoomStatistics figures = room.figures();
     families.gauge(
         "room_people", "People who joined a waiting room's line", figures.people(), EVENT, event);
     families.gauge(

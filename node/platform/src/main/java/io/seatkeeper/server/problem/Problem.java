@@ -4,7 +4,7 @@ import io.avaje.jsonb.Json;
 import io.avaje.jsonb.JsonType;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.server.question.ListQuestion;
+import io.seatkeeper.server.question.SeatListImportQuestion;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +41,7 @@ public record Problem(
     @Nullable Integer retryAfterSeconds,
     @Nullable String allow,
     @Nullable List<DrawingFault> faults,
-    @Nullable ListQuestion question,
+    @Nullable SeatListImportQuestion question,
     @Nullable String requestId) {
   private static final JsonType<Problem> JSON = io.seatkeeper.server.json.Json.type(Problem.class);
   private static final String EXPLAINED_AT = "/docs#";
@@ -233,7 +233,7 @@ public record Problem(
   }
 
   /** The same, with what would make a seat list clear; null for nothing. */
-  public Problem asking(@Nullable ListQuestion asked) {
+  public Problem asking(@Nullable SeatListImportQuestion asked) {
     return new Problem(
         type,
         title,

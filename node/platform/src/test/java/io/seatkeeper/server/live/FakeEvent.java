@@ -11,9 +11,9 @@ import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.Change.EventFact;
 import io.seatkeeper.core.outcome.Change.Reason;
-import io.seatkeeper.core.state.CodeUse;
 import io.seatkeeper.core.state.EventSale;
 import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.PromoCodeUsage;
 import io.seatkeeper.core.state.WaitingRoomView;
 import java.util.ArrayList;
 import java.util.List;
@@ -281,7 +281,7 @@ final class FakeEvent implements EventView {
   }
 
   @Override
-  public List<CodeUse> codesUsed() {
+  public List<PromoCodeUsage> codesUsed() {
     return List.of();
   }
 }

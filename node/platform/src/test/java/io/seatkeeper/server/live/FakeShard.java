@@ -2,7 +2,7 @@ package io.seatkeeper.server.live;
 
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Change;
-import io.seatkeeper.core.snapshot.GroupExport;
+import io.seatkeeper.core.snapshot.PlacementGroupExport;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.AuditReader;
@@ -204,7 +204,7 @@ final class FakeShard implements Shard, AuditReader {
   }
 
   @Override
-  public @Nullable GroupExport export(String placementGroup, long epoch) {
+  public @Nullable PlacementGroupExport export(String placementGroup, long epoch) {
     return null;
   }
 

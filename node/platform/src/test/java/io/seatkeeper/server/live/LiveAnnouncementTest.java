@@ -41,7 +41,7 @@ class LiveAnnouncementTest {
   private final LiveFeed feed =
       new LiveFeed(
           shard.router(),
-          new EventMapCache(shard.router(), executor, TimeSource.SYSTEM),
+          new EncodedSeatMapCache(shard.router(), executor, TimeSource.SYSTEM),
           executor,
           LiveFeedLimits.DEFAULT,
           List.of(FENCE, UNASKED),

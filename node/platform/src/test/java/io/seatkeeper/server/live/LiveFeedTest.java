@@ -429,7 +429,7 @@ class LiveFeedTest {
     LiveFeed feed =
         new LiveFeed(
             shard.router(),
-            new EventMapCache(shard.router(), executor, TimeSource.SYSTEM),
+            new EncodedSeatMapCache(shard.router(), executor, TimeSource.SYSTEM),
             executor,
             limits,
             List.of(),

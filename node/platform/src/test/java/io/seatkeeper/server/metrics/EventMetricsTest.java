@@ -8,7 +8,7 @@ import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapsho
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.seatkeeper.core.outcome.Change.ObjectChanged;
 import io.seatkeeper.core.outcome.Change.Reason;
-import io.seatkeeper.core.state.PlaceCounts;
+import io.seatkeeper.core.state.InventoryCounts;
 import io.seatkeeper.server.metrics.EventMetrics.Places;
 import java.util.List;
 import java.util.Map;
@@ -138,8 +138,8 @@ class EventMetricsTest {
     hold(1, 1);
     hold(7, 4);
     EventMetrics.Gathering gathering = new EventMetrics.Gathering();
-    gathering.see(1, "e1", places(new PlaceCounts(1, 0, 0, 0, 0)));
-    gathering.see(7, "other", places(new PlaceCounts(2, 0, 0, 0, 0)));
+    gathering.see(1, "e1", places(new InventoryCounts(1, 0, 0, 0, 0)));
+    gathering.see(7, "other", places(new InventoryCounts(2, 0, 0, 0, 0)));
     MetricFamilies families = new MetricFamilies();
 
     eventMetrics.show(gathering, families);
@@ -179,14 +179,14 @@ class EventMetricsTest {
   }
 
   /** Half of the free ones belong to a channel. */
-  private static Places places(PlaceCounts counts) {
-    return new Places(counts, new PlacesOnSale(counts.free() / 2, counts.held()), 0);
+  private static Places places(InventoryCounts counts) {
+    return new Places(counts, new PublicSaleInventory(counts.free() / 2, counts.held()), 0);
   }
 
   private List<? extends DataPointSnapshot> points(String family) {
     EventMetrics.Gathering gathering = new EventMetrics.Gathering();
     for (int event = 1; event <= events; event++) {
-      gathering.see(event, "e" + event, places(new PlaceCounts(3, 2, 1, 0, 0)));
+      gathering.see(event, "e" + event, places(new InventoryCounts(3, 2, 1, 0, 0)));
     }
     MetricFamilies families = new MetricFamilies();
     eventMetrics.show(gathering, families);

@@ -20,7 +20,7 @@ class WaitingRoomMetricsTest {
   private final WaitingRoomMetrics waitingRoomMetrics = new WaitingRoomMetrics(nanos::get);
 
   private static Room room(String event, long people, Door door) {
-    return new Room(event, new WaitingRoomFigures(people, 10, 8, 2, 5, 5, 100), door);
+    return new Room(event, new WaitingRoomStatistics(people, 10, 8, 2, 5, 5, 100), door);
   }
 
   private Map<String, Double> show(String family, Room... rooms) {

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.cli;
 
-import io.seatkeeper.core.state.PlacementView;
+import io.seatkeeper.core.state.ShardPlacementView;
 import io.seatkeeper.replication.NodeConfig;
 import io.seatkeeper.replication.NodeStartException;
 import io.seatkeeper.replication.cluster.ClusterSetup;
@@ -30,9 +30,9 @@ import picocli.CommandLine.Spec;
     subcommands = {
       AdminCommand.Init.class,
       AdminCommand.Join.class,
-      EnterCommand.class,
-      MovedCommand.class,
-      DroppedCommand.class,
+      ClusterAutoJoinCommand.class,
+      DataDirectoryMovedCommand.class,
+      DroppedLogEntriesCommand.class,
       AdminCommand.Members.class,
       AdminCommand.Shards.class,
       AdminCommand.Groups.class,
@@ -40,14 +40,14 @@ import picocli.CommandLine.Spec;
       AdminCommand.Transfer.class,
       AdminCommand.Drain.class,
       UpgradeCommand.class,
-      BehaviourCommand.class,
+      FeatureVersionCommand.class,
       KeysCommand.class,
       BackupCommand.class,
       RestoreCommand.class,
       RecoverCommand.class,
-      ReplaceCommand.class,
-      RemoveCommand.class,
-      LaterSalesCommand.class
+      ReplaceNodeCommand.class,
+      RemoveNodeCommand.class,
+      RestoreLostSalesCommand.class
     })
 public final class AdminCommand implements Runnable {
   @Spec private @Nullable CommandSpec spec;
@@ -154,7 +154,8 @@ public final class AdminCommand implements Runnable {
     public Integer call() {
       return carryOut(
           setup -> {
-            ClusterTables.members(ObservedCluster.of(setup)).forEach(System.out::println);
+            ClusterStatusTableFormatter.members(ObservedCluster.of(setup))
+                .forEach(System.out::println);
             return ExitCode.WELL;
           });
     }
@@ -173,7 +174,8 @@ public final class AdminCommand implements Runnable {
     public Integer call() {
       return carryOut(
           setup -> {
-            ClusterTables.shards(ObservedCluster.of(setup)).forEach(System.out::println);
+            ClusterStatusTableFormatter.shards(ObservedCluster.of(setup))
+                .forEach(System.out::println);
             return ExitCode.WELL;
           });
     }
@@ -191,7 +193,7 @@ public final class AdminCommand implements Runnable {
           setup -> {
             System.out.printf(
                 Locale.ROOT, "%-32s %-8s %-7s %s%n", "GROUP", "SHARD", "EPOCH", "MOVING TO");
-            for (PlacementView each : setup.placements()) {
+            for (ShardPlacementView each : setup.placements()) {
               String movingTo = each.movingTo();
               System.out.printf(
                   Locale.ROOT,

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.cli;
 
-import io.seatkeeper.core.state.PlacementView;
+import io.seatkeeper.core.state.ShardPlacementView;
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.cluster.PeerStatus;
 import io.seatkeeper.replication.peer.PeerRefusedException;
@@ -77,7 +77,7 @@ public final class ClusterUpgradeTarget implements UpgradeTarget {
 
   @Override
   public String words(String build) {
-    return new ProgramBuild(build).words();
+    return new ProgramClasspath(build).words();
   }
 
   @Override
@@ -160,7 +160,7 @@ public final class ClusterUpgradeTarget implements UpgradeTarget {
   }
 
   private String wrongWithGroups() {
-    for (PlacementView placement : operator.placements()) {
+    for (ShardPlacementView placement : operator.placements()) {
       String target = placement.movingTo();
       if (target != null) {
         return "Group "

@@ -8,7 +8,7 @@ import io.seatkeeper.replication.NodeConfig.Upkeep;
 import io.seatkeeper.replication.backup.BackupSettings;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.setup.OutsideSettings;
+import io.seatkeeper.server.api.setup.IntegrationFileSettings;
 import io.seatkeeper.server.certificate.AcmeSettings;
 import io.seatkeeper.server.exchange.AllowedOrigins;
 import io.seatkeeper.server.exchange.HttpBounds;
@@ -71,7 +71,7 @@ public record Configuration(
     @Nullable HttpsSettings https,
     @Nullable GatewayConfig gateway,
     @Nullable BackupSettings backup,
-    OutsideSettings outside) {
+    IntegrationFileSettings outside) {
   /** More than the five seconds between two looks of Prometheus. */
   private static final long END_MILLIS = 6_000;
 
@@ -132,8 +132,8 @@ public record Configuration(
     AcmeSettings acme = HttpsSection.read(root, https == null && !gatewayOnly);
     MailSettings mail =
         MailSection.read(root, acme.name().isEmpty() ? "" : acme.origin(acme.name()));
-    OutsideSettings outside =
-        new OutsideSettings(
+    IntegrationFileSettings outside =
+        new IntegrationFileSettings(
             PaymentSection.standIn(root), acme, destinations(root.section("webhooks")));
     BackupSettings backup = BackupSection.read(root);
     root.end();

@@ -126,14 +126,14 @@ public record LocalNode(String name, Path folder, String host, int port, int clu
   }
 
   /** What {@link #buildFile} says. */
-  public ProgramBuild build() throws IOException {
+  public ProgramClasspath build() throws IOException {
     return Files.exists(buildFile())
-        ? new ProgramBuild(Files.readString(buildFile(), UTF_8).strip())
-        : ProgramBuild.STARTERS;
+        ? new ProgramClasspath(Files.readString(buildFile(), UTF_8).strip())
+        : ProgramClasspath.STARTERS;
   }
 
   /** Names the build that it is to run from now on. */
-  public void build(ProgramBuild build) throws IOException {
+  public void build(ProgramClasspath build) throws IOException {
     if (build.classPath().isEmpty()) {
       Files.deleteIfExists(buildFile());
     } else {

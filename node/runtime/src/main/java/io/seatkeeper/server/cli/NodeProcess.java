@@ -81,7 +81,7 @@ public final class NodeProcess implements ProcessSupervisor.Child {
     }
 
     /** The same for another build. */
-    public Surroundings running(ProgramBuild build) {
+    public Surroundings running(ProgramClasspath build) {
       return new Surroundings(prefix, environment, classes, build.classPath());
     }
   }
@@ -135,7 +135,7 @@ public final class NodeProcess implements ProcessSupervisor.Child {
   }
 
   /** The command that runs a build. */
-  public static List<String> javaCommand(ProgramBuild build) {
+  public static List<String> javaCommand(ProgramClasspath build) {
     return javaCommand(List.of(), build.classPath());
   }
 
@@ -155,7 +155,7 @@ public final class NodeProcess implements ProcessSupervisor.Child {
     command.add(
         Stream.concat(first.stream().map(Path::toString), Stream.of(own))
             .collect(Collectors.joining(File.pathSeparator)));
-    command.add(ProgramBuild.MAIN);
+    command.add(ProgramClasspath.MAIN);
     return command;
   }
 

@@ -141,7 +141,8 @@ final class UpgradeCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     NumberBounds.check("--ready-seconds", readySeconds, 1, 3_600);
     NumberBounds.check("--watch-seconds", watchSeconds, 1, 600);
-    ProgramBuild target = build == null ? ProgramBuild.running() : ProgramBuild.at(build);
+    ProgramClasspath target =
+        build == null ? ProgramClasspath.running() : ProgramClasspath.at(build);
     Where which = Objects.requireNonNull(where);
     try {
       return which.folder == null
@@ -154,7 +155,8 @@ final class UpgradeCommand implements Callable<Integer> {
     }
   }
 
-  private int upgrade(Path folder, ProgramBuild target) throws IOException, InterruptedException {
+  private int upgrade(Path folder, ProgramClasspath target)
+      throws IOException, InterruptedException {
     List<LocalNode> nodes = LocalNode.in(folder);
     if (nodes.isEmpty()) {
       throw new CommandException(
@@ -173,11 +175,11 @@ final class UpgradeCommand implements Callable<Integer> {
       if (lock == null) {
         throw new CommandException(ExitCode.USAGE, "Another upgrade of " + folder + " is running.");
       }
-      return upgrade(operator, urls, new FolderFleet(nodes), target);
+      return upgrade(operator, urls, new LocalClusterFleet(nodes), target);
     }
   }
 
-  private int upgrade(Elsewhere cluster, ProgramBuild target) throws InterruptedException {
+  private int upgrade(Elsewhere cluster, ProgramClasspath target) throws InterruptedException {
     NodeConfig node = Configuration.read(cluster.config).node();
     if (node.cluster() == null) {
       throw new CommandException(ExitCode.USAGE, cluster.config + " has no section 'cluster'.");
@@ -192,7 +194,7 @@ final class UpgradeCommand implements Callable<Integer> {
       ClusterSetup operator,
       Map<String, URI> urls,
       ClusterUpgradeTarget.Fleet fleet,
-      ProgramBuild target)
+      ProgramClasspath target)
       throws InterruptedException {
     refuseWhatCannotGoBack(urls, fleet, target);
     refuseWhatKnowsTooLittle(operator.hellos(), target);
@@ -226,7 +228,7 @@ final class UpgradeCommand implements Callable<Integer> {
 
   /** A build that was written over what runs leaves nothing to go back to. */
   private static void refuseWhatCannotGoBack(
-      Map<String, URI> urls, ClusterUpgradeTarget.Fleet fleet, ProgramBuild target) {
+      Map<String, URI> urls, ClusterUpgradeTarget.Fleet fleet, ProgramClasspath target) {
     boolean everyNode =
         urls.keySet().stream().allMatch(node -> fleet.build(node).equals(target.classPath()));
     if (everyNode) {
@@ -238,11 +240,11 @@ final class UpgradeCommand implements Callable<Integer> {
     }
   }
 
-  private static void refuseWhatKnowsTooLittle(List<PeerStatus> nodes, ProgramBuild target)
+  private static void refuseWhatKnowsTooLittle(List<PeerStatus> nodes, ProgramClasspath target)
       throws InterruptedException {
     OptionalInt knows = target.newestBehaviour();
     for (PeerStatus.Log log : nodes.getFirst().groups()) {
-      int needed = BehaviourCommand.behaviour(nodes, log.group());
+      int needed = FeatureVersionCommand.behaviour(nodes, log.group());
       if (knows.isPresent() && knows.getAsInt() < needed) {
         throw new CommandException(
             ExitCode.USAGE,
@@ -262,8 +264,8 @@ final class UpgradeCommand implements Callable<Integer> {
   static void endWell(ClusterSetup operator, boolean finish) {
     try {
       if (finish) {
-        int known = BehaviourCommand.knownToAll(operator.hellos());
-        BehaviourCommand.switchAll(operator, known, System.out::println);
+        int known = FeatureVersionCommand.knownToAll(operator.hellos());
+        FeatureVersionCommand.switchAll(operator, known, System.out::println);
       } else {
         adviseToSwitch(operator.hellos());
       }
@@ -281,9 +283,9 @@ final class UpgradeCommand implements Callable<Integer> {
   }
 
   private static void adviseToSwitch(List<PeerStatus> nodes) {
-    int known = BehaviourCommand.knownToAll(nodes);
+    int known = FeatureVersionCommand.knownToAll(nodes);
     for (PeerStatus.Log log : nodes.getFirst().groups()) {
-      int behaviour = BehaviourCommand.behaviour(nodes, log.group());
+      int behaviour = FeatureVersionCommand.behaviour(nodes, log.group());
       if (behaviour < known) {
         System.out.println(
             log.group()

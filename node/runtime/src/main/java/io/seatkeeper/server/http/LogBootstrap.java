@@ -11,7 +11,7 @@ import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.WorkspaceView;
-import io.seatkeeper.replication.Build;
+import io.seatkeeper.replication.NodeBuildInfo;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.server.auth.WorkspaceKeys;
@@ -59,7 +59,7 @@ final class LogBootstrap {
 
   /** Nobody else could be of an older build: the node uses what it knows. */
   private static void switchBehaviour(Shard shard) {
-    int newest = Build.own().behaviour();
+    int newest = NodeBuildInfo.own().behaviour();
     if (shard.read(ShardView::behaviourVersion) < newest) {
       done(shard, new SwitchBehaviour(newest));
     }

@@ -21,9 +21,9 @@ import io.seatkeeper.server.api.cluster.NodeReporter;
 import io.seatkeeper.server.api.cluster.Readiness;
 import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.SetupListener;
-import io.seatkeeper.server.api.events.FiguresEndpoint;
+import io.seatkeeper.server.api.events.EventStatisticsEndpoint;
 import io.seatkeeper.server.api.events.LiveEndpoints;
-import io.seatkeeper.server.api.setup.OutsideSettings;
+import io.seatkeeper.server.api.setup.IntegrationFileSettings;
 import io.seatkeeper.server.api.waitingroom.ShopRedirectPasses;
 import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.auth.WorkspaceKeys;
@@ -35,7 +35,7 @@ import io.seatkeeper.server.exchange.RouteTable;
 import io.seatkeeper.server.exchange.TroubledRequests;
 import io.seatkeeper.server.listener.ConnectionLimits;
 import io.seatkeeper.server.listener.Listeners;
-import io.seatkeeper.server.live.EventMapCache;
+import io.seatkeeper.server.live.EncodedSeatMapCache;
 import io.seatkeeper.server.live.LiveFeed;
 import io.seatkeeper.server.live.LiveFeedLimits;
 import io.seatkeeper.server.mail.ActiveMailServer;
@@ -44,8 +44,8 @@ import io.seatkeeper.server.metrics.MetricRegistry;
 import io.seatkeeper.server.metrics.ShutdownMetrics;
 import io.seatkeeper.server.payment.PageSalePolicy;
 import io.seatkeeper.server.payment.PaymentSettings;
-import io.seatkeeper.server.rebalance.GroupMover;
-import io.seatkeeper.server.rebalance.MoveStep;
+import io.seatkeeper.server.rebalance.PlacementGroupMoveStep;
+import io.seatkeeper.server.rebalance.PlacementGroupMover;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import io.seatkeeper.server.telemetry.Tracing;
 import io.seatkeeper.server.ticketing.page.PageHandler;
@@ -97,7 +97,7 @@ public final class SeatkeeperServer implements AutoCloseable {
   private final ScheduledTask keyUpkeep;
   private final ScheduledTask textUpkeep;
   private final Path dataDirectory;
-  private final GroupMover mover;
+  private final PlacementGroupMover mover;
   private final ClusterEndpoints cluster;
   private final long drainMillis;
   private final AtomicBoolean aloneDrains = new AtomicBoolean();
@@ -109,11 +109,11 @@ public final class SeatkeeperServer implements AutoCloseable {
       ServerConfig config,
       Node node,
       Tracing tracing,
-      MoveStep.Listener steps,
+      PlacementGroupMoveStep.Listener steps,
       long movesEveryMillis,
       SetupListener setups,
       PaymentSettings payments,
-      OutsideSettings outside,
+      IntegrationFileSettings outside,
       Predicate<WorkspaceKeys> deliverKeys)
       throws IOException {
     Scheduler scheduler = config.node().scheduler();
@@ -162,7 +162,7 @@ public final class SeatkeeperServer implements AutoCloseable {
             outside,
             node.cluster().isPresent() ? MAIL_HANDOVER : Duration.ZERO);
     metricRegistry.findEvents(api::eventNumber);
-    EventMapCache cache = new EventMapCache(node.router(), liveThreads, time);
+    EncodedSeatMapCache cache = new EncodedSeatMapCache(node.router(), liveThreads, time);
     this.feed =
         new LiveFeed(
             node.router(),
@@ -172,13 +172,14 @@ public final class SeatkeeperServer implements AutoCloseable {
             api.announcements(),
             time);
     ServerMetrics.watch(feed.counters(), metricRegistry);
-    this.mover = new GroupMover(node.router(), steps, movesEveryMillis, time);
+    this.mover = new PlacementGroupMover(node.router(), steps, movesEveryMillis, time);
     ServerMetrics.watch(mover, metricRegistry);
     List<Route> routes = new ArrayList<>(api.routes());
     routes.addAll(new LiveEndpoints(cache, feed, liveThreads, time).routes());
     node.router().ofEvents().forEach(shard -> shard.subscribe(metricRegistry.rates()));
     node.router().ofEvents().forEach(shard -> shard.subscribe(metricRegistry.witness()));
-    routes.addAll(new FiguresEndpoint(api.events(), metricRegistry, feed::watchers, time).routes());
+    routes.addAll(
+        new EventStatisticsEndpoint(api.events(), metricRegistry, feed::watchers, time).routes());
     this.cluster =
         new ClusterEndpoints(
             new NodeReporter(
@@ -262,7 +263,7 @@ public final class SeatkeeperServer implements AutoCloseable {
    */
   public static SeatkeeperServer start(ServerConfig config, PaymentSettings payments)
       throws IOException {
-    return start(config, payments, OutsideSettings.DEFAULT);
+    return start(config, payments, IntegrationFileSettings.DEFAULT);
   }
 
   /**
@@ -271,7 +272,8 @@ public final class SeatkeeperServer implements AutoCloseable {
    * @throws IOException when the port cannot be listened on
    */
   public static SeatkeeperServer start(
-      ServerConfig config, PaymentSettings payments, OutsideSettings outside) throws IOException {
+      ServerConfig config, PaymentSettings payments, IntegrationFileSettings outside)
+      throws IOException {
     return start(config, payments, outside, _ -> false);
   }
 
@@ -285,13 +287,13 @@ public final class SeatkeeperServer implements AutoCloseable {
   public static SeatkeeperServer start(
       ServerConfig config,
       PaymentSettings payments,
-      OutsideSettings outside,
+      IntegrationFileSettings outside,
       Predicate<WorkspaceKeys> deliverKeys)
       throws IOException {
     return start(
         config,
-        MoveStep.Listener.NONE,
-        GroupMover.EVERY_MILLIS,
+        PlacementGroupMoveStep.Listener.NONE,
+        PlacementGroupMover.EVERY_MILLIS,
         SetupListener.NONE,
         payments,
         outside,
@@ -300,18 +302,19 @@ public final class SeatkeeperServer implements AutoCloseable {
 
   static SeatkeeperServer start(
       ServerConfig config,
-      MoveStep.Listener steps,
+      PlacementGroupMoveStep.Listener steps,
       long movesEveryMillis,
       SetupListener setups,
       PaymentSettings payments,
-      OutsideSettings outside,
+      IntegrationFileSettings outside,
       Predicate<WorkspaceKeys> deliverKeys)
       throws IOException {
     // The operator's own certificate goes first.
-    OutsideSettings its =
+    IntegrationFileSettings its =
         config.https() == null
             ? outside
-            : new OutsideSettings(outside.stripeStandIn(), AcmeSettings.OFF, outside.webhooks());
+            : new IntegrationFileSettings(
+                outside.stripeStandIn(), AcmeSettings.OFF, outside.webhooks());
     Tracing tracing = Tracing.open(config.telemetry(), config.node().time());
     Node node = null;
     try {
@@ -411,7 +414,7 @@ public final class SeatkeeperServer implements AutoCloseable {
   }
 
   /** What carries moves out, for tests. */
-  GroupMover mover() {
+  PlacementGroupMover mover() {
     return mover;
   }
 

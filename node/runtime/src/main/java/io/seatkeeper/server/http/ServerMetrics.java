@@ -2,7 +2,7 @@ package io.seatkeeper.server.http;
 
 import io.seatkeeper.server.live.LiveCounters;
 import io.seatkeeper.server.metrics.MetricRegistry;
-import io.seatkeeper.server.rebalance.GroupMover;
+import io.seatkeeper.server.rebalance.PlacementGroupMover;
 
 /** Metrics of the live feed and of moves between shards. */
 final class ServerMetrics {
@@ -18,7 +18,7 @@ final class ServerMetrics {
     metricRegistry.refusals("watchers", counters::refusals);
   }
 
-  static void watch(GroupMover mover, MetricRegistry metricRegistry) {
+  static void watch(PlacementGroupMover mover, MetricRegistry metricRegistry) {
     metricRegistry.counter("moves.finished", "Groups this node has moved", mover::finished);
     metricRegistry.counter("moves.given.up", "Moves that a shard refused", mover::givenUp);
     metricRegistry.gauge(

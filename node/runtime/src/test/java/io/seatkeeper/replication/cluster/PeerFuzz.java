@@ -3,8 +3,8 @@ package io.seatkeeper.replication.cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.core.outcome.Outcome;
-import io.seatkeeper.replication.Build;
 import io.seatkeeper.replication.CausalToken;
+import io.seatkeeper.replication.NodeBuildInfo;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.ShardOverloadedException;
 import io.seatkeeper.replication.ShardUnavailableException;
@@ -64,7 +64,7 @@ public final class PeerFuzz {
             1_700_000_000_000L,
             List.of(new PeerStatus.Clock("n2", 3, 1)),
             List.of(log),
-            new Build("1.0", 3));
+            new NodeBuildInfo("1.0", 3));
     Reply reply =
         new Reply(9, 10, new Outcome.WorkspaceCreated("w"), false, new CausalToken(1, "s1", 1, 9));
     List<LeaderForwarder.Answer> answers =

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
-import io.seatkeeper.replication.Build;
+import io.seatkeeper.replication.NodeBuildInfo;
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.cluster.PeerStatus;
 import io.seatkeeper.replication.peer.FreePort;
@@ -21,7 +21,8 @@ class UpgradeCommandTest {
 
   @Test
   void shouldSwitchToWhatEveryNodeKnows() {
-    assertThat(BehaviourCommand.knownToAll(List.of(node("n1", 3), node("n2", 2), node("n3", 4))))
+    assertThat(
+            FeatureVersionCommand.knownToAll(List.of(node("n1", 3), node("n2", 2), node("n3", 4))))
         .isEqualTo(2);
   }
 
@@ -38,7 +39,7 @@ class UpgradeCommandTest {
   }
 
   private static PeerStatus node(String name, int behaviour) {
-    Build build = new Build("1", behaviour);
+    NodeBuildInfo build = new NodeBuildInfo("1", behaviour);
     return new PeerStatus(
         name, "c", 1, 1, name, "", name + ":1", true, false, 0, List.of(), List.of(), build);
   }

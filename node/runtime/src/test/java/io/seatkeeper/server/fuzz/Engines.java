@@ -8,7 +8,7 @@ import io.seatkeeper.core.outcome.Change.EventChanged;
 import io.seatkeeper.core.outcome.Change.EventFact;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.snapshot.SnapshotCodec;
-import io.seatkeeper.core.state.ShardImage;
+import io.seatkeeper.core.state.ShardStateSnapshot;
 import io.seatkeeper.core.state.StoredChart;
 import io.seatkeeper.core.state.WorkspaceView;
 import java.io.IOException;
@@ -19,10 +19,10 @@ import java.util.stream.Stream;
 
 /** Engines that have sold something, as the golden snapshots keep them, and what must hold. */
 public final class Engines {
-  private static final List<ShardImage> IMAGES =
+  private static final List<ShardStateSnapshot> IMAGES =
       Stream.of("behaviour-1", "behaviour-2", "behaviour-3").map(Engines::image).toList();
 
-  private static final ShardImage DESTINATION = destination(IMAGES.getLast());
+  private static final ShardStateSnapshot DESTINATION = destination(IMAGES.getLast());
 
   private Engines() {}
 
@@ -36,7 +36,7 @@ public final class Engines {
     return SeatEngine.fromImage(DESTINATION);
   }
 
-  private static ShardImage destination(ShardImage source) {
+  private static ShardStateSnapshot destination(ShardStateSnapshot source) {
     WorkspaceView workspace = source.workspaces().getFirst();
     StoredChart chart = source.charts().getFirst();
     SeatEngine engine = new SeatEngine();
@@ -80,7 +80,7 @@ public final class Engines {
     }
   }
 
-  private static ShardImage image(String behaviour) {
+  private static ShardStateSnapshot image(String behaviour) {
     Iterator<byte[]> frames = GoldenBytes.field(behaviour + "/snapshot.txt", 0).iterator();
     try {
       return SnapshotCodec.restore(() -> frames.hasNext() ? frames.next() : null).image();

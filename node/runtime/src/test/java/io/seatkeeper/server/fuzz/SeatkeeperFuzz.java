@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.seatkeeper.server.charts.DraftDrawingReader;
 import io.seatkeeper.server.charts.DrawingImporter;
 import io.seatkeeper.server.charts.ImportResult.Imported;
-import io.seatkeeper.server.charts.SeatkeeperWriter;
+import io.seatkeeper.server.charts.NativeDrawingWriter;
 import java.io.ByteArrayInputStream;
 import java.util.List;
 
@@ -17,7 +17,7 @@ public final class SeatkeeperFuzz {
     SeatsioFuzz.fuzzerTestOneInput(drawing);
     DraftDrawingReader.read(() -> new ByteArrayInputStream(drawing));
     if (DrawingImporter.read(drawing) instanceof Imported house) {
-      byte[] written = SeatkeeperWriter.write(house.venue());
+      byte[] written = NativeDrawingWriter.write(house.venue());
       if (!(DrawingImporter.read(written) instanceof Imported again)
           || again.venue().seatCount() != house.venue().seatCount()) {
         throw new AssertionError(

@@ -3,7 +3,7 @@ package io.seatkeeper.server.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.peer.FreePort;
-import io.seatkeeper.server.api.setup.OutsideSettings;
+import io.seatkeeper.server.api.setup.IntegrationFileSettings;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.payment.PaymentSettings;
 import java.io.IOException;
@@ -66,7 +66,7 @@ class FirstStartTest {
     SeatkeeperServer.start(
             config,
             PaymentSettings.builtIn(config.node().time()),
-            OutsideSettings.DEFAULT,
+            IntegrationFileSettings.DEFAULT,
             _ -> listening.add(isListening(port)))
         .close();
 

@@ -5,7 +5,7 @@ import io.seatkeeper.core.command.Command.ConfigureShard;
 import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Outcome.Refused;
-import io.seatkeeper.core.state.PlacementView;
+import io.seatkeeper.core.state.ShardPlacementView;
 import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.replication.NodeConfig;
 import io.seatkeeper.replication.Reply;
@@ -14,7 +14,7 @@ import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.replication.time.AdjustableTime;
 import io.seatkeeper.server.payment.PaymentSettings;
-import io.seatkeeper.server.rebalance.MoveStep;
+import io.seatkeeper.server.rebalance.PlacementGroupMoveStep;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -42,12 +42,12 @@ public final class MovingNode implements AutoCloseable {
   private final TestServer server;
 
   /** After which step the driver is lost, once. */
-  private volatile MoveStep lostAfter = MoveStep.FORGOTTEN;
+  private volatile PlacementGroupMoveStep lostAfter = PlacementGroupMoveStep.FORGOTTEN;
 
   private volatile boolean armed;
 
   /** After which step the driver waits, once; null for none. */
-  private volatile @Nullable MoveStep heldAfter;
+  private volatile @Nullable PlacementGroupMoveStep heldAfter;
 
   private volatile CountDownLatch goingOn = new CountDownLatch(0);
   private volatile @Nullable Class<? extends Command> lostAfterCommand;
@@ -92,7 +92,7 @@ public final class MovingNode implements AutoCloseable {
     return members.apply(directory, ClusterConfig.of(name, own, List.of(address))).withTime(time);
   }
 
-  private void done(MoveStep step) {
+  private void done(PlacementGroupMoveStep step) {
     if (step == heldAfter) {
       heldAfter = null;
       awaitGoingOn();
@@ -116,7 +116,7 @@ public final class MovingNode implements AutoCloseable {
   }
 
   /** Has the driver wait once, after its next step of a kind, until it may go on. */
-  public void holdAfter(MoveStep step) {
+  public void holdAfter(PlacementGroupMoveStep step) {
     goingOn = new CountDownLatch(1);
     heldAfter = step;
   }
@@ -132,7 +132,7 @@ public final class MovingNode implements AutoCloseable {
   }
 
   /** Loses the driver once, after its next step of a kind. */
-  public void loseAfter(MoveStep step) {
+  public void loseAfter(PlacementGroupMoveStep step) {
     lostAfter = step;
     armed = true;
   }
@@ -192,7 +192,7 @@ public final class MovingNode implements AutoCloseable {
     server.server().mover().move(group, to);
   }
 
-  public PlacementView placement(String group) {
+  public ShardPlacementView placement(String group) {
     return Objects.requireNonNull(server.shard().read(view -> view.placement(group)));
   }
 

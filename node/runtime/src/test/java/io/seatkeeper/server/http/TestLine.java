@@ -3,7 +3,7 @@ package io.seatkeeper.server.http;
 import static io.seatkeeper.server.http.TestShop.sound;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.seatkeeper.core.waitingroom.DrawHashes;
+import io.seatkeeper.core.waitingroom.QueueDrawHasher;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.json.Base64Url;
 import io.seatkeeper.testsupport.Until;
@@ -90,7 +90,7 @@ public record TestLine(TestServer server, String event) {
   }
 
   public Kept join(String secret, String more) {
-    byte[] slip = new DrawHashes().slip(event, Base64.getUrlDecoder().decode(secret));
+    byte[] slip = new QueueDrawHasher().slip(event, Base64.getUrlDecoder().decode(secret));
     return new Kept(secret, ask("/line", "{'slip':'" + Base64Url.of(slip) + "'" + more + "}"));
   }
 

@@ -11,15 +11,15 @@ import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.time.AdjustableTime;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.context.SetupListener;
-import io.seatkeeper.server.api.setup.OutsideSettings;
+import io.seatkeeper.server.api.setup.IntegrationFileSettings;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.certificate.AcmeSettings;
 import io.seatkeeper.server.exchange.HttpBounds;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.payment.PaymentSettings;
-import io.seatkeeper.server.rebalance.GroupMover;
-import io.seatkeeper.server.rebalance.MoveStep;
+import io.seatkeeper.server.rebalance.PlacementGroupMoveStep;
+import io.seatkeeper.server.rebalance.PlacementGroupMover;
 import io.seatkeeper.server.seatsio.SeatsioWire;
 import io.seatkeeper.server.webhook.WebhookUrlPolicy;
 import io.seatkeeper.testsupport.Until;
@@ -53,8 +53,8 @@ public final class TestServer implements AutoCloseable {
   private static final long STABLE_MILLIS = 5_000;
 
   /** Whatever a test's owner connects, nothing leaves this machine. */
-  private static final OutsideSettings NOTHING_OUTSIDE =
-      new OutsideSettings(
+  private static final IntegrationFileSettings NOTHING_OUTSIDE =
+      new IntegrationFileSettings(
           "http://127.0.0.1:9", AcmeSettings.OFF, WebhookUrlPolicy.and(List.of("127.0.0.1")));
 
   private final ServerConfig config;
@@ -78,12 +78,19 @@ public final class TestServer implements AutoCloseable {
 
   /** A fresh node. */
   public static TestServer start(ServerConfig config) {
-    return start(config, MoveStep.Listener.NONE, GroupMover.EVERY_MILLIS, SetupListener.NONE);
+    return start(
+        config,
+        PlacementGroupMoveStep.Listener.NONE,
+        PlacementGroupMover.EVERY_MILLIS,
+        SetupListener.NONE);
   }
 
   /** A fresh node of whose moves and creations a test hears. */
   public static TestServer start(
-      ServerConfig config, MoveStep.Listener steps, long movesEveryMillis, SetupListener setups) {
+      ServerConfig config,
+      PlacementGroupMoveStep.Listener steps,
+      long movesEveryMillis,
+      SetupListener setups) {
     return start(
         config, steps, movesEveryMillis, setups, PaymentSettings.builtIn(config.node().time()));
   }
@@ -91,7 +98,7 @@ public final class TestServer implements AutoCloseable {
   /** The same, and somebody else takes its buyers' money. */
   public static TestServer start(
       ServerConfig config,
-      MoveStep.Listener steps,
+      PlacementGroupMoveStep.Listener steps,
       long movesEveryMillis,
       SetupListener setups,
       PaymentSettings payments) {
@@ -108,7 +115,11 @@ public final class TestServer implements AutoCloseable {
   /** A fresh node whose buyers' money somebody else takes. */
   public static TestServer start(ServerConfig config, PaymentSettings payments) {
     return start(
-        config, MoveStep.Listener.NONE, GroupMover.EVERY_MILLIS, SetupListener.NONE, payments);
+        config,
+        PlacementGroupMoveStep.Listener.NONE,
+        PlacementGroupMover.EVERY_MILLIS,
+        SetupListener.NONE,
+        payments);
   }
 
   /** Another node of this one's cluster. */

@@ -222,7 +222,7 @@ class LiveFeedLoadTest {
     LiveFeed feed =
         new LiveFeed(
             shard.router(),
-            new EventMapCache(shard.router(), executor, TimeSource.SYSTEM),
+            new EncodedSeatMapCache(shard.router(), executor, TimeSource.SYSTEM),
             executor,
             limits,
             List.of(),

@@ -57,13 +57,13 @@ class MoveTest {
   void shouldFinishAMoveWhoseDriverIsLostAtAnyStep() throws InterruptedException {
     server.createEvent("opera");
     Response booked = book("opera", "Stalls-A-1", "first");
-    for (MoveStep step :
+    for (PlacementGroupMoveStep step :
         List.of(
-            MoveStep.BEGUN,
-            MoveStep.FROZEN,
-            MoveStep.COPIED,
-            MoveStep.ACTIVATED,
-            MoveStep.FINISHED)) {
+            PlacementGroupMoveStep.BEGUN,
+            PlacementGroupMoveStep.FROZEN,
+            PlacementGroupMoveStep.COPIED,
+            PlacementGroupMoveStep.ACTIVATED,
+            PlacementGroupMoveStep.FINISHED)) {
       String from = node.placement("opera").shard();
       String to = other(from);
       int lostBefore = node.lost();
@@ -129,7 +129,7 @@ class MoveTest {
   @Test
   void shouldHideTheMoveFromWhoBuysMeanwhile() throws InterruptedException {
     server.createEvent("concert");
-    node.loseAfter(MoveStep.FROZEN);
+    node.loseAfter(PlacementGroupMoveStep.FROZEN);
     CompletableFuture<Void> moving =
         CompletableFuture.runAsync(() -> move("concert"), Thread::startVirtualThread);
     Until.holds("the group is frozen", () -> node.selling("concert").isEmpty());
@@ -145,7 +145,7 @@ class MoveTest {
   @Test
   void shouldRefuseABackupMeanwhile() throws IOException {
     server.createEvent("copied");
-    node.holdAfter(MoveStep.FROZEN);
+    node.holdAfter(PlacementGroupMoveStep.FROZEN);
     CompletableFuture<Void> moving =
         CompletableFuture.runAsync(() -> move("copied"), Thread::startVirtualThread);
     Until.holds("the group is frozen", () -> node.selling("copied").isEmpty());
@@ -170,7 +170,11 @@ class MoveTest {
     book("circus", "Stalls-A-4", "circus-1");
     String home = node.placement("circus").shard();
     String away = other(home);
-    for (MoveStep step : List.of(MoveStep.FROZEN, MoveStep.KEPT_OUT, MoveStep.UNFROZEN)) {
+    for (PlacementGroupMoveStep step :
+        List.of(
+            PlacementGroupMoveStep.FROZEN,
+            PlacementGroupMoveStep.KEPT_OUT,
+            PlacementGroupMoveStep.UNFROZEN)) {
       node.remember(away, 1);
       node.loseAfter(step);
 

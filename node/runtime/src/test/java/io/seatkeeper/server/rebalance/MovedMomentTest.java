@@ -46,7 +46,11 @@ class MovedMomentTest {
       server.server().backUp(new BackupSettings(folder, 50, BackupSettings.KEEP_MILLIS), "n1");
       server.createEvent("opera");
       List<String> sold = new ArrayList<>();
-      for (MoveStep step : List.of(MoveStep.FROZEN, MoveStep.ACTIVATED, MoveStep.FINISHED)) {
+      for (PlacementGroupMoveStep step :
+          List.of(
+              PlacementGroupMoveStep.FROZEN,
+              PlacementGroupMoveStep.ACTIVATED,
+              PlacementGroupMoveStep.FINISHED)) {
         sold.add(book(server, "Stalls-A-" + (sold.size() + 1)));
         passTime(node);
         node.holdAfter(step);

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RoomCommand.MoveDoor;
-import io.seatkeeper.core.waitingroom.DrawHashes;
+import io.seatkeeper.core.waitingroom.QueueDrawHasher;
 import io.seatkeeper.server.api.waitingroom.QueueRequests;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
@@ -25,7 +25,7 @@ final class RoomSkeletons {
     server.createEvent("queue");
     put(server, "waiting-room", "{\"on\":true,\"puzzleBits\":0}");
     byte[] secret = "0123456789abcdef".getBytes(UTF_8);
-    slip = TEXT.encodeToString(new DrawHashes().slip("queue", secret));
+    slip = TEXT.encodeToString(new QueueDrawHasher().slip("queue", secret));
     String join = "{\"slip\":\"" + slip + "\"}";
     Response place = server.send("POST", "/v1/events/queue/line", null, join, Map.of());
     int event =

@@ -1,7 +1,7 @@
 package io.seatkeeper.server.wire;
 
 import io.seatkeeper.server.api.setup.SetupBodies;
-import io.seatkeeper.server.api.shows.ShowRequests;
+import io.seatkeeper.server.api.shows.EventDetailsBodies;
 
 /** What an owner sets. The last request ends the trial, so nothing can follow it. */
 final class SetupSkeletons {
@@ -16,7 +16,7 @@ final class SetupSkeletons {
         """
         {"name":"Old Harbour Theatre","country":"CH"}
         """,
-        ShowRequests.Profile.class);
+        EventDetailsBodies.Profile.class);
     change.add("GET", path, null, null);
     change.add(
         "POST",

@@ -11,7 +11,7 @@ import io.seatkeeper.server.api.receipts.SellerRequests;
 import io.seatkeeper.server.api.salesrules.SaleRequests;
 import io.seatkeeper.server.api.seats.SeatRequests;
 import io.seatkeeper.server.api.shows.EventCancellationBodies;
-import io.seatkeeper.server.api.shows.ShowRequests;
+import io.seatkeeper.server.api.shows.EventDetailsBodies;
 import io.seatkeeper.server.api.texts.TextRequests;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.exchange.RouteAccess;
@@ -276,14 +276,14 @@ final class Skeletons {
          "picture":"%s","listed":true,"saleEndsAt":"2099-03-05T19:00:00Z"}
         """
             .formatted(picture),
-        ShowRequests.Show.class);
+        EventDetailsBodies.Show.class);
     change(
         "POST",
         "/v1/events/show/copies",
         """
         {"dates":[{"startsAt":"2099-03-06T19:30:00Z","key":"show-two"}],"sameSale":false}
         """,
-        ShowRequests.Copies.class);
+        EventDetailsBodies.Copies.class);
     get("/v1/events/show/settlement");
     get("/v1/events/show/settlement.xlsx?lang=de");
     get("/v1/settlement?from=2000-01-01&until=2099-12-31&timeZone=UTC");

@@ -7,8 +7,8 @@ import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderLedger.Refund;
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.server.payment.OrderSteps.Ordered;
-import io.seatkeeper.server.payment.OrderSteps.Step;
+import io.seatkeeper.server.payment.PaymentOrderAccess.Ordered;
+import io.seatkeeper.server.payment.PaymentOrderAccess.Step;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -26,9 +26,9 @@ public final class LostDisputes {
   /** An order that spans several events is reduced in each. */
   private static final int MAX_STEPS = 100;
 
-  private final OrderSteps orders;
+  private final PaymentOrderAccess orders;
 
-  LostDisputes(OrderSteps orders) {
+  LostDisputes(PaymentOrderAccess orders) {
     this.orders = orders;
   }
 

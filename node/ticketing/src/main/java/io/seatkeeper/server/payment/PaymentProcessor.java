@@ -10,8 +10,8 @@ import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.payment.OrderSteps.KeyedStep;
-import io.seatkeeper.server.payment.OrderSteps.Ordered;
+import io.seatkeeper.server.payment.PaymentOrderAccess.KeyedStep;
+import io.seatkeeper.server.payment.PaymentOrderAccess.Ordered;
 import io.seatkeeper.server.payment.Standing.Authorised;
 import io.seatkeeper.server.payment.Standing.Declined;
 import io.seatkeeper.server.payment.Standing.GivenUp;
@@ -48,11 +48,11 @@ public final class PaymentProcessor implements AutoCloseable {
   private static final Set<OrderState> AWAITS_RECORD =
       Set.of(OrderState.CONFIRMED, OrderState.CANCELLED, OrderState.VOIDED);
 
-  private final OrderSteps orders;
+  private final PaymentOrderAccess orders;
   private final TimeSource time;
   private final Providers providers;
   private final ProviderCalls calls;
-  private final DifferencePayments differences;
+  private final PriceDifferencePayments differences;
   private final Refunds refunds;
   private final RefundCheck returned;
   private final PaymentScheduler scheduler;
@@ -74,18 +74,18 @@ public final class PaymentProcessor implements AutoCloseable {
   }
 
   /** Creates the processor for a node's orders. */
-  public PaymentProcessor(OrderSteps orders, PaymentSettings settings, TimeSource time) {
+  public PaymentProcessor(PaymentOrderAccess orders, PaymentSettings settings, TimeSource time) {
     this(orders, settings, time, new PaymentClock(time, 1));
   }
 
   /** Creates a processor with a different clock. */
   PaymentProcessor(
-      OrderSteps orders, PaymentSettings settings, TimeSource time, PaymentClock clock) {
+      PaymentOrderAccess orders, PaymentSettings settings, TimeSource time, PaymentClock clock) {
     this.time = time;
     this.orders = orders;
     this.providers = settings.providers();
     this.calls = new ProviderCalls(settings);
-    this.differences = new DifferencePayments(orders, calls, this::take);
+    this.differences = new PriceDifferencePayments(orders, calls, this::take);
     this.refunds = new Refunds(orders, providers, calls, this::take);
     this.returned = new RefundCheck(orders, settings);
     this.scheduler = new PaymentScheduler(orders, providers, settings.mostUnderWay(), clock);
@@ -282,10 +282,10 @@ public final class PaymentProcessor implements AutoCloseable {
     for (int steps = 0; steps < MAX_STEPS; steps++) {
       NextPaymentStep.Step step = NextPaymentStep.next(ordered.order(), standing);
       if (step == NextPaymentStep.Step.NOTHING) {
-        ApprovalExtension.give(orders, name, ordered, standing);
+        PaymentApprovalOrderExtender.give(orders, name, ordered, standing);
         return standing;
       }
-      OrderSteps.Step logged = logged(step, standing, key);
+      PaymentOrderAccess.Step logged = logged(step, standing, key);
       if (logged == null) {
         Standing next = provided(step, provider, Charge.of(name, ordered));
         if (next.equals(standing)) {
@@ -307,7 +307,7 @@ public final class PaymentProcessor implements AutoCloseable {
   }
 
   /** The command for a step in the log; null for a step at the provider. */
-  private static OrderSteps.@Nullable Step logged(
+  private static PaymentOrderAccess.@Nullable Step logged(
       NextPaymentStep.Step step, Standing standing, @Nullable RequestKey key) {
     return switch (step) {
       case CONFIRM ->
@@ -348,7 +348,7 @@ public final class PaymentProcessor implements AutoCloseable {
   }
 
   /** Submits a step, retrying while the log is unavailable; steps are idempotent. */
-  private Outcome take(OrderName name, OrderSteps.Step step) throws InterruptedException {
+  private Outcome take(OrderName name, PaymentOrderAccess.Step step) throws InterruptedException {
     for (int tried = 1; true; tried++) {
       try {
         return orders.take(name, step);

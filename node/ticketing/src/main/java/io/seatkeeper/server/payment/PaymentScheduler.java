@@ -2,7 +2,7 @@ package io.seatkeeper.server.payment;
 
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.outcome.OrderState;
-import io.seatkeeper.server.payment.OrderSteps.Ordered;
+import io.seatkeeper.server.payment.PaymentOrderAccess.Ordered;
 import io.seatkeeper.server.payment.PaymentQueue.Place;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
@@ -34,7 +34,7 @@ final class PaymentScheduler implements AutoCloseable {
   /** With a turn so near, a buyer does not hear of a line. */
   private static final long SOON_MILLIS = 2_000;
 
-  private final OrderSteps orders;
+  private final PaymentOrderAccess orders;
   private final Providers providers;
   private final PaymentClock clock;
   private final Semaphore slots;
@@ -47,7 +47,8 @@ final class PaymentScheduler implements AutoCloseable {
    *
    * @param mostUnderWay payments that are under way at once
    */
-  PaymentScheduler(OrderSteps orders, Providers providers, int mostUnderWay, PaymentClock clock) {
+  PaymentScheduler(
+      PaymentOrderAccess orders, Providers providers, int mostUnderWay, PaymentClock clock) {
     this.orders = orders;
     this.providers = providers;
     this.clock = clock;
@@ -219,7 +220,7 @@ final class PaymentScheduler implements AutoCloseable {
       ordered = orders.find(name);
       if (more && ordered != null && ordered.remainingMillis() > 0) {
         prolonged = true;
-        ApprovalExtension.give(orders, name, ordered, spareMillis(ordered));
+        PaymentApprovalOrderExtender.give(orders, name, ordered, spareMillis(ordered));
         ordered = orders.find(name);
       }
     }

@@ -1,7 +1,7 @@
 package io.seatkeeper.server.payment;
 
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.payment.OrderSteps.Ordered;
+import io.seatkeeper.server.payment.PaymentOrderAccess.Ordered;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import java.util.ArrayList;
@@ -21,7 +21,7 @@ public final class ProviderEventHandler implements PaymentNews, AutoCloseable {
   private static final long PATIENCE_MILLIS = 2_000;
 
   private final TimeSource time;
-  private final OrderSteps orders;
+  private final PaymentOrderAccess orders;
   private final Consumer<OrderName> lookAfter;
   private final DisputeDesk disputes;
   private final RefundCheck refunds;
@@ -45,7 +45,7 @@ public final class ProviderEventHandler implements PaymentNews, AutoCloseable {
    * @param lookAfter reconciles a payment in the background
    */
   public ProviderEventHandler(
-      OrderSteps orders,
+      PaymentOrderAccess orders,
       PaymentSettings settings,
       Consumer<OrderName> lookAfter,
       DisputeDesk disputes,

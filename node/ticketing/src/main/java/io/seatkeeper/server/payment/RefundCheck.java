@@ -5,8 +5,8 @@ import io.seatkeeper.core.command.OrderCommand.RecordRefund;
 import io.seatkeeper.core.command.OrderCommand.RecordRefundFailure;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.server.payment.OrderSteps.Ordered;
-import io.seatkeeper.server.payment.OrderSteps.Step;
+import io.seatkeeper.server.payment.PaymentOrderAccess.Ordered;
+import io.seatkeeper.server.payment.PaymentOrderAccess.Step;
 import io.seatkeeper.server.problem.Problem;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -20,11 +20,11 @@ import org.slf4j.LoggerFactory;
 final class RefundCheck {
   private static final Logger LOG = LoggerFactory.getLogger(RefundCheck.class);
 
-  private final OrderSteps orders;
+  private final PaymentOrderAccess orders;
   private final Providers providers;
   private final ProviderCalls calls;
 
-  RefundCheck(OrderSteps orders, PaymentSettings settings) {
+  RefundCheck(PaymentOrderAccess orders, PaymentSettings settings) {
     this.orders = orders;
     this.providers = settings.providers();
     this.calls = new ProviderCalls(settings);

@@ -4,10 +4,10 @@ import io.seatkeeper.core.command.OrderCommand.RecordRefund;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.core.state.OrderCorrections.FurtherPayment;
+import io.seatkeeper.core.state.OrderCorrectionHistory.FurtherPayment;
 import io.seatkeeper.core.state.OrderLedger;
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.server.payment.OrderSteps.Ordered;
+import io.seatkeeper.server.payment.PaymentOrderAccess.Ordered;
 import io.seatkeeper.server.payment.Standing.Authorised;
 import io.seatkeeper.server.payment.Standing.AwaitsBuyer;
 import io.seatkeeper.server.payment.Standing.Declined;
@@ -28,12 +28,16 @@ final class Refunds {
   /** Refunds after which somebody has to ask again. */
   private static final int MAX_PARTS = 8;
 
-  private final OrderSteps orders;
+  private final PaymentOrderAccess orders;
   private final Providers providers;
   private final ProviderCalls calls;
-  private final RetriedOrderSteps log;
+  private final RetryingOrderStepSubmitter log;
 
-  Refunds(OrderSteps orders, Providers providers, ProviderCalls calls, RetriedOrderSteps log) {
+  Refunds(
+      PaymentOrderAccess orders,
+      Providers providers,
+      ProviderCalls calls,
+      RetryingOrderStepSubmitter log) {
     this.orders = orders;
     this.providers = providers;
     this.calls = calls;
@@ -138,7 +142,7 @@ final class Refunds {
     }
   }
 
-  private void record(OrderName name, OrderSteps.Step step) throws InterruptedException {
+  private void record(OrderName name, PaymentOrderAccess.Step step) throws InterruptedException {
     if (log.take(name, step) instanceof Refused refused) {
       throw Problem.of(refused).thrown();
     }

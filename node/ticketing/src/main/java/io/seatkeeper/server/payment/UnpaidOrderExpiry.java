@@ -35,7 +35,7 @@ public final class UnpaidOrderExpiry implements AutoCloseable {
 
   private final TimeSource time;
   private final List<UnpaidOrderDeadlines> watches;
-  private final OrderSteps orders;
+  private final PaymentOrderAccess orders;
   private final Duration every;
   private long askedNanos;
   private @Nullable ScheduledTask upkeep;
@@ -45,7 +45,8 @@ public final class UnpaidOrderExpiry implements AutoCloseable {
    *
    * @param every the interval between checks
    */
-  public UnpaidOrderExpiry(List<Shard> shards, OrderSteps orders, Duration every, TimeSource time) {
+  public UnpaidOrderExpiry(
+      List<Shard> shards, PaymentOrderAccess orders, Duration every, TimeSource time) {
     this.time = time;
     this.askedNanos = time.nanos();
     this.watches = shards.stream().map(UnpaidOrderDeadlines::new).toList();

@@ -48,11 +48,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A real engine with one priced floor, on which an order a seed is opened: the log's side. */
-final class OrderHouse implements OrderSteps {
+final class OrderHouse implements PaymentOrderAccess {
   static final long PAY_MILLIS = 30_000;
 
   /** After that an order has ended, also one that got more time. */
-  static final long LONGEST_MILLIS = PAY_MILLIS + ApprovalExtension.MAX_MILLIS + 1;
+  static final long LONGEST_MILLIS = PAY_MILLIS + PaymentApprovalOrderExtender.MAX_MILLIS + 1;
 
   private static final String WORKSPACE = "acme";
 

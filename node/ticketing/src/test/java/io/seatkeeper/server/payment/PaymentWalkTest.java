@@ -43,8 +43,8 @@ class PaymentWalkTest {
   private int elsewhere;
 
   /** The log as a node sees that may die between its steps, while others ask too. */
-  private final OrderSteps steps =
-      new OrderSteps() {
+  private final PaymentOrderAccess steps =
+      new PaymentOrderAccess() {
         @Override
         public Ordered find(OrderName order) {
           return house.find(order);

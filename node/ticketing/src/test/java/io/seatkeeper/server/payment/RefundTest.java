@@ -92,9 +92,9 @@ class RefundTest {
   @Test
   void shouldNotReturnWhatWasReturnedWhereThisNodeHasNotHeardOfIt() throws InterruptedException {
     OrderName order = refundDue();
-    OrderSteps.Ordered before = house.find(order);
-    OrderSteps lagging =
-        new OrderSteps() {
+    PaymentOrderAccess.Ordered before = house.find(order);
+    PaymentOrderAccess lagging =
+        new PaymentOrderAccess() {
           @Override
           public Ordered find(OrderName name) {
             return before;

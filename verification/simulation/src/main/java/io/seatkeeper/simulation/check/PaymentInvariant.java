@@ -11,10 +11,10 @@ import io.seatkeeper.core.outcome.Change.EventChanged;
 import io.seatkeeper.core.outcome.Change.OrderChanged;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
+import io.seatkeeper.core.state.EventRevenueView;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.EventView.AreaShareView;
-import io.seatkeeper.core.state.MoneyView;
-import io.seatkeeper.core.state.OrderCorrections;
+import io.seatkeeper.core.state.OrderCorrectionHistory;
 import io.seatkeeper.core.state.OrderLedger;
 import io.seatkeeper.core.state.OrderLine;
 import io.seatkeeper.core.state.OrderView;
@@ -201,7 +201,7 @@ final class PaymentInvariant {
   private static void checkOrder(OrderView order, EventView event, List<String> faults) {
     checkSums(order, faults);
     long total = order.orderFee();
-    for (OrderCorrections.Adjustment adjustment : order.corrections().adjustments()) {
+    for (OrderCorrectionHistory.Adjustment adjustment : order.corrections().adjustments()) {
       total += adjustment.amount();
     }
     for (OrderLine line : order.lines()) {
@@ -219,13 +219,13 @@ final class PaymentInvariant {
   private static void checkSums(OrderView order, List<String> faults) {
     long taken = MONEY_TAKEN.contains(order.state()) ? order.charged() : 0;
     taken += order.charged() * order.ledger().secondPayments().size();
-    for (OrderCorrections.FurtherPayment payment : order.corrections().payments()) {
+    for (OrderCorrectionHistory.FurtherPayment payment : order.corrections().payments()) {
       taken += payment.amount();
     }
     long returned = order.refunds().stream().mapToLong(OrderLedger.Refund::amount).sum();
-    MoneyView sum = MoneyView.NONE;
+    EventRevenueView sum = EventRevenueView.NONE;
     for (int event : order.events()) {
-      MoneyView part = MoneyView.NONE.plus(order, event);
+      EventRevenueView part = EventRevenueView.NONE.plus(order, event);
       long least = Math.min(Math.min(part.captured(), part.kept()), part.owed());
       if (Math.min(least, Math.min(part.refundDue(), part.refunded())) < 0) {
         faults.add("money: less than nothing in event " + event + ": " + order);
@@ -243,7 +243,7 @@ final class PaymentInvariant {
   private static void checkEvent(
       EventView event, ShardView view, Set<String> stopped, List<String> faults) {
     ReceiptAndPromoInvariant.check(event, view.orders(event.event()), faults);
-    MoneyView sum = MoneyView.NONE;
+    EventRevenueView sum = EventRevenueView.NONE;
     List<OrderView> open = new ArrayList<>();
     for (OrderView order : view.orders(event.event())) {
       sum = sum.plus(order, event.event());

@@ -1,9 +1,9 @@
 package io.seatkeeper.simulation.check;
 
 import io.seatkeeper.core.outcome.OrderState;
-import io.seatkeeper.core.state.CodeUse;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.PromoCodeUsage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -17,7 +17,7 @@ final class ReceiptAndPromoInvariant {
 
   static void check(EventView event, List<OrderView> orders, List<String> faults) {
     List<Integer> receipts = new ArrayList<>();
-    TreeMap<String, CodeUse> codes = new TreeMap<>();
+    TreeMap<String, PromoCodeUsage> codes = new TreeMap<>();
     for (OrderView order : orders) {
       if (order.receipt() > 0 && order.event() == event.event()) {
         receipts.add(order.receipt());
@@ -26,8 +26,9 @@ final class ReceiptAndPromoInvariant {
       if (uses && !order.code().isEmpty() && order.marks().codeEvent() == event.event()) {
         codes.merge(
             order.code(),
-            new CodeUse(order.code(), 1, order.saved()),
-            (all, one) -> new CodeUse(all.code(), all.orders() + 1, all.saved() + one.saved()));
+            new PromoCodeUsage(order.code(), 1, order.saved()),
+            (all, one) ->
+                new PromoCodeUsage(all.code(), all.orders() + 1, all.saved() + one.saved()));
       }
     }
     receipts.sort(Integer::compare);

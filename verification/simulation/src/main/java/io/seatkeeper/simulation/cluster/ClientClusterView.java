@@ -24,9 +24,9 @@ import io.seatkeeper.core.command.TokenLease;
 import io.seatkeeper.core.state.ChartView;
 import io.seatkeeper.core.state.EventOrigin;
 import io.seatkeeper.core.state.EventView;
-import io.seatkeeper.core.state.GroupView;
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.core.state.PlacementView;
+import io.seatkeeper.core.state.PlacementGroupView;
+import io.seatkeeper.core.state.ShardPlacementView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.TokenView;
 import io.seatkeeper.core.state.WorkspaceView;
@@ -153,8 +153,8 @@ final class ClientClusterView implements GeneratorContext, GeneratorClock {
     if (!hasTwoShards()) {
       return home();
     }
-    GroupView here = view(home()).group(group);
-    GroupView there = view(shards.getLast()).group(group);
+    PlacementGroupView here = view(home()).group(group);
+    PlacementGroupView there = view(shards.getLast()).group(group);
     boolean away =
         switch (here.state()) {
           case ACTIVE -> false;
@@ -206,7 +206,7 @@ final class ClientClusterView implements GeneratorContext, GeneratorClock {
   }
 
   @Override
-  public @Nullable PlacementView placement(String group) {
+  public @Nullable ShardPlacementView placement(String group) {
     return view(home()).placement(group);
   }
 

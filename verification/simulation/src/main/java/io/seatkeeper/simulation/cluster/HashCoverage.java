@@ -4,14 +4,14 @@ import io.seatkeeper.core.engine.SeatEngine;
 import io.seatkeeper.core.engine.StateDivergedException;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.CachedOutcome;
-import io.seatkeeper.core.state.EventImage;
+import io.seatkeeper.core.state.EventStateSnapshot;
 import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.HoldTokenTableSnapshot;
+import io.seatkeeper.core.state.IdempotencyCacheSnapshot;
 import io.seatkeeper.core.state.InvariantBrokenException;
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.core.state.RequestsImage;
-import io.seatkeeper.core.state.ShardImage;
-import io.seatkeeper.core.state.TokensImage;
-import io.seatkeeper.core.state.WaitingRoomImage;
+import io.seatkeeper.core.state.ShardStateSnapshot;
+import io.seatkeeper.core.state.WaitingRoomSnapshot;
 import io.seatkeeper.core.state.WorkspaceView;
 import io.seatkeeper.simulation.workload.SeededRandom;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ final class HashCoverage {
   private HashCoverage() {}
 
   /** What a copy does not say any more; null when there was nothing to alter. */
-  private record Altered(String what, ShardImage image) {}
+  private record Altered(String what, ShardStateSnapshot image) {}
 
   /** A sentence when an altered copy passes for the state itself; null when all is well. */
   static @Nullable String check(SeatEngine engine, SeededRandom random, SimulationTrace trace) {
@@ -43,7 +43,7 @@ final class HashCoverage {
     }
   }
 
-  private static @Nullable Altered alter(ShardImage image, SeededRandom random) {
+  private static @Nullable Altered alter(ShardStateSnapshot image, SeededRandom random) {
     return switch (random.between(1, 9)) {
       case 1, 2 -> deadline(image, random);
       case 3 -> buyer(image, random);
@@ -55,8 +55,8 @@ final class HashCoverage {
     };
   }
 
-  private static @Nullable Altered deadline(ShardImage image, SeededRandom random) {
-    TokensImage tokens = image.tokens();
+  private static @Nullable Altered deadline(ShardStateSnapshot image, SeededRandom random) {
+    HoldTokenTableSnapshot tokens = image.tokens();
     if (tokens.tokens().length == 0) {
       return null;
     }
@@ -64,8 +64,8 @@ final class HashCoverage {
     return new Altered("when a token ends", image);
   }
 
-  private static @Nullable Altered buyer(ShardImage image, SeededRandom random) {
-    TokensImage tokens = image.tokens();
+  private static @Nullable Altered buyer(ShardStateSnapshot image, SeededRandom random) {
+    HoldTokenTableSnapshot tokens = image.tokens();
     if (tokens.tokens().length == 0) {
       return null;
     }
@@ -74,14 +74,14 @@ final class HashCoverage {
   }
 
   /** An answer was given earlier, or may be forgotten early when it may not, or the reverse. */
-  private static @Nullable Altered request(ShardImage image, SeededRandom random) {
-    RequestsImage requests = image.requests();
+  private static @Nullable Altered request(ShardStateSnapshot image, SeededRandom random) {
+    IdempotencyCacheSnapshot requests = image.requests();
     if (requests.size() == 0) {
       return null;
     }
     boolean time = random.chance(50);
     int altered = random.position(requests.size());
-    RequestsImage others = new RequestsImage();
+    IdempotencyCacheSnapshot others = new IdempotencyCacheSnapshot();
     int left = altered;
     for (CachedOutcome cachedOutcome : requests) {
       others.add(
@@ -99,7 +99,7 @@ final class HashCoverage {
         with(image, image.workspaces(), image.events(), image.orders(), others));
   }
 
-  private static @Nullable Altered payment(ShardImage image, SeededRandom random) {
+  private static @Nullable Altered payment(ShardStateSnapshot image, SeededRandom random) {
     if (image.orders().isEmpty()) {
       return null;
     }
@@ -114,7 +114,7 @@ final class HashCoverage {
   }
 
   /** Takes a key away from a workspace. */
-  private static @Nullable Altered key(ShardImage image, SeededRandom random) {
+  private static @Nullable Altered key(ShardStateSnapshot image, SeededRandom random) {
     if (image.workspaces().isEmpty()) {
       return null;
     }
@@ -127,17 +127,17 @@ final class HashCoverage {
   }
 
   /** An event has another name, or another number of people was called to it. */
-  private static @Nullable Altered event(ShardImage image, SeededRandom random) {
+  private static @Nullable Altered event(ShardStateSnapshot image, SeededRandom random) {
     if (image.events().isEmpty()) {
       return null;
     }
-    List<EventImage> events = new ArrayList<>(image.events());
+    List<EventStateSnapshot> events = new ArrayList<>(image.events());
     int at = random.position(events.size());
-    EventImage event = events.get(at);
-    boolean called = !event.room().equals(WaitingRoomImage.NONE) && random.chance(50);
+    EventStateSnapshot event = events.get(at);
+    boolean called = !event.room().equals(WaitingRoomSnapshot.NONE) && random.chance(50);
     events.set(
         at,
-        new EventImage(
+        new EventStateSnapshot(
             event.number(),
             event.origin(),
             event.chart(),
@@ -165,8 +165,8 @@ final class HashCoverage {
         with(image, image.workspaces(), events, image.orders()));
   }
 
-  private static WaitingRoomImage calledOneMore(WaitingRoomImage room) {
-    return new WaitingRoomImage(
+  private static WaitingRoomSnapshot calledOneMore(WaitingRoomSnapshot room) {
+    return new WaitingRoomSnapshot(
         room.plan(),
         room.rule(),
         room.draws(),
@@ -177,8 +177,8 @@ final class HashCoverage {
   }
 
   /** Gives an object that a token holds to another token. */
-  private static @Nullable Altered owner(ShardImage image, SeededRandom random) {
-    List<EventImage> events = image.events();
+  private static @Nullable Altered owner(ShardStateSnapshot image, SeededRandom random) {
+    List<EventStateSnapshot> events = image.events();
     if (events.isEmpty()) {
       return null;
     }
@@ -195,21 +195,21 @@ final class HashCoverage {
     return null;
   }
 
-  private static ShardImage with(
-      ShardImage image,
+  private static ShardStateSnapshot with(
+      ShardStateSnapshot image,
       List<WorkspaceView> workspaces,
-      List<EventImage> events,
+      List<EventStateSnapshot> events,
       List<OrderView> orders) {
     return with(image, workspaces, events, orders, image.requests());
   }
 
-  private static ShardImage with(
-      ShardImage image,
+  private static ShardStateSnapshot with(
+      ShardStateSnapshot image,
       List<WorkspaceView> workspaces,
-      List<EventImage> events,
+      List<EventStateSnapshot> events,
       List<OrderView> orders,
-      RequestsImage requests) {
-    return new ShardImage(
+      IdempotencyCacheSnapshot requests) {
+    return new ShardStateSnapshot(
         image.index(),
         image.position(),
         image.logMillis(),

@@ -18,10 +18,10 @@ import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.outcome.Outcome.GroupUnfrozen;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.core.snapshot.GroupExport;
+import io.seatkeeper.core.snapshot.PlacementGroupExport;
 import io.seatkeeper.core.state.EventView;
-import io.seatkeeper.core.state.GroupView;
-import io.seatkeeper.core.state.PlacementView;
+import io.seatkeeper.core.state.PlacementGroupView;
+import io.seatkeeper.core.state.ShardPlacementView;
 import io.seatkeeper.simulation.workload.SeededRandom;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -64,7 +64,8 @@ final class SimulatedGroupMover {
     for (EventView event : clientClusterView.events()) {
       groups.add(event.group());
     }
-    for (PlacementView placed : ClientClusterView.view(clientClusterView.home()).placements()) {
+    for (ShardPlacementView placed :
+        ClientClusterView.view(clientClusterView.home()).placements()) {
       groups.add(placed.group());
     }
     if (!groups.isEmpty()) {
@@ -74,7 +75,7 @@ final class SimulatedGroupMover {
 
   private void step(String group) {
     SimulatedShard home = clientClusterView.home();
-    PlacementView placed = ClientClusterView.view(home).placement(group);
+    ShardPlacementView placed = ClientClusterView.view(home).placement(group);
     if (placed == null) {
       send(home, new PlaceGroup(group, home.name));
       return;
@@ -87,8 +88,8 @@ final class SimulatedGroupMover {
       return;
     }
     long epoch = placed.movingEpoch();
-    GroupView there = ClientClusterView.view(destination).group(group);
-    GroupView here = ClientClusterView.view(source).group(group);
+    PlacementGroupView there = ClientClusterView.view(destination).group(group);
+    PlacementGroupView here = ClientClusterView.view(source).group(group);
     if (there.state() == GroupState.ACTIVE && there.epoch() == epoch) {
       boolean forgotten = here.state() == GroupState.MOVED;
       send(
@@ -142,7 +143,7 @@ final class SimulatedGroupMover {
 
   /** What an earlier move left frozen at the destination is in the way, also of an abort. */
   private void forgetStaleCopy(String group, long epoch, SimulatedShard destination) {
-    GroupView there = ClientClusterView.view(destination).group(group);
+    PlacementGroupView there = ClientClusterView.view(destination).group(group);
     if (there.state() == GroupState.FROZEN && there.epoch() < epoch) {
       send(destination, new ForgetGroup(group, there.epoch()));
     }
@@ -153,7 +154,8 @@ final class SimulatedGroupMover {
     int front = requireNonNull(source.front()).applied();
     for (SimulatedReplica replica : source.replicas()) {
       boolean latest = replica.isAlive() && replica.applied() == front;
-      GroupExport export = latest ? GroupExport.capture(replica.engine(), group, epoch) : null;
+      PlacementGroupExport export =
+          latest ? PlacementGroupExport.capture(replica.engine(), group, epoch) : null;
       if (export == null) {
         continue;
       }

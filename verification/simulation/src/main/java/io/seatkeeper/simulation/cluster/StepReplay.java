@@ -7,8 +7,8 @@ import io.seatkeeper.core.command.Command.Checkpoint;
 import io.seatkeeper.core.command.Command.ForgetGroup;
 import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.command.Request;
-import io.seatkeeper.core.snapshot.GroupExport;
-import io.seatkeeper.core.state.GroupView;
+import io.seatkeeper.core.snapshot.PlacementGroupExport;
+import io.seatkeeper.core.state.PlacementGroupView;
 import io.seatkeeper.simulation.model.NaiveShard;
 import io.seatkeeper.simulation.workload.SimulationStep;
 import java.util.ArrayList;
@@ -120,7 +120,8 @@ final class StepReplay {
     if (source == null || chunk.chunk() < chunk.chunks() - 1) {
       return null;
     }
-    GroupExport export = GroupExport.capture(source.first().engine(), chunk.group(), chunk.epoch());
+    PlacementGroupExport export =
+        PlacementGroupExport.capture(source.first().engine(), chunk.group(), chunk.epoch());
     return export == null
         ? null
         : new ActivateGroupChunk(
@@ -135,7 +136,7 @@ final class StepReplay {
 
   private boolean isActiveElsewhere(ForgetGroup forget, Side side) {
     for (Side other : sides.values()) {
-      GroupView group = other.first().view().group(forget.group());
+      PlacementGroupView group = other.first().view().group(forget.group());
       if (!other.equals(side)
           && group.state() == GroupState.ACTIVE
           && group.epoch() == forget.epoch()) {

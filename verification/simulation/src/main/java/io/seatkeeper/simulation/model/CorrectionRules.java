@@ -12,8 +12,8 @@ import io.seatkeeper.core.command.Prices.TicketType;
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.core.state.OrderCorrections;
-import io.seatkeeper.core.state.OrderCorrections.Adjustment;
+import io.seatkeeper.core.state.OrderCorrectionHistory;
+import io.seatkeeper.core.state.OrderCorrectionHistory.Adjustment;
 import io.seatkeeper.core.state.OrderLedger;
 import io.seatkeeper.core.state.OrderLine;
 import io.seatkeeper.core.state.OrderView;
@@ -209,7 +209,7 @@ final class CorrectionRules {
       List<OrderLine> lines,
       List<OrderLine> returned,
       List<OrderLine> taken) {
-    OrderCorrections before = soFar(order);
+    OrderCorrectionHistory before = soFar(order);
     List<OrderLine> allReturned = new ArrayList<>(before.returned());
     for (OrderLine line : returned) {
       allReturned.add(
@@ -236,8 +236,8 @@ final class CorrectionRules {
     for (Adjustment adjustment : adjustments) {
       total += adjustment.amount();
     }
-    OrderCorrections corrections =
-        new OrderCorrections(
+    OrderCorrectionHistory corrections =
+        new OrderCorrectionHistory(
             before.count() + 1,
             before.firstEvent(),
             isUnpaid(order) ? total : before.charged(),
@@ -266,9 +266,9 @@ final class CorrectionRules {
   }
 
   private OrderView ended(CorrectOrder command, OrderView order) {
-    OrderCorrections before = soFar(order);
-    OrderCorrections corrections =
-        new OrderCorrections(
+    OrderCorrectionHistory before = soFar(order);
+    OrderCorrectionHistory corrections =
+        new OrderCorrectionHistory(
             before.count() + 1,
             before.firstEvent(),
             before.charged(),
@@ -286,9 +286,9 @@ final class CorrectionRules {
 
   /** A corrected order whose first payment took an amount. */
   OrderView charged(OrderView order, long amount) {
-    OrderCorrections before = soFar(order);
-    OrderCorrections corrections =
-        new OrderCorrections(
+    OrderCorrectionHistory before = soFar(order);
+    OrderCorrectionHistory corrections =
+        new OrderCorrectionHistory(
             before.count(),
             before.firstEvent(),
             amount,
@@ -301,11 +301,11 @@ final class CorrectionRules {
 
   /** An order with a payment that counts for what it costs. */
   OrderView paid(OrderView order, String payment, long amount) {
-    OrderCorrections before = soFar(order);
-    List<OrderCorrections.FurtherPayment> payments = new ArrayList<>(before.payments());
-    payments.add(new OrderCorrections.FurtherPayment(payment, amount));
-    OrderCorrections corrections =
-        new OrderCorrections(
+    OrderCorrectionHistory before = soFar(order);
+    List<OrderCorrectionHistory.FurtherPayment> payments = new ArrayList<>(before.payments());
+    payments.add(new OrderCorrectionHistory.FurtherPayment(payment, amount));
+    OrderCorrectionHistory corrections =
+        new OrderCorrectionHistory(
             before.count(),
             before.firstEvent(),
             before.charged(),
@@ -316,10 +316,10 @@ final class CorrectionRules {
     return with(order, order.state(), order.lines(), order.total(), corrections);
   }
 
-  private static OrderCorrections soFar(OrderView order) {
-    OrderCorrections known = order.ledger().corrections();
-    return known.equals(OrderCorrections.NONE)
-        ? new OrderCorrections(
+  private static OrderCorrectionHistory soFar(OrderView order) {
+    OrderCorrectionHistory known = order.ledger().corrections();
+    return known.equals(OrderCorrectionHistory.NONE)
+        ? new OrderCorrectionHistory(
             0, order.lines().getFirst().event(), order.total(), List.of(), List.of(), 0, List.of())
         : known;
   }
@@ -329,7 +329,7 @@ final class CorrectionRules {
       OrderState state,
       List<OrderLine> lines,
       long total,
-      OrderCorrections corrections) {
+      OrderCorrectionHistory corrections) {
     return new OrderView(
         order.workspace(),
         order.group(),
@@ -361,7 +361,7 @@ final class CorrectionRules {
   }
 
   static boolean isCorrected(OrderView order) {
-    return !order.ledger().corrections().equals(OrderCorrections.NONE);
+    return !order.ledger().corrections().equals(OrderCorrectionHistory.NONE);
   }
 
   /**
@@ -372,9 +372,9 @@ final class CorrectionRules {
     if (!order.isTaken()) {
       return 0;
     }
-    OrderCorrections corrections = order.ledger().corrections();
+    OrderCorrectionHistory corrections = order.ledger().corrections();
     long left = corrections.charged();
-    for (OrderCorrections.FurtherPayment payment : corrections.payments()) {
+    for (OrderCorrectionHistory.FurtherPayment payment : corrections.payments()) {
       left += payment.amount() - returned(order, payment.payment());
     }
     left -= order.payment().isEmpty() ? 0 : returned(order, order.payment());
@@ -390,14 +390,14 @@ final class CorrectionRules {
 
   /** What is to be returned now of one of these payments: of the first ones first. */
   static long due(OrderView order, String payment) {
-    OrderCorrections corrections = order.ledger().corrections();
+    OrderCorrectionHistory corrections = order.ledger().corrections();
     long due = Math.max(0, counted(order));
     long ofOwn = Math.min(due, corrections.charged() - returned(order, order.payment()));
     if (payment.equals(order.payment())) {
       return ofOwn;
     }
     due -= ofOwn;
-    for (OrderCorrections.FurtherPayment each : corrections.payments()) {
+    for (OrderCorrectionHistory.FurtherPayment each : corrections.payments()) {
       long here = Math.min(due, each.amount() - returned(order, each.payment()));
       if (each.payment().equals(payment)) {
         return here;
@@ -416,7 +416,7 @@ final class CorrectionRules {
   }
 
   private static long costIn(OrderView order, int event) {
-    OrderCorrections corrections = order.ledger().corrections();
+    OrderCorrectionHistory corrections = order.ledger().corrections();
     long cost = corrections.firstEvent() == event ? order.orderFee() : 0;
     for (OrderLine line : order.lines()) {
       cost += line.event() == event ? cost(line) : 0;

@@ -6,11 +6,11 @@ import io.seatkeeper.core.command.EventSettings;
 import io.seatkeeper.core.command.ObjectUpdate.ChannelCapacity;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.outcome.Change;
-import io.seatkeeper.core.state.CodeUse;
 import io.seatkeeper.core.state.Deletion;
 import io.seatkeeper.core.state.EventSale;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.PromoCodeUsage;
 import io.seatkeeper.core.state.WaitingRoomView;
 import io.seatkeeper.simulation.model.NaiveObject.Share;
 import java.util.ArrayList;
@@ -94,8 +94,8 @@ public final class NaiveEvent implements EventView {
   }
 
   @Override
-  public List<CodeUse> codesUsed() {
-    return new OrderMarkRules(shard).uses(number);
+  public List<PromoCodeUsage> codesUsed() {
+    return new OrderAnnotationRules(shard).uses(number);
   }
 
   /** Whether an index is that of an object, and not of one that is gone. */

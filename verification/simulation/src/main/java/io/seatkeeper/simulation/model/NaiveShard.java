@@ -37,7 +37,7 @@ import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ChartView;
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.core.state.PlacementView;
+import io.seatkeeper.core.state.ShardPlacementView;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -49,9 +49,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The rules are grouped by topic: {@link CatalogueRules} with {@link ApiKeyRules}, {@link
  * EventRules}, {@link DeletionRules}, {@link HoldRules} with {@link NaiveBestAvailable}, {@link
  * BookingRules}, {@link ReleaseRules}, {@link StatusRules}, {@link SaleRules}, {@link
- * WaitingRoomRules} with {@link DrawRules}, {@link OrderRules}, {@link TokenRules}, {@link
- * PlacementRules} and {@link CacheEvictionRules}. A rule first validates everything, in the order
- * of the engine's rejections, and changes state only below the blank line.
+ * WaitingRoomRules} with {@link QueueDrawRules}, {@link OrderRules}, {@link TokenRules}, {@link
+ * ShardPlacementRules} and {@link CacheEvictionRules}. A rule first validates everything, in the
+ * order of the engine's rejections, and changes state only below the blank line.
  */
 public final class NaiveShard extends NaiveView {
   static final String ALONE = "the model is one shard, and no group ever leaves it";
@@ -66,7 +66,7 @@ public final class NaiveShard extends NaiveView {
   private final ReleaseRules releaseRules = new ReleaseRules(this);
   private final OrderRules orderRules = new OrderRules(this, releaseRules, saleRules);
   private final WaitingRoomRules waitingRoomRules = new WaitingRoomRules(this, saleRules);
-  private final PlacementRules placementRules = new PlacementRules(this);
+  private final ShardPlacementRules placementRules = new ShardPlacementRules(this);
   int firstEvent = 1;
   int lastEvent = Integer.MAX_VALUE - 1;
   int eventsEver;
@@ -277,12 +277,12 @@ public final class NaiveShard extends NaiveView {
   }
 
   @Override
-  public @Nullable PlacementView placement(String group) {
+  public @Nullable ShardPlacementView placement(String group) {
     return placementRules.view(group);
   }
 
   @Override
-  public List<PlacementView> placements() {
+  public List<ShardPlacementView> placements() {
     return placementRules.views();
   }
 

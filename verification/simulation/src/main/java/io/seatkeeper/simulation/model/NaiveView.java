@@ -5,10 +5,10 @@ import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.state.AdmittedVisitor;
+import io.seatkeeper.core.state.EventRevenueView;
 import io.seatkeeper.core.state.EventView;
-import io.seatkeeper.core.state.GroupView;
-import io.seatkeeper.core.state.MoneyView;
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.PlacementGroupView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.core.state.TokenView;
@@ -126,7 +126,7 @@ abstract sealed class NaiveView implements ShardView permits NaiveShard {
 
   @Override
   public long nextOpeningWallMillis() {
-    return allEvents().stream().mapToLong(DrawRules::next).min().orElse(Long.MAX_VALUE);
+    return allEvents().stream().mapToLong(QueueDrawRules::next).min().orElse(Long.MAX_VALUE);
   }
 
   @Override
@@ -254,8 +254,8 @@ abstract sealed class NaiveView implements ShardView permits NaiveShard {
   }
 
   @Override
-  public MoneyView money(int event) {
-    MoneyView money = MoneyView.NONE;
+  public EventRevenueView money(int event) {
+    EventRevenueView money = EventRevenueView.NONE;
     for (OrderView order : orders(event)) {
       money = money.plus(order, event);
     }
@@ -268,12 +268,12 @@ abstract sealed class NaiveView implements ShardView permits NaiveShard {
   }
 
   @Override
-  public GroupView group(String group) {
-    return new GroupView(group, 1, GroupState.ACTIVE, null);
+  public PlacementGroupView group(String group) {
+    return new PlacementGroupView(group, 1, GroupState.ACTIVE, null);
   }
 
   @Override
-  public List<GroupView> groups() {
+  public List<PlacementGroupView> groups() {
     return List.of();
   }
 

@@ -8,9 +8,9 @@ import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.OrderAnnotations;
 import io.seatkeeper.core.state.OrderLedger;
 import io.seatkeeper.core.state.OrderLine;
-import io.seatkeeper.core.state.OrderMarks;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.TokenLifecycle;
 import io.seatkeeper.simulation.model.SelectionRules.Pick;
@@ -26,13 +26,13 @@ final class OpenOrderRules {
   private final NaiveShard shard;
   private final SaleRules saleRules;
   private final SelectionRules selectionRules;
-  private final OrderMarkRules orderMarkRules;
+  private final OrderAnnotationRules orderMarkRules;
 
   OpenOrderRules(NaiveShard shard, SaleRules saleRules) {
     this.shard = shard;
     this.saleRules = saleRules;
     this.selectionRules = new SelectionRules(shard);
-    this.orderMarkRules = new OrderMarkRules(shard);
+    this.orderMarkRules = new OrderAnnotationRules(shard);
   }
 
   /** The first behaviour version that has all of an opening. */
@@ -85,16 +85,17 @@ final class OpenOrderRules {
 
     shard.aboutToChange();
     OrderView order =
-        order(command, token, group, OrderMarkRules.reduced(command, lines), currency);
+        order(command, token, group, OrderAnnotationRules.reduced(command, lines), currency);
     if (!command.code().equals(OrderCode.NONE)) {
       long saved = order(command, token, group, lines, currency).total() - order.total();
       String code = command.code().code();
       order =
-          OrderMarkRules.marked(
+          OrderAnnotationRules.marked(
               order,
-              new OrderMarks(code, command.event(), saved, false, 0, List.of(), ShopNote.NONE));
+              new OrderAnnotations(
+                  code, command.event(), saved, false, 0, List.of(), ShopNote.NONE));
     }
-    order = OrderMarkRules.marked(order, order.marks().withNote(command.note()));
+    order = OrderAnnotationRules.marked(order, order.marks().withNote(command.note()));
     int orders = token.use.orders() + (shard.openOrders(token.token).isEmpty() ? 1 : 0);
     token.deadlineLogMillis =
         Math.max(token.deadlineLogMillis, command.payByLogMillis() + AFTERWARDS_MILLIS);

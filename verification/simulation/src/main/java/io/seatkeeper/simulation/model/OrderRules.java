@@ -18,7 +18,7 @@ import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.core.state.OrderCorrections.FurtherPayment;
+import io.seatkeeper.core.state.OrderCorrectionHistory.FurtherPayment;
 import io.seatkeeper.core.state.OrderLedger;
 import io.seatkeeper.core.state.OrderLedger.Refund;
 import io.seatkeeper.core.state.OrderLine;
@@ -38,14 +38,14 @@ final class OrderRules {
   private final ReleaseRules releaseRules;
   private final OpenOrderRules openRules;
   private final CorrectionRules correctionRules;
-  private final OrderMarkRules orderMarkRules;
+  private final OrderAnnotationRules orderMarkRules;
 
   OrderRules(NaiveShard shard, ReleaseRules releaseRules, SaleRules saleRules) {
     this.shard = shard;
     this.releaseRules = releaseRules;
     this.openRules = new OpenOrderRules(shard, saleRules);
     this.correctionRules = new CorrectionRules(shard, saleRules, openRules);
-    this.orderMarkRules = new OrderMarkRules(shard);
+    this.orderMarkRules = new OrderAnnotationRules(shard);
   }
 
   Outcome apply(OrderCommand command) {

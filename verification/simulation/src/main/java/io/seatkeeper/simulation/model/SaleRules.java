@@ -28,12 +28,12 @@ final class SaleRules {
 
   private final NaiveShard shard;
   private final SelectionRules selectionRules;
-  private final DrawRules drawRules;
+  private final QueueDrawRules drawRules;
 
   SaleRules(NaiveShard shard) {
     this.shard = shard;
     this.selectionRules = new SelectionRules(shard);
-    this.drawRules = new DrawRules(shard);
+    this.drawRules = new QueueDrawRules(shard);
   }
 
   /** A buyer may take something of an event now; the organiser may unless the sale is stopped. */
@@ -218,14 +218,14 @@ final class SaleRules {
     while (true) {
       NaiveEvent next = null;
       for (NaiveEvent event : shard.allEvents()) {
-        if (next == null || DrawRules.next(event) < DrawRules.next(next)) {
+        if (next == null || QueueDrawRules.next(event) < QueueDrawRules.next(next)) {
           next = event;
         }
       }
-      if (next == null || DrawRules.next(next) > shard.wallMillis) {
+      if (next == null || QueueDrawRules.next(next) > shard.wallMillis) {
         return;
       }
-      if (next.room != null && DrawRules.closing(next) <= shard.wallMillis) {
+      if (next.room != null && QueueDrawRules.closing(next) <= shard.wallMillis) {
         drawRules.close(next, next.room);
       } else {
         next.sale = new EventSale(SaleState.ON_SALE, true, next.sale.schedule(), false);

@@ -21,7 +21,7 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.AdmittedVisitor;
 import io.seatkeeper.core.state.JoinBatch;
 import io.seatkeeper.core.state.QueueDraw;
-import io.seatkeeper.core.waitingroom.DrawHashes;
+import io.seatkeeper.core.waitingroom.QueueDrawHasher;
 import java.math.BigInteger;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -38,13 +38,13 @@ final class WaitingRoomRules {
 
   private final NaiveShard shard;
   private final SaleRules saleRules;
-  private final DrawRules drawRules;
+  private final QueueDrawRules drawRules;
   private final SelectionRules selectionRules;
 
   WaitingRoomRules(NaiveShard shard, SaleRules saleRules) {
     this.shard = shard;
     this.saleRules = saleRules;
-    this.drawRules = new DrawRules(shard);
+    this.drawRules = new QueueDrawRules(shard);
     this.selectionRules = new SelectionRules(shard);
   }
 
@@ -313,7 +313,7 @@ final class WaitingRoomRules {
       return null;
     }
     JoinBatch batch = room.batch(number);
-    DrawHashes hashes = new DrawHashes();
+    QueueDrawHasher hashes = new QueueDrawHasher();
     byte[] slip = command.slip().toArray();
     byte[] path = command.proof().path().toArray();
     byte[] root = hashes.root(slip, command.proof().leaf(), batch.people(), path);

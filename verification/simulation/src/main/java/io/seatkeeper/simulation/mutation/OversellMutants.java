@@ -38,7 +38,7 @@ final class OversellMutants {
             2,
             List.of(
                 new Edit(
-                    "state/ObjectTable.java",
+                    "state/EventInventoryTable.java",
                     "seat && (word & STATE_MASK) == OPEN",
                     "seat && (word & STATUS_MASK) == OPEN"))),
         new EngineMutant(
@@ -78,7 +78,7 @@ final class OversellMutants {
             2,
             List.of(
                 new Edit(
-                    "engine/BookHandler.java",
+                    "engine/BookingHandler.java",
                     """
                     if (refused != null) {
                               return refused;

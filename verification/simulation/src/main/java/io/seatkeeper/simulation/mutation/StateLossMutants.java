@@ -46,7 +46,8 @@ final class StateLossMutants {
             List.of(
                 new Edit(
                     "state/OutcomeCache.java",
-                    "return rows.chunk(number).hasDigestOf(RequestRow.in(number), key);",
+                    "return rows.chunk(number).hasDigestOf(IdempotencyEntrySequence.in(number),"
+                        + " key);",
                     "return number == number || key == null;"))),
         new EngineMutant(
             "move-forgets-tokens",
@@ -54,7 +55,7 @@ final class StateLossMutants {
             6,
             List.of(
                 new Edit(
-                    "state/GroupMoves.java",
+                    "state/PlacementGroupStateTransfer.java",
                     "List<ParkedToken> all = new ArrayList<>(content.parked());",
                     "List<ParkedToken> all = new ArrayList<>();"))),
         new EngineMutant(
@@ -63,7 +64,7 @@ final class StateLossMutants {
             6,
             List.of(
                 new Edit(
-                    "state/GroupMoves.java",
+                    "state/PlacementGroupStateTransfer.java",
                     "state.requests().merge(content.requests(), state.logMillis(), keepOwn);",
                     "content.requests();"))),
         new EngineMutant(

@@ -2,8 +2,8 @@ package io.seatkeeper.simulation.workload;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.seatkeeper.core.chart.IndexPreservingVenueRevision;
 import io.seatkeeper.core.chart.ObjectKind;
-import io.seatkeeper.core.chart.RenewedVenue;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.chart.VenueObject;
 import io.seatkeeper.core.codec.VenueCodec;
@@ -75,7 +75,7 @@ final class EventCommandGenerator {
       Venue hall = VenueGenerator.make(random, "hall", venueObjects, newest);
       commands.addAll(pieces(workspace, "hall", hall));
       for (int version = newest ? random.between(0, 3) : 0; version > 0; version--) {
-        Venue next = RenewedVenue.of(hall, ChartEditGenerator.of(random, hall));
+        Venue next = IndexPreservingVenueRevision.of(hall, ChartEditGenerator.of(random, hall));
         if (next.objectCount() <= mostObjects()) {
           hall = next;
           newer.add(whole(workspace, "hall", hall));
@@ -186,7 +186,8 @@ final class EventCommandGenerator {
       return List.of(saleRuleCommandGenerator.next(event, number));
     }
     Venue drawing = ChartEditGenerator.of(random, event.venue());
-    Venue next = random.chance(95) ? RenewedVenue.of(event.venue(), drawing) : drawing;
+    Venue next =
+        random.chance(95) ? IndexPreservingVenueRevision.of(event.venue(), drawing) : drawing;
     if (random.chance(50) || next.objectCount() > mostObjects()) {
       return List.of(
           new ChangeChart(number, random.between(random.chance(95) ? 1 : -1, version + 1)));

@@ -3,7 +3,7 @@ package io.seatkeeper.simulation.workload;
 import io.seatkeeper.core.state.ChartView;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.core.state.PlacementView;
+import io.seatkeeper.core.state.ShardPlacementView;
 import io.seatkeeper.core.state.TokenView;
 import io.seatkeeper.simulation.model.NaiveShard;
 import java.util.List;
@@ -33,7 +33,7 @@ public interface GeneratorContext {
   @Nullable ChartView chart(String workspace, String chart);
 
   /** Where a placement group is, or null. */
-  @Nullable PlacementView placement(String group);
+  @Nullable ShardPlacementView placement(String group);
 
   /** The scene that a model shows. */
   static GeneratorContext of(NaiveShard shard) {
@@ -74,7 +74,7 @@ public interface GeneratorContext {
       }
 
       @Override
-      public @Nullable PlacementView placement(String group) {
+      public @Nullable ShardPlacementView placement(String group) {
         return shard.placement(group);
       }
     };

@@ -30,7 +30,7 @@ final class OrderCommandGenerator {
   private final GeneratorContext context;
   private final GeneratorClock clock;
   private final CorrectionCommandGenerator corrections;
-  private final OrderMarkCommandGenerator marks;
+  private final OrderAnnotationCommandGenerator marks;
   private final List<OpenOrder> opened = new ArrayList<>();
   private int orders;
 
@@ -39,7 +39,7 @@ final class OrderCommandGenerator {
     this.context = context;
     this.clock = clock;
     this.corrections = new CorrectionCommandGenerator(random, context);
-    this.marks = new OrderMarkCommandGenerator(random);
+    this.marks = new OrderAnnotationCommandGenerator(random);
   }
 
   /** A command about an order or a token's life; the shard must have an event. */

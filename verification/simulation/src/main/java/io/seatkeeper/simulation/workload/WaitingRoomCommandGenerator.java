@@ -18,9 +18,9 @@ import io.seatkeeper.core.command.WaitingRoomSettings;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.QueueDraw;
 import io.seatkeeper.core.state.WaitingRoomView;
-import io.seatkeeper.core.waitingroom.DrawHashes;
 import io.seatkeeper.core.waitingroom.DrawSeedChain;
 import io.seatkeeper.core.waitingroom.MerkleTree;
+import io.seatkeeper.core.waitingroom.QueueDrawHasher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -29,13 +29,13 @@ import org.jspecify.annotations.Nullable;
 /** Generates waiting room commands: joins, the draw, admission and entries. */
 final class WaitingRoomCommandGenerator {
   private static final int BATCHES_AT_ONCE = 30;
-  private static final Bytes PUZZLE = Bytes.copyOf(new byte[DrawHashes.SECRET_BYTES]);
+  private static final Bytes PUZZLE = Bytes.copyOf(new byte[QueueDrawHasher.SECRET_BYTES]);
 
   private final SeededRandom random;
   private final GeneratorContext context;
   private final GeneratorClock clock;
   private final SaleCommandGenerator buyers;
-  private final DrawHashes hashes = new DrawHashes();
+  private final QueueDrawHasher hashes = new QueueDrawHasher();
   private final List<Batch> batches = new ArrayList<>();
   private int secrets;
 
@@ -120,7 +120,7 @@ final class WaitingRoomCommandGenerator {
   private Command join(EventView event, int number) {
     List<byte[]> slips = new ArrayList<>();
     for (int people = random.between(1, 9); people > 0; people--) {
-      byte[] secret = new byte[DrawHashes.SECRET_BYTES];
+      byte[] secret = new byte[QueueDrawHasher.SECRET_BYTES];
       int named = random.chance(95) ? ++secrets : random.between(0, secrets);
       secret[0] = (byte) named;
       secret[1] = (byte) (named >> 8);

@@ -31,7 +31,7 @@ public final class WorkloadGenerator {
   private final SaleCommandGenerator saleCommandGenerator;
   private final WaitingRoomCommandGenerator waitingRoomCommandGenerator;
   private final OrderCommandGenerator orderCommandGenerator;
-  private final PlacementCommandGenerator placements;
+  private final ShardPlacementCommandGenerator placements;
   private final Deque<Command> waiting = new ArrayDeque<>();
   private final @Nullable SimulatedLogClock clock;
 
@@ -62,7 +62,7 @@ public final class WorkloadGenerator {
     this.orderCommandGenerator = new OrderCommandGenerator(random, context, clock);
     this.waitingRoomCommandGenerator =
         new WaitingRoomCommandGenerator(random, context, clock, saleCommandGenerator);
-    this.placements = new PlacementCommandGenerator(random, context);
+    this.placements = new ShardPlacementCommandGenerator(random, context);
   }
 
   /**
@@ -81,7 +81,7 @@ public final class WorkloadGenerator {
     this.orderCommandGenerator = new OrderCommandGenerator(random, context, time);
     this.waitingRoomCommandGenerator =
         new WaitingRoomCommandGenerator(random, context, time, saleCommandGenerator);
-    this.placements = new PlacementCommandGenerator(random, context);
+    this.placements = new ShardPlacementCommandGenerator(random, context);
   }
 
   /**

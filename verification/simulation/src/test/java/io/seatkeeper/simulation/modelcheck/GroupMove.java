@@ -22,7 +22,7 @@ import io.seatkeeper.core.outcome.Change.EventChanged;
 import io.seatkeeper.core.outcome.Change.EventFact;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.Done;
-import io.seatkeeper.core.snapshot.GroupExport;
+import io.seatkeeper.core.snapshot.PlacementGroupExport;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -87,9 +87,10 @@ final class GroupMove {
 
   /** The bytes, which a replica that was restored exports alike. */
   private byte[] export() {
-    byte[] bytes = requireNonNull(GroupExport.capture(from.engine, GROUP, epoch)).bytes();
+    byte[] bytes = requireNonNull(PlacementGroupExport.capture(from.engine, GROUP, epoch)).bytes();
     if (dice.chance(20)) {
-      GroupExport other = GroupExport.capture(from.restored().engine, GROUP, epoch);
+      PlacementGroupExport other =
+          PlacementGroupExport.capture(from.restored().engine, GROUP, epoch);
       assertThat(requireNonNull(other).bytes()).as("a replica's export").isEqualTo(bytes);
     }
     return bytes;

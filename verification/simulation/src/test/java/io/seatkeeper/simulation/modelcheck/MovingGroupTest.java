@@ -6,7 +6,7 @@ import io.seatkeeper.core.command.Command.EndToken;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.command.TokenLease;
-import io.seatkeeper.core.state.TokensImage;
+import io.seatkeeper.core.state.HoldTokenTableSnapshot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -60,7 +60,7 @@ class MovingGroupTest {
             new MovingSubject(1) {
               @Override
               void spoil() {
-                TokensImage tokens = owner().engine.image().tokens();
+                HoldTokenTableSnapshot tokens = owner().engine.image().tokens();
                 for (int at = 0; at < tokens.tokens().length; at++) {
                   TokenLease lease =
                       new TokenLease(

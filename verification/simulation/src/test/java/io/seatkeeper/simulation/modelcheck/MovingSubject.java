@@ -26,9 +26,9 @@ import io.seatkeeper.core.outcome.Outcome.ChartStored;
 import io.seatkeeper.core.snapshot.SnapshotCodec;
 import io.seatkeeper.core.state.ChartView;
 import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.HoldTokenTableSnapshot;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.TokenView;
-import io.seatkeeper.core.state.TokensImage;
 import io.seatkeeper.core.state.WorkspaceView;
 import java.util.ArrayList;
 import java.util.List;
@@ -143,7 +143,7 @@ class MovingSubject implements SystemUnderTest {
   private List<TokenView> idleTokens(MovingSide side) {
     List<TokenView> idle = new ArrayList<>(leftBehind.values());
     idle.removeIf(token -> side.engine.view().token(token.token()) != null);
-    TokensImage tokens = side.engine.image().tokens();
+    HoldTokenTableSnapshot tokens = side.engine.image().tokens();
     for (long token : tokens.tokens()) {
       TokenView known = Objects.requireNonNull(side.engine.view().token(token));
       if (!known.ended() && known.selections().isEmpty()) {

@@ -2,9 +2,9 @@ package io.seatkeeper.systemtests.lab;
 
 import io.seatkeeper.server.cli.NodeProcess.Surroundings;
 import io.seatkeeper.testbed.faults.ClockSkewInjector;
+import io.seatkeeper.testbed.faults.FaultUnavailableException;
 import io.seatkeeper.testbed.faults.FullDiskInjector;
 import io.seatkeeper.testbed.faults.HangingDisk;
-import io.seatkeeper.testbed.faults.LabUnavailableException;
 import io.seatkeeper.testbed.faults.NetworkFaultInjector;
 import io.seatkeeper.testsupport.RequiredProgram;
 import java.io.IOException;
@@ -20,7 +20,7 @@ public final class Labs {
   public static NetworkFaultInjector network(int nodes) {
     try {
       return NetworkFaultInjector.open(nodes);
-    } catch (LabUnavailableException e) {
+    } catch (FaultUnavailableException e) {
       throw RequiredProgram.ip().missing(String.valueOf(e.getMessage()));
     }
   }
@@ -29,7 +29,7 @@ public final class Labs {
   public static ClockSkewInjector clock(Path folder) throws IOException {
     try {
       return ClockSkewInjector.open(folder);
-    } catch (LabUnavailableException e) {
+    } catch (FaultUnavailableException e) {
       throw RequiredProgram.faketime().missing(String.valueOf(e.getMessage()));
     }
   }
@@ -38,7 +38,7 @@ public final class Labs {
   static FullDiskInjector disk(Path directory, int megabytes) throws IOException {
     try {
       return FullDiskInjector.mount(directory, megabytes);
-    } catch (LabUnavailableException e) {
+    } catch (FaultUnavailableException e) {
       throw RequiredProgram.mount().missing(String.valueOf(e.getMessage()));
     }
   }
@@ -47,7 +47,7 @@ public final class Labs {
   static HangingDisk hangingDisk(Path directory) throws IOException {
     try {
       return HangingDisk.mount(directory, 64);
-    } catch (LabUnavailableException e) {
+    } catch (FaultUnavailableException e) {
       throw RequiredProgram.mount().missing(String.valueOf(e.getMessage()));
     }
   }

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.seatkeeper.server.cli.CommandException;
 import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.server.cli.NumberBounds;
-import io.seatkeeper.server.cli.ProgramBuild;
+import io.seatkeeper.server.cli.ProgramClasspath;
 import io.seatkeeper.testbed.cluster.ShutdownCleanup;
 import io.seatkeeper.testbed.cluster.TemporaryFolder;
 import io.seatkeeper.testbed.comparison.BenchWorkload;
@@ -141,7 +141,7 @@ public final class ComparisonBenchCommand implements Callable<Integer> {
             warmSeconds,
             onSchedule,
             askLeader,
-            earlier == null ? ProgramBuild.STARTERS : ProgramBuild.at(earlier));
+            earlier == null ? ProgramClasspath.STARTERS : ProgramClasspath.at(earlier));
     try (ShutdownCleanup cleanup = ShutdownCleanup.atExit()) {
       TemporaryFolder folder = cleanup.add(TemporaryFolder.create("seatkeeper-disk-"));
       long before = FsyncProbe.durableWritesPerSecond(folder.path());

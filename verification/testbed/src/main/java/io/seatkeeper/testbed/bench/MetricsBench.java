@@ -32,14 +32,16 @@ final class MetricsBench {
   }
 
   /** Runs so many pairs. */
-  List<MetricsReport.Pair> measure(int count) throws OnSaleException, InterruptedException {
-    List<MetricsReport.Pair> pairs = new ArrayList<>();
+  List<MetricsOverheadReport.Pair> measure(int count) throws OnSaleException, InterruptedException {
+    List<MetricsOverheadReport.Pair> pairs = new ArrayList<>();
     for (int number = 0; number < count; number++) {
       boolean onFirst = number % 2 == 0;
       double first = (onFirst ? on : off).run();
       double second = (onFirst ? off : on).run();
-      MetricsReport.Pair pair =
-          onFirst ? new MetricsReport.Pair(first, second) : new MetricsReport.Pair(second, first);
+      MetricsOverheadReport.Pair pair =
+          onFirst
+              ? new MetricsOverheadReport.Pair(first, second)
+              : new MetricsOverheadReport.Pair(second, first);
       progress.accept(
           String.format(
               Locale.ROOT,

@@ -72,7 +72,7 @@ public final class MetricsBenchCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    NumberBounds.check("--pairs", pairs, MetricsReport.FEWEST_PAIRS, 1_000);
+    NumberBounds.check("--pairs", pairs, MetricsOverheadReport.FEWEST_PAIRS, 1_000);
     NumberBounds.check("--seconds", seconds, 1, 3_600);
     NumberBounds.check("--warm", warmSeconds, 1, 3_600);
     NumberBounds.check("--connections", connections, 1, 5_000);
@@ -90,8 +90,10 @@ public final class MetricsBenchCommand implements Callable<Integer> {
         progress.accept("Warming up for " + warmSeconds + " s ...");
         each.warm(warmSeconds);
       }
-      List<MetricsReport.Pair> measured = new MetricsBench(on, off, progress).measure(pairs);
-      MetricsReport report = new MetricsReport(cores, diskWritesPerSecond, measured);
+      List<MetricsOverheadReport.Pair> measured =
+          new MetricsBench(on, off, progress).measure(pairs);
+      MetricsOverheadReport report =
+          new MetricsOverheadReport(cores, diskWritesPerSecond, measured);
       System.out.println(report.text());
       System.out.println(report.json());
       return report.ok() ? ExitCode.WELL : ExitCode.NOT_VERIFIED;

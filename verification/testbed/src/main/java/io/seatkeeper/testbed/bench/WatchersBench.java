@@ -6,7 +6,7 @@ import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.charts.DemoArena;
 import io.seatkeeper.server.cli.LocalNode;
 import io.seatkeeper.server.cli.NodeProcess;
-import io.seatkeeper.server.cli.ProgramBuild;
+import io.seatkeeper.server.cli.ProgramClasspath;
 import io.seatkeeper.testbed.cluster.AdminCommandResult;
 import io.seatkeeper.testbed.cluster.KeysFile;
 import io.seatkeeper.testbed.load.EventSetup;
@@ -76,7 +76,9 @@ final class WatchersBench {
     node.configure(List.of(node), "  gateway-port: " + gatewayPort + "\n");
     AdminCommandResult founding =
         AdminCommandResult.run(
-            folder, ProgramBuild.STARTERS, List.of("init", "--config", node.config().toString()));
+            folder,
+            ProgramClasspath.STARTERS,
+            List.of("init", "--config", node.config().toString()));
     if (!founding.ok()) {
       throw new IOException("The node could not be founded. " + founding.words());
     }

@@ -4,7 +4,7 @@ import io.seatkeeper.server.cli.Backoff;
 import io.seatkeeper.server.cli.CommandException;
 import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.server.cli.NumberBounds;
-import io.seatkeeper.server.cli.ProgramBuild;
+import io.seatkeeper.server.cli.ProgramClasspath;
 import io.seatkeeper.testbed.cluster.AlertReceiver;
 import io.seatkeeper.testbed.cluster.ClusterStatusFormatter;
 import io.seatkeeper.testbed.cluster.LocalCluster;
@@ -117,7 +117,7 @@ public final class ClusterCommand implements Callable<Integer> {
                       nodes, shards, true, port, folder, Backoff.atLeast(restartAfter * 1000L)),
                   System.out::println));
       if (build != null) {
-        cluster.runs(ProgramBuild.at(build));
+        cluster.runs(ProgramClasspath.at(build));
       }
       @Nullable LocalMonitoring watch = null;
       if (programs != null) {

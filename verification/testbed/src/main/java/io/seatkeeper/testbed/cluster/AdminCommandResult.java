@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.server.cli.NodeProcess;
-import io.seatkeeper.server.cli.ProgramBuild;
+import io.seatkeeper.server.cli.ProgramClasspath;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +29,7 @@ public record AdminCommandResult(int exitCode, String words) {
    * @param build whose it is
    * @throws IOException when it cannot be started or does not end
    */
-  public static AdminCommandResult run(Path folder, ProgramBuild build, List<String> arguments)
+  public static AdminCommandResult run(Path folder, ProgramClasspath build, List<String> arguments)
       throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(NodeProcess.javaCommand(build));
     command.add("admin");

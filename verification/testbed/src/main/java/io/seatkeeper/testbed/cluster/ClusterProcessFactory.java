@@ -3,7 +3,7 @@ package io.seatkeeper.testbed.cluster;
 import io.seatkeeper.server.cli.LocalNode;
 import io.seatkeeper.server.cli.NodeProcess;
 import io.seatkeeper.server.cli.ProcessSupervisor;
-import io.seatkeeper.server.cli.ProgramBuild;
+import io.seatkeeper.server.cli.ProgramClasspath;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,13 +29,14 @@ public interface ClusterProcessFactory {
   static ClusterProcessFactory processes(NodeProcess.Surroundings surroundings) {
     return new ClusterProcessFactory() {
       @Override
-      public ProcessSupervisor.Child serve(LocalNode node, ProgramBuild build, List<String> options)
+      public ProcessSupervisor.Child serve(
+          LocalNode node, ProgramClasspath build, List<String> options)
           throws IOException, InterruptedException {
         return NodeProcess.start(node.log(), surroundings.running(build), options);
       }
 
       @Override
-      public AdminCommandResult admin(Path folder, ProgramBuild build, List<String> arguments)
+      public AdminCommandResult admin(Path folder, ProgramClasspath build, List<String> arguments)
           throws IOException, InterruptedException {
         return AdminCommandResult.run(folder, build, arguments);
       }
@@ -54,7 +55,7 @@ public interface ClusterProcessFactory {
    * @param options of {@code serve}
    * @throws IOException when it does not start; the message holds what it said last
    */
-  ProcessSupervisor.Child serve(LocalNode node, ProgramBuild build, List<String> options)
+  ProcessSupervisor.Child serve(LocalNode node, ProgramClasspath build, List<String> options)
       throws IOException, InterruptedException;
 
   /**
@@ -64,7 +65,7 @@ public interface ClusterProcessFactory {
    * @param build whose {@code admin}
    * @throws IOException when it cannot be run
    */
-  AdminCommandResult admin(Path folder, ProgramBuild build, List<String> arguments)
+  AdminCommandResult admin(Path folder, ProgramClasspath build, List<String> arguments)
       throws IOException, InterruptedException;
 
   /** The IP address that a new node gets, by its name. */

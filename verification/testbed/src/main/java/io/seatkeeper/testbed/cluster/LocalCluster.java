@@ -6,7 +6,7 @@ import io.seatkeeper.server.cli.Backoff;
 import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.server.cli.LocalNode;
 import io.seatkeeper.server.cli.ProcessSupervisor;
-import io.seatkeeper.server.cli.ProgramBuild;
+import io.seatkeeper.server.cli.ProgramClasspath;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -100,7 +100,7 @@ public final class LocalCluster implements ShutdownCleanup.Part {
   public void start() throws IOException, InterruptedException {
     for (LocalNode node : nodes) {
       node.configure(nodes, factory.settings() + alerts);
-      ProgramBuild build = node.build();
+      ProgramClasspath build = node.build();
       if (!build.classPath().isEmpty()) {
         log.accept(node.name() + " runs " + build.words() + ": " + node.buildFile() + " says so.");
       }
@@ -213,7 +213,7 @@ public final class LocalCluster implements ShutdownCleanup.Part {
    *
    * @throws IOException when that cannot be kept
    */
-  public void runs(ProgramBuild build) throws IOException {
+  public void runs(ProgramClasspath build) throws IOException {
     for (LocalNode node : nodes) {
       node.build(build);
     }

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.server.cli.LocalNode;
 import io.seatkeeper.server.cli.ProcessSupervisor;
-import io.seatkeeper.server.cli.ProgramBuild;
+import io.seatkeeper.server.cli.ProgramClasspath;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Map;
@@ -25,7 +25,7 @@ final class NodeBuildWatcher implements AutoCloseable {
   private static final long LOOK_MILLIS = 200;
 
   private final Function<String, @Nullable ProcessSupervisor> supervisors;
-  private final Map<LocalNode, ProgramBuild> taken = new ConcurrentHashMap<>();
+  private final Map<LocalNode, ProgramClasspath> taken = new ConcurrentHashMap<>();
   private final Map<String, LocalNode> watched = new ConcurrentHashMap<>();
   private final CountDownLatch closed = new CountDownLatch(1);
 
@@ -40,8 +40,8 @@ final class NodeBuildWatcher implements AutoCloseable {
   }
 
   /** The build that a node is to run, which it is started with now. */
-  ProgramBuild taken(LocalNode node) throws IOException {
-    ProgramBuild build = node.build();
+  ProgramClasspath taken(LocalNode node) throws IOException {
+    ProgramClasspath build = node.build();
     taken.put(node, build);
     return build;
   }
@@ -64,9 +64,9 @@ final class NodeBuildWatcher implements AutoCloseable {
 
   private void look(LocalNode node) {
     try {
-      ProgramBuild runs = taken.get(node);
+      ProgramClasspath runs = taken.get(node);
       ProcessSupervisor supervisor = supervisors.apply(node.name());
-      ProgramBuild wanted = node.build();
+      ProgramClasspath wanted = node.build();
       if (runs != null && supervisor != null && !runs.equals(wanted)) {
         LOGGER.info("{} is to run {}", node.name(), wanted.words());
         taken.put(node, wanted);

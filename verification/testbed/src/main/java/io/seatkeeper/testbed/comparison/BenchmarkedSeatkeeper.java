@@ -3,7 +3,7 @@ package io.seatkeeper.testbed.comparison;
 import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.cli.NodeProcess;
 import io.seatkeeper.server.cli.NodeReadiness;
-import io.seatkeeper.server.cli.ProgramBuild;
+import io.seatkeeper.server.cli.ProgramClasspath;
 import io.seatkeeper.testbed.cluster.ClusterProcessFactory;
 import io.seatkeeper.testbed.cluster.LocalCluster;
 import io.seatkeeper.testbed.cluster.TemporaryFolder;
@@ -52,7 +52,7 @@ final class BenchmarkedSeatkeeper implements BenchmarkedSystem {
    * @throws OnSaleException when the houses cannot be put on sale
    */
   static BenchmarkedSeatkeeper start(
-      BenchmarkedSystemKind kind, int nodes, ProgramBuild build, boolean askLeader)
+      BenchmarkedSystemKind kind, int nodes, ProgramClasspath build, boolean askLeader)
       throws IOException, OnSaleException, InterruptedException {
     TemporaryFolder folder = TemporaryFolder.create("seatkeeper-nodes-");
     LocalCluster cluster =

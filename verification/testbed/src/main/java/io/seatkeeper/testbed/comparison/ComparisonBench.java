@@ -1,7 +1,7 @@
 package io.seatkeeper.testbed.comparison;
 
 import io.seatkeeper.replication.peer.FreePort;
-import io.seatkeeper.server.cli.ProgramBuild;
+import io.seatkeeper.server.cli.ProgramClasspath;
 import io.seatkeeper.testbed.cluster.ShutdownCleanup;
 import io.seatkeeper.testbed.comparison.ComparisonLoadGenerator.Window;
 import io.seatkeeper.testbed.load.OnSaleException;
@@ -50,7 +50,7 @@ public final class ComparisonBench {
       long warmSeconds,
       boolean onSchedule,
       boolean askLeader,
-      ProgramBuild earlier) {
+      ProgramClasspath earlier) {
     public Options {
       works = List.copyOf(works);
       systems = List.copyOf(systems);
@@ -176,9 +176,9 @@ public final class ComparisonBench {
       case POSTGRES -> PostgresServer.start(kind, 0);
       case POSTGRES3 -> PostgresServer.start(kind, 2);
       case REDIS -> RedisServer.start(FreePort.any());
-      case SEATKEEPER1 -> BenchmarkedSeatkeeper.start(kind, 1, ProgramBuild.STARTERS, false);
+      case SEATKEEPER1 -> BenchmarkedSeatkeeper.start(kind, 1, ProgramClasspath.STARTERS, false);
       case SEATKEEPER3 ->
-          BenchmarkedSeatkeeper.start(kind, 3, ProgramBuild.STARTERS, options.askLeader());
+          BenchmarkedSeatkeeper.start(kind, 3, ProgramClasspath.STARTERS, options.askLeader());
       case BARE -> BaselineHttpServer.startProcess(FreePort.any());
       case EARLIER -> BenchmarkedSeatkeeper.start(kind, 1, options.earlier(), false);
       case EARLIER3 -> BenchmarkedSeatkeeper.start(kind, 3, options.earlier(), options.askLeader());

@@ -12,7 +12,7 @@ import java.util.Map;
 final class AdmissionOrderCheck {
   private static final int NAMED = 5;
 
-  private final PublicDraw draw;
+  private final PublicQueueDraw draw;
   private final QueuePositions positions;
   private final Map<Fault, List<Integer>> faults = new EnumMap<>(Fault.class);
   private int guests;
@@ -33,17 +33,17 @@ final class AdmissionOrderCheck {
     }
   }
 
-  AdmissionOrderCheck(PublicDraw draw, QueuePositions positions) {
+  AdmissionOrderCheck(PublicQueueDraw draw, QueuePositions positions) {
     this.draw = draw;
     this.positions = positions;
   }
 
-  void check(DrawVerdict verdict) {
+  void check(QueueDrawVerdict verdict) {
     Map<Bytes, Integer> batches = new HashMap<>();
     for (int number = 0; number < draw.entries().size(); number++) {
       switch (draw.entries().get(number)) {
-        case PublicDraw.Guest _ -> guests++;
-        case PublicDraw.Place place -> {
+        case PublicQueueDraw.Guest _ -> guests++;
+        case PublicQueueDraw.Place place -> {
           Integer before = batches.put(place.slip(), place.batch());
           if (before != null && !hasJoinedAgain(before, place.batch())) {
             add(Fault.TWICE, number);

@@ -2,19 +2,20 @@ package io.seatkeeper.testbed.draw;
 
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.state.JoinBatch;
-import io.seatkeeper.core.waitingroom.DrawHashes;
 import io.seatkeeper.core.waitingroom.DrawSeedChain;
+import io.seatkeeper.core.waitingroom.QueueDrawHasher;
 import java.util.Locale;
 import java.util.SortedSet;
 import java.util.function.Consumer;
 
 /** Verifies the participants of a draw, and that its seed was derived from nothing else. */
 final class DrawParticipantsCheck {
-  private final PublicDraw shown;
-  private final PublicDraw.Draw draw;
-  private final DrawVerdict verdict;
+  private final PublicQueueDraw shown;
+  private final PublicQueueDraw.Draw draw;
+  private final QueueDrawVerdict verdict;
 
-  DrawParticipantsCheck(PublicDraw shown, PublicDraw.Draw draw, DrawVerdict verdict) {
+  DrawParticipantsCheck(
+      PublicQueueDraw shown, PublicQueueDraw.Draw draw, QueueDrawVerdict verdict) {
     this.shown = shown;
     this.draw = draw;
     this.verdict = verdict;
@@ -36,7 +37,7 @@ final class DrawParticipantsCheck {
   }
 
   private void checkLine() {
-    DrawHashes hashes = new DrawHashes();
+    QueueDrawHasher hashes = new QueueDrawHasher();
     byte[] line = hashes.line(shown.event(), shown.puzzle().toArray());
     long added = 0;
     boolean wasRight = isLine(line);

@@ -2,7 +2,7 @@ package io.seatkeeper.testbed.draw;
 
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.state.JoinBatch;
-import io.seatkeeper.core.waitingroom.DrawHashes;
+import io.seatkeeper.core.waitingroom.QueueDrawHasher;
 import io.seatkeeper.server.ticketing.waitingroom.JoinBatchReceipt;
 import java.time.Instant;
 import java.util.List;
@@ -31,9 +31,10 @@ record QueueJoinReceipt(int people, long atMillis, boolean late, Bytes signature
         : null;
   }
 
-  void check(PublicDraw shown, PublicDraw.Place place, DrawVerdict verdict) {
+  void check(PublicQueueDraw shown, PublicQueueDraw.Place place, QueueDrawVerdict verdict) {
     byte[] root =
-        new DrawHashes().root(place.slip().toArray(), place.leaf(), people, place.path().toArray());
+        new QueueDrawHasher()
+            .root(place.slip().toArray(), place.leaf(), people, place.path().toArray());
     JoinBatch batch = new JoinBatch(root == null ? Bytes.EMPTY : Bytes.copyOf(root), people);
     JoinBatchReceipt receipt =
         new JoinBatchReceipt(

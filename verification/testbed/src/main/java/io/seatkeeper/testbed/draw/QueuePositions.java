@@ -2,8 +2,8 @@ package io.seatkeeper.testbed.draw;
 
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.state.JoinBatch;
-import io.seatkeeper.core.waitingroom.DrawHashes;
 import io.seatkeeper.core.waitingroom.DrawSeedChain;
+import io.seatkeeper.core.waitingroom.QueueDrawHasher;
 
 /** Computes queue positions from hashed queue entries (slips). */
 final class QueuePositions {
@@ -13,11 +13,11 @@ final class QueuePositions {
   /** The position of a slip that is not where it says. */
   static final long OF_ANOTHER = -2;
 
-  private final PublicDraw draw;
+  private final PublicQueueDraw draw;
   private final long[] before;
-  private final DrawHashes hashes = new DrawHashes();
+  private final QueueDrawHasher hashes = new QueueDrawHasher();
 
-  QueuePositions(PublicDraw draw) {
+  QueuePositions(PublicQueueDraw draw) {
     this.draw = draw;
     this.before = new long[draw.batches().size() + 1];
     for (int batch = 0; batch < draw.batches().size(); batch++) {
@@ -31,7 +31,7 @@ final class QueuePositions {
   }
 
   /** The position of a slip, from 0, or one of the numbers above. */
-  long position(PublicDraw.Place place) {
+  long position(PublicQueueDraw.Place place) {
     if (place.batch() < 0 || place.batch() >= draw.batches().size()) {
       return NOWHERE;
     }
@@ -44,13 +44,13 @@ final class QueuePositions {
     if (root == null || !batch.root().equals(Bytes.copyOf(root))) {
       return OF_ANOTHER;
     }
-    PublicDraw.Draw its = draw.drawOf(place.batch());
+    PublicQueueDraw.Draw its = draw.drawOf(place.batch());
     if (its == null) {
       return before[place.batch()] + place.leaf();
     }
     byte[] seed =
         its.milestones().length() == 0
-            ? new byte[DrawHashes.BYTES]
+            ? new byte[QueueDrawHasher.BYTES]
             : DrawSeedChain.seed(its.milestones().toArray());
     return before[its.firstBatch()] + hashes.position(seed, slip, its.people());
   }

@@ -1,10 +1,10 @@
 package io.seatkeeper.testbed.draw;
 
-import static io.seatkeeper.testbed.draw.DrawFields.bytes;
-import static io.seatkeeper.testbed.draw.DrawFields.hash;
-import static io.seatkeeper.testbed.draw.DrawFields.items;
-import static io.seatkeeper.testbed.draw.DrawFields.millis;
-import static io.seatkeeper.testbed.draw.DrawFields.number;
+import static io.seatkeeper.testbed.draw.QueueDrawResponseFields.bytes;
+import static io.seatkeeper.testbed.draw.QueueDrawResponseFields.hash;
+import static io.seatkeeper.testbed.draw.QueueDrawResponseFields.items;
+import static io.seatkeeper.testbed.draw.QueueDrawResponseFields.millis;
+import static io.seatkeeper.testbed.draw.QueueDrawResponseFields.number;
 
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.state.JoinBatch;
@@ -19,17 +19,17 @@ import java.util.Objects;
 final class RecordedDrawCheck {
 
   private final JsonObject seen;
-  private final PublicDraw shown;
-  private final DrawVerdict verdict;
+  private final PublicQueueDraw shown;
+  private final QueueDrawVerdict verdict;
 
-  /** What {@link DrawRecorder} has recorded, beside what is shown now. */
-  RecordedDrawCheck(JsonObject seen, PublicDraw shown, DrawVerdict verdict) {
+  /** What {@link QueueDrawRecorder} has recorded, beside what is shown now. */
+  RecordedDrawCheck(JsonObject seen, PublicQueueDraw shown, QueueDrawVerdict verdict) {
     this.seen = seen;
     this.shown = shown;
     this.verdict = verdict;
   }
 
-  void check() throws DrawException {
+  void check() throws QueueDrawUnavailableException {
     try {
       if (!bytes(seen, "key").equals(shown.key())
           || !bytes(seen, "puzzle").equals(shown.puzzle())
@@ -40,7 +40,8 @@ final class RecordedDrawCheck {
       checkPages();
       items(seen, "closes").forEach(this::checkClose);
     } catch (ClassCastException | IllegalArgumentException e) {
-      throw new DrawException("The data is not a witness recording: " + e.getMessage(), e);
+      throw new QueueDrawUnavailableException(
+          "The data is not a witness recording: " + e.getMessage(), e);
     }
   }
 
@@ -48,7 +49,7 @@ final class RecordedDrawCheck {
     long people = 0;
     for (JsonObject page : items(seen, "pages")) {
       int first = (int) number(page, "first", Integer.MAX_VALUE / 2);
-      List<JoinBatch> batches = DrawFields.batches(page, "items");
+      List<JoinBatch> batches = QueueDrawResponseFields.batches(page, "items");
       long atMillis = millis(page, "atMillis");
       JoinBatchReceipt receipt =
           new JoinBatchReceipt(
@@ -88,9 +89,9 @@ final class RecordedDrawCheck {
   private void checkClose(JsonObject close) {
     Bytes line = hash(close, "line");
     long seenAtMillis = millis(close, "seenAtMillis");
-    PublicDraw.Draw draw =
+    PublicQueueDraw.Draw draw =
         shown.draws().stream().filter(each -> each.line().equals(line)).findFirst().orElse(null);
-    PublicDraw.Mixed mixed = draw == null ? null : draw.mixed();
+    PublicQueueDraw.Mixed mixed = draw == null ? null : draw.mixed();
     if (draw == null) {
       verdict.wrong("witness", "The witness saw a draw close with another hash: " + line);
     } else if (!Objects.equals(

@@ -17,11 +17,11 @@ record SeedFairnessCheck(long leastSteps, List<String> beaconKeys) {
   /** Several seconds on the quickest processors. */
   static final long LEAST_STEPS = 100_000_000;
 
-  void check(PublicDraw shown, PublicDraw.Draw draw, DrawVerdict verdict) {
+  void check(PublicQueueDraw shown, PublicQueueDraw.Draw draw, QueueDrawVerdict verdict) {
     if (draw.people() < 2 || draw.awaitsSeed()) {
       return;
     }
-    PublicDraw.Mixed mixed = draw.mixed();
+    PublicQueueDraw.Mixed mixed = draw.mixed();
     if (mixed != null) {
       check(mixed, draw, verdict);
     } else if (shown.chainSteps() < leastSteps) {
@@ -41,7 +41,8 @@ record SeedFairnessCheck(long leastSteps, List<String> beaconKeys) {
     }
   }
 
-  private void check(PublicDraw.Mixed mixed, PublicDraw.Draw draw, DrawVerdict verdict) {
+  private void check(
+      PublicQueueDraw.Mixed mixed, PublicQueueDraw.Draw draw, QueueDrawVerdict verdict) {
     DrandBeacon beacon = mixed.beacon();
     long round = beacon.roundAfter(draw.closedAtMillis());
     if (mixed.value().length() == 0) {

@@ -47,9 +47,9 @@ public final class ClockSkewInjector implements AutoCloseable {
    * A clock that is right so far.
    *
    * @param folder where its control file lies; one for each clock
-   * @throws LabUnavailableException where the machine has no libfaketime
+   * @throws FaultUnavailableException where the machine has no libfaketime
    */
-  public static ClockSkewInjector open(Path folder) throws IOException, LabUnavailableException {
+  public static ClockSkewInjector open(Path folder) throws IOException, FaultUnavailableException {
     Path library = library();
     Files.createDirectories(folder);
     return new ClockSkewInjector(library, folder.resolve("clock"));
@@ -132,7 +132,7 @@ public final class ClockSkewInjector implements AutoCloseable {
     }
   }
 
-  private static Path library() throws IOException, LabUnavailableException {
+  private static Path library() throws IOException, FaultUnavailableException {
     SystemCommand.find("faketime", "faketime");
     try (DirectoryStream<Path> folders = Files.newDirectoryStream(Path.of("/usr/lib"))) {
       for (Path folder : folders) {
@@ -142,7 +142,7 @@ public final class ClockSkewInjector implements AutoCloseable {
         }
       }
     }
-    throw new LabUnavailableException("there is no /usr/lib/*/faketime/" + LIBRARY);
+    throw new FaultUnavailableException("there is no /usr/lib/*/faketime/" + LIBRARY);
   }
 
   /** Leaves the clock as it is. */

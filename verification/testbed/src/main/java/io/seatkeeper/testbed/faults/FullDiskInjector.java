@@ -37,10 +37,10 @@ public final class FullDiskInjector implements AutoCloseable {
   /**
    * Puts a file system under an empty directory.
    *
-   * @throws LabUnavailableException where this user may not
+   * @throws FaultUnavailableException where this user may not
    */
   public static FullDiskInjector mount(Path directory, int megabytes)
-      throws IOException, LabUnavailableException {
+      throws IOException, FaultUnavailableException {
     Path mount = SystemCommand.find("mount", "mount");
     SystemCommand.find("umount", "mount");
     unmountLeftovers();
@@ -56,7 +56,8 @@ public final class FullDiskInjector implements AutoCloseable {
           NAME + ProcessHandle.current().pid(),
           directory.toString());
     } catch (SystemCommand.FailedException e) {
-      throw new LabUnavailableException("this user may not mount file systems: " + e.getMessage());
+      throw new FaultUnavailableException(
+          "this user may not mount file systems: " + e.getMessage());
     }
     return new FullDiskInjector(directory);
   }

@@ -39,10 +39,10 @@ public final class HangingDisk implements AutoCloseable {
   /**
    * Puts a file system under an empty directory.
    *
-   * @throws LabUnavailableException where this user may not, or a program is missing
+   * @throws FaultUnavailableException where this user may not, or a program is missing
    */
   public static HangingDisk mount(Path directory, int megabytes)
-      throws IOException, LabUnavailableException {
+      throws IOException, FaultUnavailableException {
     String format = SystemCommand.find("mkfs.ext4", "e2fsprogs").toString();
     String mount = SystemCommand.find("mount", "mount").toString();
     String freeze = SystemCommand.find("fsfreeze", "util-linux").toString();
@@ -62,7 +62,7 @@ public final class HangingDisk implements AutoCloseable {
     } catch (SystemCommand.FailedException | IOException e) {
       disk.close();
       Files.deleteIfExists(image);
-      throw new LabUnavailableException(
+      throw new FaultUnavailableException(
           "this user may not mount file systems and freeze them: " + e.getMessage());
     }
   }

@@ -38,9 +38,9 @@ public final class NetworkFaultInjector implements AutoCloseable {
   /**
    * Builds the network.
    *
-   * @throws LabUnavailableException where this user or this machine cannot have one
+   * @throws FaultUnavailableException where this user or this machine cannot have one
    */
-  public static NetworkFaultInjector open(int nodes) throws LabUnavailableException {
+  public static NetworkFaultInjector open(int nodes) throws FaultUnavailableException {
     if (nodes < 1 || nodes > MAX_NODES) {
       throw new IllegalArgumentException("a lab has 1 to " + MAX_NODES + " nodes");
     }
@@ -54,7 +54,7 @@ public final class NetworkFaultInjector implements AutoCloseable {
       injector.build();
     } catch (SystemCommand.FailedException e) {
       injector.close();
-      throw new LabUnavailableException(
+      throw new FaultUnavailableException(
           "this user may not make network namespaces: " + e.getMessage());
     }
     return injector;

@@ -31,9 +31,9 @@ final class SystemCommand {
    * Where a program is.
    *
    * @param debianPackage what brings it, for the message
-   * @throws LabUnavailableException when it is not installed
+   * @throws FaultUnavailableException when it is not installed
    */
-  static Path find(String program, String debianPackage) throws LabUnavailableException {
+  static Path find(String program, String debianPackage) throws FaultUnavailableException {
     String path = Optional.ofNullable(System.getenv("PATH")).orElse("");
     return Stream.concat(Stream.of(path.split(File.pathSeparator, -1)), Stream.of(USUAL_FOLDERS))
         .filter(folder -> !folder.isEmpty())
@@ -42,7 +42,7 @@ final class SystemCommand {
         .findFirst()
         .orElseThrow(
             () ->
-                new LabUnavailableException(
+                new FaultUnavailableException(
                     "the program "
                         + program
                         + " is not installed (Debian package "

@@ -70,7 +70,7 @@ final class ConsistencyReadProbe {
       return;
     }
     try {
-      JsonArray saw = saw(new JsonObject(reply.body()), TokenName.of(holdToken), order);
+      JsonArray saw = saw(new JsonObject(reply.body()), HoldTokenShortId.of(holdToken), order);
       String reading = linearizable ? "linearizable" : "session";
       history.read(fan, "look", reading, after, "", saw, reply);
     } catch (DecodeException | ClassCastException _) {

@@ -127,7 +127,7 @@ final class HistoryRecorder implements AutoCloseable {
         line.put("holdToken", asked.holdToken());
       }
       if (asked.operation().equals("token")) {
-        line.put("name", TokenName.of(asked.subject()));
+        line.put("name", HoldTokenShortId.of(asked.subject()));
       }
       line.put("asked", ObjectQuantity.json(asked.places())).put("saw", ObjectQuantity.json(saw));
       if (reply.ok()) {

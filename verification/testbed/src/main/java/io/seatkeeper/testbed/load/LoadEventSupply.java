@@ -33,14 +33,14 @@ final class LoadEventSupply implements AutoCloseable {
   private final String chart;
   private final String run;
   private final List<byte[]> pairs;
-  private final ConcurrentLinkedQueue<LoadEvent> ahead = new ConcurrentLinkedQueue<>();
-  private final List<LoadEvent> old = new ArrayList<>();
-  private final Deque<LoadEvent.Pair> givenBack = new ArrayDeque<>();
+  private final ConcurrentLinkedQueue<OverloadTestEvent> ahead = new ConcurrentLinkedQueue<>();
+  private final List<OverloadTestEvent> old = new ArrayList<>();
+  private final Deque<OverloadTestEvent.Pair> givenBack = new ArrayDeque<>();
   private final Semaphore wanted = new Semaphore(0);
   private final Thread organiser;
   private volatile @Nullable String failure;
   private int created;
-  private @Nullable LoadEvent loadEvent;
+  private @Nullable OverloadTestEvent loadEvent;
   private int taken;
 
   private LoadEventSupply(
@@ -70,7 +70,7 @@ final class LoadEventSupply implements AutoCloseable {
           ChartResponseParser.read(
               ok(caller, LoadHttpRequest.get("/v1/events/" + first + "/chart")));
       LoadEventSupply shows = new LoadEventSupply(pool, caller, chart, run, pairs(venue));
-      shows.ahead.add(new LoadEvent(first, shows.pairs));
+      shows.ahead.add(new OverloadTestEvent(first, shows.pairs));
       shows.created = 1;
       shows.wanted.release(AHEAD - 1);
       shows.organiser.start();
@@ -142,7 +142,7 @@ final class LoadEventSupply implements AutoCloseable {
   }
 
   private synchronized void putOnSale() throws OnSaleException, InterruptedException {
-    ahead.add(new LoadEvent(create(caller, chart, run, created), pairs));
+    ahead.add(new OverloadTestEvent(create(caller, chart, run, created), pairs));
     created++;
   }
 
@@ -151,13 +151,13 @@ final class LoadEventSupply implements AutoCloseable {
    *
    * @throws IOException when there will be none
    */
-  LoadEvent.@Nullable Pair take() throws IOException {
+  OverloadTestEvent.@Nullable Pair take() throws IOException {
     if (!givenBack.isEmpty()) {
       return givenBack.pop();
     }
-    LoadEvent current = loadEvent;
+    OverloadTestEvent current = loadEvent;
     if (current == null || taken == pairs.size()) {
-      LoadEvent next = ahead.poll();
+      OverloadTestEvent next = ahead.poll();
       if (next == null) {
         String failed = failure;
         if (failed != null) {
@@ -187,7 +187,7 @@ final class LoadEventSupply implements AutoCloseable {
   }
 
   /** Takes back what was not held. */
-  void giveBack(LoadEvent.Pair seats) {
+  void giveBack(OverloadTestEvent.Pair seats) {
     givenBack.push(seats);
   }
 
@@ -198,7 +198,7 @@ final class LoadEventSupply implements AutoCloseable {
   void endOld() throws OnSaleException, InterruptedException {
     givenBack.clear();
     loadEvent = null;
-    for (LoadEvent each : old) {
+    for (OverloadTestEvent each : old) {
       ok(caller, LoadHttpRequest.delete("/v1/events/" + each.event()));
       // A node of an older build has forgotten it by now, and refuses.
       var _ = caller.call(LoadHttpRequest.delete("/v1/deleted-events/" + each.event()), () -> 0.5);

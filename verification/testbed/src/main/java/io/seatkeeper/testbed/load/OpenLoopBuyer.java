@@ -11,7 +11,7 @@ final class OpenLoopBuyer {
 
   Step step = Step.TOKEN;
   byte[] holdToken = NONE;
-  LoadEvent.@Nullable Pair seats;
+  OverloadTestEvent.@Nullable Pair seats;
 
   /** How often they were turned away in this step. */
   int refusals;

@@ -198,7 +198,7 @@ public final class OpenLoopLoadGenerator implements AutoCloseable {
       connections.ask(openLoopBuyer, requests.token());
       return;
     }
-    LoadEvent.Pair seats =
+    OverloadTestEvent.Pair seats =
         openLoopBuyer.seats == null ? loadEventSupply.take() : openLoopBuyer.seats;
     if (seats == null) {
       // The next show is about to go on sale.
@@ -303,7 +303,7 @@ public final class OpenLoopLoadGenerator implements AutoCloseable {
       boolean booking = openLoopBuyer.step == OpenLoopBuyer.Step.BOOKING;
       if (status == UNAVAILABLE || status == TOO_MANY) {
         recorder.refused(booking, answer.retryAfterSeconds() < 0, takenNanos, nowNanos);
-        LoadEvent.Pair seats = openLoopBuyer.seats;
+        OverloadTestEvent.Pair seats = openLoopBuyer.seats;
         if (!booking && seats != null) {
           loadEventSupply.giveBack(seats);
           openLoopBuyer.seats = null;

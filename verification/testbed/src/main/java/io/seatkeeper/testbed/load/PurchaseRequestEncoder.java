@@ -60,7 +60,7 @@ final class PurchaseRequestEncoder {
   }
 
   /** What holds two seats, as the person's next try to do so. */
-  ByteBuffer hold(OpenLoopBuyer openLoopBuyer, LoadEvent.Pair seats) {
+  ByteBuffer hold(OpenLoopBuyer openLoopBuyer, OverloadTestEvent.Pair seats) {
     openLoopBuyer.holds++;
     begin(seats, HOLDS, openLoopBuyer, (char) ('a' + openLoopBuyer.holds % 26));
     int length = HOLD_TOKEN.length + openLoopBuyer.holdToken.length + OBJECTS.length;
@@ -69,7 +69,7 @@ final class PurchaseRequestEncoder {
   }
 
   /** What books the seats that a person holds; the same each time. */
-  ByteBuffer booking(OpenLoopBuyer openLoopBuyer, LoadEvent.Pair seats) {
+  ByteBuffer booking(OpenLoopBuyer openLoopBuyer, OverloadTestEvent.Pair seats) {
     begin(seats, BOOKINGS, openLoopBuyer, 'B');
     int length = HOLD_TOKEN.length + openLoopBuyer.holdToken.length + OBJECTS.length;
     int order = ORDER.length + run.length + NUMBER_DIGITS + ORDER_END.length;
@@ -79,14 +79,15 @@ final class PurchaseRequestEncoder {
     return buffer.put(ORDER_END).flip();
   }
 
-  private void begin(LoadEvent.Pair seats, byte[] step, OpenLoopBuyer openLoopBuyer, char what) {
+  private void begin(
+      OverloadTestEvent.Pair seats, byte[] step, OpenLoopBuyer openLoopBuyer, char what) {
     buffer.clear().put(POST).put(seats.path()).put(step).put(headers);
     buffer.put(IDEMPOTENCY_KEY).put(run);
     PaddedNumber.write(buffer, openLoopBuyer.number, NUMBER_DIGITS);
     buffer.put((byte) what).put(CONTENT_LENGTH);
   }
 
-  private ByteBuffer objects(OpenLoopBuyer openLoopBuyer, LoadEvent.Pair seats) {
+  private ByteBuffer objects(OpenLoopBuyer openLoopBuyer, OverloadTestEvent.Pair seats) {
     return buffer
         .put(BODY)
         .put(HOLD_TOKEN)

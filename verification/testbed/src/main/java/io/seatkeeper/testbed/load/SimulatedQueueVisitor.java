@@ -1,7 +1,7 @@
 package io.seatkeeper.testbed.load;
 
 import io.seatkeeper.core.command.Bytes;
-import io.seatkeeper.core.waitingroom.DrawHashes;
+import io.seatkeeper.core.waitingroom.QueueDrawHasher;
 import io.vertx.core.json.JsonObject;
 import java.util.Base64;
 import java.util.SplittableRandom;
@@ -21,7 +21,7 @@ final class SimulatedQueueVisitor {
   private final BuyerBackoff buyerBackoff;
   private final RetryingCaller caller;
   private final SplittableRandom random;
-  private final DrawHashes hashes = new DrawHashes();
+  private final QueueDrawHasher hashes = new QueueDrawHasher();
 
   /** A place in line, as a page keeps it. */
   private record Kept(Bytes slip, JsonObject entry, long before, boolean late) {}
@@ -66,7 +66,7 @@ final class SimulatedQueueVisitor {
   }
 
   private @Nullable Kept join() throws InterruptedException {
-    byte[] secret = new byte[DrawHashes.SECRET_BYTES];
+    byte[] secret = new byte[QueueDrawHasher.SECRET_BYTES];
     random.nextBytes(secret);
     byte[] slip = hashes.slip(event, secret);
     FinalReply reply = ask("/line", new JsonObject().put("slip", text(slip)));

@@ -7,8 +7,8 @@ import io.seatkeeper.core.command.RoomCommand.RecordSeed;
 import io.seatkeeper.core.state.AdmittedVisitor;
 import io.seatkeeper.core.state.QueueDraw;
 import io.seatkeeper.core.state.WaitingRoomView;
-import io.seatkeeper.core.waitingroom.DrawHashes;
 import io.seatkeeper.core.waitingroom.DrawSeedChain;
+import io.seatkeeper.core.waitingroom.QueueDrawHasher;
 import io.seatkeeper.server.ticketing.waitingroom.WaitingRoomAdmitter;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -77,7 +77,7 @@ final class OnSaleNightSimulation {
         new ArrivalDistribution(options.people(), SimulatedNightEvent.OPENS_BEFORE_MILLIS);
   }
 
-  NightReport run() {
+  OnSaleSimulationReport run() {
     long now = 0;
     while (event.show().counts().booked() < options.seats() && now < LONGEST_MILLIS) {
       now += TICK_MILLIS;
@@ -109,7 +109,7 @@ final class OnSaleNightSimulation {
     }
     check();
     faults.addAll(visitors.faults());
-    return new NightReport(
+    return new OnSaleSimulationReport(
         options,
         members.people(),
         mostJoined,
@@ -192,7 +192,7 @@ final class OnSaleNightSimulation {
   /** Everybody who came in stood where the draw says, and was called. */
   private void check() {
     WaitingRoomView room = event.room();
-    DrawHashes hashes = new DrawHashes();
+    QueueDrawHasher hashes = new QueueDrawHasher();
     byte[] seed = DrawSeedChain.seed(room.draw().milestones().toArray());
     for (int number = 0; number < room.entries(); number++) {
       AdmittedVisitor visitor = room.entry(number);

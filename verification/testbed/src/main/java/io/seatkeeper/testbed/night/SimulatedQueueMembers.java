@@ -4,9 +4,9 @@ import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.MerkleProof;
 import io.seatkeeper.core.command.RoomCommand.LogSlips;
 import io.seatkeeper.core.state.QueueDraw;
-import io.seatkeeper.core.waitingroom.DrawHashes;
 import io.seatkeeper.core.waitingroom.DrawSeedChain;
 import io.seatkeeper.core.waitingroom.MerkleTree;
+import io.seatkeeper.core.waitingroom.QueueDrawHasher;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -21,7 +21,7 @@ import org.agrona.collections.LongArrayList;
  */
 final class SimulatedQueueMembers {
   private final long seed;
-  private final DrawHashes hashes = new DrawHashes();
+  private final QueueDrawHasher hashes = new QueueDrawHasher();
 
   /** The first person of each batch. */
   private final LongArrayList firsts = new LongArrayList();
@@ -56,8 +56,9 @@ final class SimulatedQueueMembers {
     return slips;
   }
 
-  private byte[] slip(DrawHashes with, long person) {
-    ByteBuffer secret = ByteBuffer.allocate(DrawHashes.SECRET_BYTES).putLong(seed).putLong(person);
+  private byte[] slip(QueueDrawHasher with, long person) {
+    ByteBuffer secret =
+        ByteBuffer.allocate(QueueDrawHasher.SECRET_BYTES).putLong(seed).putLong(person);
     return with.slip(SimulatedNightEvent.EVENT, secret.array());
   }
 
@@ -74,7 +75,7 @@ final class SimulatedQueueMembers {
         .parallel()
         .forEach(
             part -> {
-              DrawHashes own = new DrawHashes();
+              QueueDrawHasher own = new QueueDrawHasher();
               int until = (int) ((long) places.length * (part + 1) / parts);
               for (int person = (int) ((long) places.length * part / parts);
                   person < until;

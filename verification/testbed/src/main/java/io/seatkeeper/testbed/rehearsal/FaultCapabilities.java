@@ -1,9 +1,9 @@
 package io.seatkeeper.testbed.rehearsal;
 
 import io.seatkeeper.testbed.faults.ClockSkewInjector;
+import io.seatkeeper.testbed.faults.FaultUnavailableException;
 import io.seatkeeper.testbed.faults.FullDiskInjector;
 import io.seatkeeper.testbed.faults.HangingDisk;
-import io.seatkeeper.testbed.faults.LabUnavailableException;
 import io.seatkeeper.testbed.faults.NetworkFaultInjector;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -70,7 +70,7 @@ public final class FaultCapabilities implements AutoCloseable {
     }
     try {
       network = NetworkFaultInjector.open(nodes.size());
-    } catch (LabUnavailableException e) {
+    } catch (FaultUnavailableException e) {
       leaveOut("cut", FaultKind.CUT.ways(), e);
     }
   }
@@ -84,7 +84,7 @@ public final class FaultCapabilities implements AutoCloseable {
       for (String node : nodes) {
         clocks.put(node, ClockSkewInjector.open(folder.resolve("clock-" + node)));
       }
-    } catch (LabUnavailableException e) {
+    } catch (FaultUnavailableException e) {
       leaveOut("clock", FaultKind.CLOCK.ways(), e);
     }
   }
@@ -99,20 +99,20 @@ public final class FaultCapabilities implements AutoCloseable {
     try {
       disk = FullDiskInjector.mount(data.apply(last), DISK_MEGABYTES);
       diskNode = last;
-    } catch (LabUnavailableException e) {
+    } catch (FaultUnavailableException e) {
       leaveOut("disk (one that fills)", List.of(RehearsedFault.Way.DISK_FULL), e);
     }
     String first = nodes.getFirst();
     try {
       hangingDisk = HangingDisk.mount(data.apply(first), HANGING_MEGABYTES);
       hangingNode = first;
-    } catch (LabUnavailableException e) {
+    } catch (FaultUnavailableException e) {
       leaveOut("disk (one that hangs)", List.of(RehearsedFault.Way.DISK_HUNG), e);
     }
   }
 
   private void leaveOut(
-      String what, List<RehearsedFault.Way> ways, LabUnavailableException reason) {
+      String what, List<RehearsedFault.Way> ways, FaultUnavailableException reason) {
     possible.removeAll(ways);
     leftOut.add(what + ": " + reason.getMessage());
   }

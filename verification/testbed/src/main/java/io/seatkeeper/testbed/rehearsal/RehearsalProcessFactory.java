@@ -3,7 +3,7 @@ package io.seatkeeper.testbed.rehearsal;
 import io.seatkeeper.server.cli.LocalNode;
 import io.seatkeeper.server.cli.NodeProcess;
 import io.seatkeeper.server.cli.ProcessSupervisor;
-import io.seatkeeper.server.cli.ProgramBuild;
+import io.seatkeeper.server.cli.ProgramClasspath;
 import io.seatkeeper.testbed.cluster.AdminCommandResult;
 import io.seatkeeper.testbed.cluster.ClusterProcessFactory;
 import java.io.IOException;
@@ -39,7 +39,7 @@ record RehearsalProcessFactory(FaultCapabilities labs, List<Path> classes, Strin
   }
 
   @Override
-  public ProcessSupervisor.Child serve(LocalNode node, ProgramBuild build, List<String> options)
+  public ProcessSupervisor.Child serve(LocalNode node, ProgramClasspath build, List<String> options)
       throws IOException, InterruptedException {
     Map<String, String> environment = new HashMap<>(SHARED_MACHINE.environment());
     environment.putAll(labs.environment(node.name()));
@@ -51,7 +51,7 @@ record RehearsalProcessFactory(FaultCapabilities labs, List<Path> classes, Strin
   }
 
   @Override
-  public AdminCommandResult admin(Path folder, ProgramBuild build, List<String> arguments)
+  public AdminCommandResult admin(Path folder, ProgramClasspath build, List<String> arguments)
       throws IOException, InterruptedException {
     return AdminCommandResult.run(folder, build, arguments);
   }

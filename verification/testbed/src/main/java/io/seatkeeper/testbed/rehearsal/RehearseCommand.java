@@ -4,7 +4,7 @@ import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.cli.CommandException;
 import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.server.cli.NumberBounds;
-import io.seatkeeper.server.cli.ProgramBuild;
+import io.seatkeeper.server.cli.ProgramClasspath;
 import io.seatkeeper.testbed.bench.FsyncProbe;
 import io.seatkeeper.testbed.cluster.LocalCluster;
 import io.seatkeeper.testbed.cluster.ShutdownCleanup;
@@ -197,8 +197,8 @@ public final class RehearseCommand implements Callable<Integer> {
     }
     return new RehearsedUpgrade(
         folder,
-        ProgramBuild.at(upgradeFrom),
-        upgradeTo == null ? ProgramBuild.running() : ProgramBuild.at(upgradeTo));
+        ProgramClasspath.at(upgradeFrom),
+        upgradeTo == null ? ProgramClasspath.running() : ProgramClasspath.at(upgradeTo));
   }
 
   private RehearsalReport rehearse(

@@ -3,9 +3,9 @@ package io.seatkeeper.testbed.rehearsal;
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.server.cli.ClusterUpgradeTarget;
 import io.seatkeeper.server.cli.Configuration;
-import io.seatkeeper.server.cli.FolderFleet;
+import io.seatkeeper.server.cli.LocalClusterFleet;
 import io.seatkeeper.server.cli.LocalNode;
-import io.seatkeeper.server.cli.ProgramBuild;
+import io.seatkeeper.server.cli.ProgramClasspath;
 import io.seatkeeper.server.upgrade.RollingUpgrade;
 import io.seatkeeper.server.upgrade.UpgradeReport;
 import io.vertx.core.json.JsonObject;
@@ -23,11 +23,11 @@ final class RehearsedUpgrade implements Rehearsal.Undertaking {
 
   /** None. */
   static final RehearsedUpgrade NONE =
-      new RehearsedUpgrade(Path.of(""), ProgramBuild.STARTERS, ProgramBuild.STARTERS);
+      new RehearsedUpgrade(Path.of(""), ProgramClasspath.STARTERS, ProgramClasspath.STARTERS);
 
   private final Path folder;
-  private final ProgramBuild from;
-  private final ProgramBuild target;
+  private final ProgramClasspath from;
+  private final ProgramClasspath target;
   private volatile @Nullable UpgradeReport report;
 
   /**
@@ -35,13 +35,13 @@ final class RehearsedUpgrade implements Rehearsal.Undertaking {
    *
    * @param from what its nodes begin with
    */
-  RehearsedUpgrade(Path folder, ProgramBuild from, ProgramBuild target) {
+  RehearsedUpgrade(Path folder, ProgramClasspath from, ProgramClasspath target) {
     this.folder = folder;
     this.from = from;
     this.target = target;
   }
 
-  ProgramBuild from() {
+  ProgramClasspath from() {
     return from;
   }
 
@@ -57,7 +57,7 @@ final class RehearsedUpgrade implements Rehearsal.Undertaking {
         new ClusterSetup(Configuration.read(nodes.getFirst().config()).node())) {
       UpgradeReport result =
           RollingUpgrade.run(
-              new ClusterUpgradeTarget(operator, urls, new FolderFleet(nodes)),
+              new ClusterUpgradeTarget(operator, urls, new LocalClusterFleet(nodes)),
               new RollingUpgrade.Options(target.classPath(), READY_MILLIS, WATCH_MILLIS),
               line -> System.out.println("        " + line));
       report = result;

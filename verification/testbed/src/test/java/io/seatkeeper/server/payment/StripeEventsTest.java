@@ -281,7 +281,8 @@ class StripeEventsTest {
     long after = house.order(order).payByLogMillis();
     node.pay(order, FakeStripeCard.GOOD);
 
-    assertThat(after).isEqualTo(before - OrderHouse.PAY_MILLIS + ApprovalExtension.MAX_MILLIS);
+    assertThat(after)
+        .isEqualTo(before - OrderHouse.PAY_MILLIS + PaymentApprovalOrderExtender.MAX_MILLIS);
     assertThat(house.order(order).payByLogMillis()).isEqualTo(after);
   }
 

@@ -2,7 +2,7 @@ package io.seatkeeper.testbed.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.testbed.bench.MetricsReport.Pair;
+import io.seatkeeper.testbed.bench.MetricsOverheadReport.Pair;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

@@ -7,7 +7,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.server.cli.LocalNode;
 import io.seatkeeper.server.cli.ProcessSupervisor;
-import io.seatkeeper.server.cli.ProgramBuild;
+import io.seatkeeper.server.cli.ProgramClasspath;
 import io.seatkeeper.server.cli.YamlSection;
 import io.seatkeeper.testbed.load.FakeNode;
 import io.vertx.core.json.JsonArray;
@@ -66,7 +66,7 @@ public final class FakeCluster implements ClusterProcessFactory, AutoCloseable {
   }
 
   @Override
-  public AdminCommandResult admin(Path folder, ProgramBuild build, List<String> arguments)
+  public AdminCommandResult admin(Path folder, ProgramClasspath build, List<String> arguments)
       throws IOException {
     String verb = arguments.getFirst();
     String name = name(arguments);
@@ -86,7 +86,7 @@ public final class FakeCluster implements ClusterProcessFactory, AutoCloseable {
   }
 
   @Override
-  public ProcessSupervisor.Child serve(LocalNode node, ProgramBuild build, List<String> options)
+  public ProcessSupervisor.Child serve(LocalNode node, ProgramClasspath build, List<String> options)
       throws IOException {
     String name = name(options);
     calls.add("serve " + name + (build.classPath().isEmpty() ? "" : " with " + build.classPath()));

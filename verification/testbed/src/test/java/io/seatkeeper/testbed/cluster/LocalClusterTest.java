@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.cli.ExitCode;
-import io.seatkeeper.server.cli.ProgramBuild;
+import io.seatkeeper.server.cli.ProgramClasspath;
 import io.seatkeeper.testbed.load.FakeNode;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
@@ -130,12 +130,12 @@ class LocalClusterTest {
     try (LocalCluster cluster = cluster()) {
       cluster.start();
 
-      cluster.node("n2").build(new ProgramBuild("/builds/next.jar"));
+      cluster.node("n2").build(new ProgramClasspath("/builds/next.jar"));
 
       Until.holds(
           "n2 runs it", () -> program.calls().getLast().equals("serve n2 with /builds/next.jar"));
       assertThat(program.calls()).contains("close n2").doesNotContain("close n1", "close n3");
-      cluster.node("n2").build(ProgramBuild.STARTERS);
+      cluster.node("n2").build(ProgramClasspath.STARTERS);
       Until.holds("n2 runs what it ran", () -> program.calls().getLast().equals("serve n2"));
     }
   }

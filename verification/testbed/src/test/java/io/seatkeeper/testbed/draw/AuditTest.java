@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.state.JoinBatch;
-import io.seatkeeper.core.waitingroom.DrawHashes;
 import io.seatkeeper.core.waitingroom.DrawSeedChain;
+import io.seatkeeper.core.waitingroom.QueueDrawHasher;
 import io.seatkeeper.server.json.Base64Url;
 import io.seatkeeper.server.ticketing.waitingroom.TestBeacon;
 import io.seatkeeper.testsupport.RequiredProgram;
@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("long")
 class AuditTest {
 
-  private static final String OTHER = Base64Url.of(new byte[DrawHashes.BYTES]);
+  private static final String OTHER = Base64Url.of(new byte[QueueDrawHasher.BYTES]);
   private static final Path SCRIPT = Path.of("src", "test", "resources", "auditor.mjs");
 
   @TempDir static Path folder;
@@ -121,7 +121,7 @@ class AuditTest {
             "WRONG  Places were drawn for 12"),
         new Alteration(
             "the seed is of another line",
-            data -> seed(draw(data), new byte[DrawHashes.BYTES]),
+            data -> seed(draw(data), new byte[QueueDrawHasher.BYTES]),
             "WRONG  The seed is of another line"),
         new Alteration(
             "more steps are claimed",
@@ -234,13 +234,15 @@ class AuditTest {
   private static void anew(JsonObject data, Consumer<JsonObject> change) {
     JsonObject draw = draw(data.put("entries", new JsonArray()));
     change.accept(draw);
-    DrawHashes hashes = new DrawHashes();
-    byte[] line = hashes.line(DrawnEvent.EVENT, DrawFields.bytes(draw, "puzzle").toArray());
+    QueueDrawHasher hashes = new QueueDrawHasher();
+    byte[] line =
+        hashes.line(DrawnEvent.EVENT, QueueDrawResponseFields.bytes(draw, "puzzle").toArray());
     for (JoinBatch batch :
-        DrawFields.batches(data, "batches").subList(0, draw.getInteger("drawnBatches"))) {
+        QueueDrawResponseFields.batches(data, "batches")
+            .subList(0, draw.getInteger("drawnBatches"))) {
       line = hashes.line(line, batch.root().toArray(), batch.people());
     }
-    seed(draw, PublicDraw.draws(draw.put("line", Base64Url.of(line))).getFirst().start());
+    seed(draw, PublicQueueDraw.draws(draw.put("line", Base64Url.of(line))).getFirst().start());
   }
 
   private record Said(int code, String text) {}

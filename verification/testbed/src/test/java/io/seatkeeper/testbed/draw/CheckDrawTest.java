@@ -3,8 +3,8 @@ package io.seatkeeper.testbed.draw;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.core.waitingroom.DrawHashes;
 import io.seatkeeper.core.waitingroom.DrawSeedChain;
+import io.seatkeeper.core.waitingroom.QueueDrawHasher;
 import io.seatkeeper.server.cli.CommandException;
 import io.seatkeeper.server.cli.ExitCode;
 import io.vertx.core.json.JsonArray;
@@ -31,7 +31,7 @@ import picocli.CommandLine;
 @Tag("integration")
 class CheckDrawTest {
   private static final Base64.Encoder TEXT = Base64.getUrlEncoder().withoutPadding();
-  private static final byte[] ANOTHER = new byte[DrawHashes.BYTES];
+  private static final byte[] ANOTHER = new byte[QueueDrawHasher.BYTES];
 
   /** This draw closes a moment before its sale. */
   private static final String LITTLE_WORK = "--least-steps=1";
@@ -71,7 +71,7 @@ class CheckDrawTest {
 
   private static int run(StringWriter output, StringWriter errors, String... arguments) {
     PrintWriter writer = new PrintWriter(errors, true);
-    return new CommandLine(new CheckDrawCommand())
+    return new CommandLine(new VerifyQueueDrawCommand())
         .setOut(new PrintWriter(output, true))
         .setErr(writer)
         .setExecutionExceptionHandler(
@@ -152,7 +152,7 @@ class CheckDrawTest {
   @Test
   void shouldFindAWrongMilestone() throws IOException {
     byte[] milestones = Base64.getUrlDecoder().decode(shown().getString("milestones"));
-    milestones[8 * DrawHashes.BYTES] ^= 1;
+    milestones[8 * QueueDrawHasher.BYTES] ^= 1;
     shown().put("milestones", TEXT.encodeToString(milestones));
 
     shouldBeFound("The seed was not worked out from the line's hash");
@@ -194,7 +194,8 @@ class CheckDrawTest {
   @Test
   void shouldCompareTheHashThatAPageKept() throws IOException {
     assertThat(check("--line", shown().getString("line"))).isEqualTo(ExitCode.WELL);
-    assertThat(check("--line", "00".repeat(DrawHashes.BYTES))).isEqualTo(ExitCode.NOT_VERIFIED);
+    assertThat(check("--line", "00".repeat(QueueDrawHasher.BYTES)))
+        .isEqualTo(ExitCode.NOT_VERIFIED);
 
     assertThat(said.toString())
         .contains("The hash that you kept is the line's.")

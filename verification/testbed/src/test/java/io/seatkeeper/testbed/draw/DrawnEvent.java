@@ -2,7 +2,7 @@ package io.seatkeeper.testbed.draw;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.seatkeeper.core.waitingroom.DrawHashes;
+import io.seatkeeper.core.waitingroom.QueueDrawHasher;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.testsupport.Until;
@@ -116,7 +116,7 @@ final class DrawnEvent implements AutoCloseable {
 
   private Kept join(int number) {
     byte[] secret = "%016d".formatted(number).getBytes(UTF_8);
-    String slip = TEXT.encodeToString(new DrawHashes().slip(EVENT, secret));
+    String slip = TEXT.encodeToString(new QueueDrawHasher().slip(EVENT, secret));
     String body = "{\"slip\":\"%s\"}".formatted(slip);
     Response place = server.send("POST", "/v1/events/" + EVENT + "/line", null, body, Map.of());
     if (place.status() != 201) {

@@ -16,7 +16,7 @@ class OnSaleNightSimulationTest {
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
   void shouldSellOutWithoutLettingAnybodyOvertake(long seed) {
-    NightReport report =
+    OnSaleSimulationReport report =
         new OnSaleNightSimulation(
                 new OnSaleNightSimulation.Options(
                     50_000, 2000, 1000, 3, seed, ClusterCapacityModel.USUAL),

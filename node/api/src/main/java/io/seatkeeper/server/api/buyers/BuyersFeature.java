@@ -20,11 +20,11 @@ public final class BuyersFeature extends ApiFeature {
     OrderService orders = feature.orders;
     PersonalDataStore people = context.personalData();
     addRoutes(new BuyerEndpoints(orders, people, feature.times, mails.desk).routes());
-    addRoutes(new ConfirmationEndpoint(orders, people, mails.desk).route());
+    addRoutes(new EmailVerificationEndpoint(orders, people, mails.desk).route());
     addRoutes(
         new LostOrderEndpoint(mails.lost, mails.desk, context.proxies(), context.time()).route());
     OrderCheckIns ins = new OrderCheckIns(context.archive(), tickets.scans);
-    addRoutes(new PersonEndpoint(people, orders, receipts.receipts, ins).route());
+    addRoutes(new PersonalDataExportEndpoint(people, orders, receipts.receipts, ins).route());
     schedule(
         new BuyerRetentionTask(context.shards(), orders, people, feature.times, context.time())
             ::start);

@@ -6,7 +6,7 @@ import io.seatkeeper.server.api.buyers.PersonExportBodies.DoorNote;
 import io.seatkeeper.server.api.context.EventArchive;
 import io.seatkeeper.server.api.orders.OrderService.Shown;
 import io.seatkeeper.server.api.tickets.ScanStore;
-import io.seatkeeper.server.charts.RowNames;
+import io.seatkeeper.server.charts.SeatLabelRowSplitter;
 import io.seatkeeper.server.ticketing.ticket.PhoneScans;
 import io.seatkeeper.server.ticketing.ticket.Scan;
 import io.seatkeeper.server.ticketing.ticket.TicketCode;
@@ -32,7 +32,7 @@ public final class OrderCheckIns {
     }
 
     String label(int object) {
-      return object < venue.objectCount() ? RowNames.label(venue.object(object)) : "";
+      return object < venue.objectCount() ? SeatLabelRowSplitter.label(venue.object(object)) : "";
     }
   }
 

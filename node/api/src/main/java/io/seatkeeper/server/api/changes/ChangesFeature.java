@@ -2,7 +2,7 @@ package io.seatkeeper.server.api.changes;
 
 import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.ApiFeature;
-import io.seatkeeper.server.api.shows.ShowsFeature;
+import io.seatkeeper.server.api.shows.EventDetailsFeature;
 import io.seatkeeper.server.api.tickets.TicketsFeature;
 import io.seatkeeper.server.webhook.WebhookClient;
 import io.seatkeeper.server.webhook.WebhookUrlPolicy;
@@ -13,7 +13,7 @@ public final class ChangesFeature extends ApiFeature {
 
   public ChangesFeature(
       ApiContext context,
-      ShowsFeature shows,
+      EventDetailsFeature shows,
       TicketsFeature tickets,
       WebhookUrlPolicy webhookUrlPolicy) {
     ChangeFeed feed =

@@ -16,7 +16,7 @@ import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.shows.EventCancellationStore;
-import io.seatkeeper.server.api.shows.ShowStore;
+import io.seatkeeper.server.api.shows.EventDetailsStore;
 import io.seatkeeper.server.api.tickets.ScanStore;
 import io.seatkeeper.server.api.tickets.ScanStore.Stored;
 import io.seatkeeper.server.auth.WorkspaceKeys;
@@ -46,7 +46,7 @@ final class DocumentChangeSource implements ChangeSource {
   record Books(
       Shard catalogue,
       EventDirectory events,
-      ShowStore shows,
+      EventDetailsStore shows,
       EventCancellationStore calledOff,
       ScanStore scans) {}
 

@@ -41,7 +41,7 @@ import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.Problem.DrawingFault;
 import io.seatkeeper.server.problem.ProblemCode;
-import io.seatkeeper.server.question.ListQuestion;
+import io.seatkeeper.server.question.SeatListImportQuestion;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import java.io.ByteArrayInputStream;
@@ -239,7 +239,8 @@ public final class ChartEndpoints {
   }
 
   /** What to answer when a drawing has faults, and a question about it where there is one. */
-  static RuntimeException faulty(List<ImportError> faults, @Nullable ListQuestion question) {
+  static RuntimeException faulty(
+      List<ImportError> faults, @Nullable SeatListImportQuestion question) {
     List<DrawingFault> listed =
         faults.stream()
             .map(

@@ -13,7 +13,7 @@ import io.seatkeeper.server.api.charts.ChartResponses.SavedDrawing;
 import io.seatkeeper.server.api.context.ClasspathFile;
 import io.seatkeeper.server.charts.DraftDrawingReader;
 import io.seatkeeper.server.charts.DraftDrawingReader.Draft;
-import io.seatkeeper.server.charts.SeatkeeperWriter;
+import io.seatkeeper.server.charts.NativeDrawingWriter;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
@@ -93,7 +93,7 @@ public final class DrawingEndpoints {
   }
 
   private static byte[] written(ChartView chart) throws InterruptedException, ExecutionException {
-    return ImportLimiter.compute(() -> SeatkeeperWriter.write(chart.venue()));
+    return ImportLimiter.compute(() -> NativeDrawingWriter.write(chart.venue()));
   }
 
   private ChartView chart(String workspace, String chart, int version) {

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.charts;
 
-import io.seatkeeper.core.chart.RenewedVenue;
+import io.seatkeeper.core.chart.IndexPreservingVenueRevision;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.codec.VenueCodec;
 import io.seatkeeper.core.command.Bytes;
@@ -9,7 +9,7 @@ import io.seatkeeper.core.command.Command.StoreChartChunk;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.command.VersionedFeature;
-import io.seatkeeper.core.engine.PlacesInUse;
+import io.seatkeeper.core.engine.ChartChangeConflictFinder;
 import io.seatkeeper.core.outcome.Outcome.ChartStored;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ChartView;
@@ -91,10 +91,10 @@ public final class EventChartUpdater {
   /** The version that is wanted, or one with the same drawing and the indexes of an event's. */
   private ChartView continuing(EventMetadata metadata, Venue now, ChartView wanted)
       throws InterruptedException {
-    if (RenewedVenue.continues(now, wanted.venue())) {
+    if (IndexPreservingVenueRevision.continues(now, wanted.venue())) {
       return wanted;
     }
-    Venue renewed = RenewedVenue.of(now, wanted.venue());
+    Venue renewed = IndexPreservingVenueRevision.of(now, wanted.venue());
     long hash = VenueCodec.hash(renewed);
     ChartView newest = chart(metadata, 0);
     int last = newest == null ? 0 : newest.version();
@@ -147,7 +147,7 @@ public final class EventChartUpdater {
                   EventView seen = view.event(metadata.number());
                   return seen == null
                       ? List.of()
-                      : PlacesInUse.lostIn(next, seen).stream()
+                      : ChartChangeConflictFinder.lostIn(next, seen).stream()
                           .map(object -> seen.venue().object(object).label())
                           .toList();
                 });

@@ -2,7 +2,7 @@ package io.seatkeeper.server.api.charts;
 
 import io.seatkeeper.server.api.charts.ChartResponses.Reading;
 import io.seatkeeper.server.charts.ImportResult.Imported;
-import io.seatkeeper.server.charts.SeatkeeperWriter;
+import io.seatkeeper.server.charts.NativeDrawingWriter;
 import io.seatkeeper.server.json.Json;
 import java.io.ByteArrayOutputStream;
 
@@ -13,7 +13,7 @@ final class ImportPreview {
   private ImportPreview() {}
 
   static byte[] of(Imported imported) {
-    byte[] drawing = SeatkeeperWriter.write(imported.venue());
+    byte[] drawing = NativeDrawingWriter.write(imported.venue());
     byte[] rest =
         Json.type(Reading.class).toJsonBytes(new Reading(imported.notes(), imported.list()));
     ByteArrayOutputStream bytes =

@@ -2,7 +2,7 @@ package io.seatkeeper.server.api.cluster;
 
 import io.avaje.json.JsonException;
 import io.avaje.jsonb.JsonType;
-import io.seatkeeper.replication.Build;
+import io.seatkeeper.replication.NodeBuildInfo;
 import io.seatkeeper.replication.QuorumStatus;
 import io.seatkeeper.replication.cluster.ClusterAdminClient;
 import io.seatkeeper.replication.cluster.ClusterAdminClient.Seen;
@@ -88,7 +88,7 @@ final class ClusterState {
       nodes.sort(Comparator.comparing(known -> known.node().name()));
     }
     List<QuorumStatus> votes = others == null ? List.of() : reporter.node().votes();
-    ShardTable table = ShardTable.of(nodes, own, votes);
+    ShardReplicaListing table = ShardReplicaListing.of(nodes, own, votes);
     List<ClusterNode> named = nodes.stream().map(each -> table.withLeads(each.node())).toList();
     String self =
         named.stream().filter(ClusterNode::self).findFirst().map(ClusterNode::name).orElse(ALONE);
@@ -128,7 +128,7 @@ final class ClusterState {
 
   private static PeerStatus lone() {
     return new PeerStatus(
-        ALONE, "", 0, 1, ALONE, "", "", true, false, 0, List.of(), List.of(), Build.own());
+        ALONE, "", 0, 1, ALONE, "", "", true, false, 0, List.of(), List.of(), NodeBuildInfo.own());
   }
 
   private static Known known(Seen seen, @Nullable NodeReport report) {

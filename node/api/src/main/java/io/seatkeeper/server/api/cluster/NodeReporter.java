@@ -1,7 +1,7 @@
 package io.seatkeeper.server.api.cluster;
 
 import io.seatkeeper.core.engine.SeatEngine;
-import io.seatkeeper.core.log.LogView;
+import io.seatkeeper.core.log.StateMachineProgressView;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.WorkspaceView;
@@ -82,7 +82,7 @@ public record NodeReporter(
         fenced.first());
   }
 
-  private static Fenced fenced(LogView log) {
+  private static Fenced fenced(StateMachineProgressView log) {
     if (!(log instanceof ShardView view)) {
       return new Fenced(log.behaviourVersion(), 0, List.of());
     }

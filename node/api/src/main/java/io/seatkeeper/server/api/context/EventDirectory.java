@@ -7,14 +7,14 @@ import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.Change.EventChanged;
 import io.seatkeeper.core.outcome.Change.EventFact;
 import io.seatkeeper.core.state.EventView;
-import io.seatkeeper.core.state.GroupView;
+import io.seatkeeper.core.state.PlacementGroupView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.WorkspaceView;
 import io.seatkeeper.replication.ChangeListener;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.replication.ShardRouter;
-import io.seatkeeper.server.auth.PageKey;
+import io.seatkeeper.server.auth.PagePublicApiKey;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.problem.Problems;
@@ -219,7 +219,7 @@ public final class EventDirectory implements AutoCloseable {
    */
   private boolean awaitArrival(String group) {
     for (Shard shard : shards.ofEvents()) {
-      GroupView left = shard.read(view -> view.group(group));
+      PlacementGroupView left = shard.read(view -> view.group(group));
       String target = left.toShard();
       Shard to = left.state() == GroupState.MOVED && target != null ? shards.named(target) : null;
       if (to != null && to.read(view -> view.group(group).epoch()) < left.epoch()) {
@@ -402,9 +402,9 @@ public final class EventDirectory implements AutoCloseable {
         event.venue(),
         new LabelResolver(event.venue()),
         pageSells.test(workspace.mode())
-            ? PageKey.of(workspace.mode(), workspace.tokenSecret().toArray())
+            ? PagePublicApiKey.of(workspace.mode(), workspace.tokenSecret().toArray())
             : "",
-        PageKey.ofLine(workspace.mode(), workspace.tokenSecret().toArray()),
+        PagePublicApiKey.ofLine(workspace.mode(), workspace.tokenSecret().toArray()),
         event.room() != null && event.room().plan().on());
   }
 

@@ -5,7 +5,7 @@ import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.replication.Shard;
-import io.seatkeeper.server.api.context.Requests.ObjectRef;
+import io.seatkeeper.server.api.context.CommonRequests.ObjectRef;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;

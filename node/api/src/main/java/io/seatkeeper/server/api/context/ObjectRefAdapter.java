@@ -5,7 +5,7 @@ import io.avaje.json.JsonReader;
 import io.avaje.json.JsonWriter;
 import io.avaje.jsonb.CustomAdapter;
 import io.avaje.jsonb.Jsonb;
-import io.seatkeeper.server.api.context.Requests.ObjectRef;
+import io.seatkeeper.server.api.context.CommonRequests.ObjectRef;
 import org.jspecify.annotations.Nullable;
 
 /** Parses an object reference: either a label string, or a JSON object with a quantity. */

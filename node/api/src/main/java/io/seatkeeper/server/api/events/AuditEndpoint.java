@@ -28,7 +28,7 @@ import io.seatkeeper.server.api.export.TableDownload;
 import io.seatkeeper.server.api.export.TableExport;
 import io.seatkeeper.server.api.export.XlsxTable;
 import io.seatkeeper.server.api.salesrules.SaleBodies;
-import io.seatkeeper.server.api.seats.ObjectEndpoints;
+import io.seatkeeper.server.api.seats.SeatDetailsEndpoints;
 import io.seatkeeper.server.auth.OrderKeys;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
@@ -172,7 +172,7 @@ public final class AuditEndpoint {
 
   private static AuditItem describe(EventMetadata metadata, AuditRecord entry) {
     String at = Instant.ofEpochMilli(entry.wallMillis()).toString();
-    String key = ObjectEndpoints.orNull(entry.change().by());
+    String key = SeatDetailsEndpoints.orNull(entry.change().by());
     return switch (entry.change()) {
       case ObjectChanged change -> {
         VenueObject drawn = metadata.venueWith(change.object()).object(change.object());
@@ -191,8 +191,8 @@ public final class AuditEndpoint {
             change.quantity(),
             area ? change.areaHeld() : null,
             area ? change.areaBooked() : null,
-            ObjectEndpoints.tokenText(change.token()),
-            ObjectEndpoints.orNull(change.order()),
+            SeatDetailsEndpoints.tokenText(change.token()),
+            SeatDetailsEndpoints.orNull(change.order()),
             null,
             key);
       }

@@ -1,7 +1,7 @@
 package io.seatkeeper.server.api.events;
 
 import io.avaje.jsonb.Json;
-import io.seatkeeper.server.api.shows.ShowRequests.Show;
+import io.seatkeeper.server.api.shows.EventDetailsBodies.Show;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.ResponseSchema;
 import java.util.List;

@@ -24,7 +24,7 @@ import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.events.DeletionBodies.DeletedEvent;
 import io.seatkeeper.server.api.events.DeletionBodies.DeletedEvents;
 import io.seatkeeper.server.api.events.DeletionBodies.Deletion;
-import io.seatkeeper.server.api.shows.ShowStore;
+import io.seatkeeper.server.api.shows.EventDetailsStore;
 import io.seatkeeper.server.api.shows.ShowTimeParser;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
@@ -57,7 +57,7 @@ public final class DeletionEndpoints {
   private final ShardRouter shards;
   private final EventDirectory events;
   private final CommandDispatcher dispatcher;
-  private final ShowStore shows;
+  private final EventDetailsStore shows;
   private final DeletedEventDocuments documents;
   private final EventDeleter deleter;
 
@@ -65,7 +65,7 @@ public final class DeletionEndpoints {
       ShardRouter shards,
       EventDirectory events,
       CommandDispatcher dispatcher,
-      ShowStore shows,
+      EventDetailsStore shows,
       DeletedEventDocuments documents,
       TimeSource time) {
     this.time = time;

@@ -29,11 +29,11 @@ import io.seatkeeper.server.api.context.SetupListener;
 import io.seatkeeper.server.api.salesrules.EventPromoCodes;
 import io.seatkeeper.server.api.salesrules.PromoCodeStore;
 import io.seatkeeper.server.api.salesrules.SaleScheduleBuilder;
-import io.seatkeeper.server.api.shows.ShowRequests.Copied;
-import io.seatkeeper.server.api.shows.ShowRequests.CopiedEvent;
-import io.seatkeeper.server.api.shows.ShowRequests.Copies;
-import io.seatkeeper.server.api.shows.ShowRequests.CopyDate;
-import io.seatkeeper.server.api.shows.ShowStore;
+import io.seatkeeper.server.api.shows.EventDetailsBodies.Copied;
+import io.seatkeeper.server.api.shows.EventDetailsBodies.CopiedEvent;
+import io.seatkeeper.server.api.shows.EventDetailsBodies.Copies;
+import io.seatkeeper.server.api.shows.EventDetailsBodies.CopyDate;
+import io.seatkeeper.server.api.shows.EventDetailsStore;
 import io.seatkeeper.server.api.shows.ShowTimeParser;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.problem.Problem;
@@ -70,7 +70,7 @@ public final class EventCopier {
   private final EventShardAssigner assigner;
   private final CommandDispatcher dispatcher;
   private final SetupListener setups;
-  private final ShowStore shows;
+  private final EventDetailsStore shows;
   private final PromoCodeStore codes;
   private final List<EventAttachedData> papers;
 
@@ -78,7 +78,7 @@ public final class EventCopier {
       EventShardAssigner assigner,
       CommandDispatcher dispatcher,
       SetupListener setups,
-      ShowStore shows,
+      EventDetailsStore shows,
       PromoCodeStore codes,
       List<EventAttachedData> papers) {
     this.assigner = assigner;

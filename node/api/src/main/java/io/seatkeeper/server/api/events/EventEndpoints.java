@@ -30,8 +30,8 @@ import io.seatkeeper.server.api.events.EventResponses.Event;
 import io.seatkeeper.server.api.events.EventResponses.EventRules;
 import io.seatkeeper.server.api.events.EventResponses.Events;
 import io.seatkeeper.server.api.salesrules.SaleBodies;
+import io.seatkeeper.server.api.shows.EventDetailsFeature;
 import io.seatkeeper.server.api.shows.ShowTimeParser;
-import io.seatkeeper.server.api.shows.ShowsFeature;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
@@ -75,7 +75,7 @@ public final class EventEndpoints {
   private final DoubleSaleDetector detector;
   private final DeletedEventDocuments documents;
   private final DocumentStore<AskedOfBuyers> asked;
-  private final ShowsFeature shows;
+  private final EventDetailsFeature shows;
 
   public EventEndpoints(
       ShardRouter shards,
@@ -85,7 +85,7 @@ public final class EventEndpoints {
       DoubleSaleDetector detector,
       DeletedEventDocuments documents,
       DocumentStore<AskedOfBuyers> asked,
-      ShowsFeature shows) {
+      EventDetailsFeature shows) {
     this.shows = shows;
     this.documents = documents;
     this.asked = asked;

@@ -2,7 +2,7 @@ package io.seatkeeper.server.api.events;
 
 import io.avaje.jsonb.Json;
 import io.seatkeeper.core.command.SettingsChange;
-import io.seatkeeper.server.api.context.Requests;
+import io.seatkeeper.server.api.context.CommonRequests;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +18,7 @@ public final class EventRequests {
       @ApiDoc(
               "name or group.name, each [a-z0-9][a-z0-9_-]{0,63}; the part before the dot is the"
                   + " placement group.")
-          @FieldLimits(least = 1, most = Requests.KEY)
+          @FieldLimits(least = 1, most = CommonRequests.KEY)
           String key,
       @ApiDoc("The chart's key.") @FieldLimits(least = 1, most = 64) String chart,
       @ApiDoc("The chart's version; defaults to the latest.") @FieldLimits(least = 1)

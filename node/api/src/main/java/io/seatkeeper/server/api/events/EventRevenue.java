@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.events;
 
-import io.seatkeeper.core.state.MoneyView;
+import io.seatkeeper.core.state.EventRevenueView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.time.TimeSource;
@@ -31,7 +31,7 @@ final class EventRevenue {
     this.time = time;
   }
 
-  private record Counted(long againNanos, Map<String, MoneyView> byCurrency) {}
+  private record Counted(long againNanos, Map<String, EventRevenueView> byCurrency) {}
 
   /**
    * An event's money: in its own currency first, then in those that orders have besides.
@@ -39,16 +39,16 @@ final class EventRevenue {
    * @param currency the event's; empty for a free one
    * @param sum the shard's
    */
-  List<Money> of(Shard shard, int event, String currency, MoneyView sum) {
-    if (sum.equals(MoneyView.NONE)) {
+  List<Money> of(Shard shard, int event, String currency, EventRevenueView sum) {
+    if (sum.equals(EventRevenueView.NONE)) {
       return List.of(document(currency, sum));
     }
-    Map<String, MoneyView> counted = counted(shard, event).byCurrency;
+    Map<String, EventRevenueView> counted = counted(shard, event).byCurrency;
     if (counted.keySet().stream().allMatch(currency::equals)) {
       return List.of(document(currency, sum));
     }
     List<Money> money = new ArrayList<>();
-    money.add(document(currency, counted.getOrDefault(currency, MoneyView.NONE)));
+    money.add(document(currency, counted.getOrDefault(currency, EventRevenueView.NONE)));
     counted.forEach(
         (other, amounts) -> {
           if (!other.equals(currency)) {
@@ -69,19 +69,19 @@ final class EventRevenue {
 
   private Counted count(Shard shard, int event) {
     long begun = time.nanos();
-    Map<String, MoneyView> byCurrency = new TreeMap<>();
+    Map<String, EventRevenueView> byCurrency = new TreeMap<>();
     for (OrderView order : shard.read(view -> view.orders(event))) {
       if (!order.currency().isEmpty()) {
-        MoneyView before = byCurrency.getOrDefault(order.currency(), MoneyView.NONE);
+        EventRevenueView before = byCurrency.getOrDefault(order.currency(), EventRevenueView.NONE);
         byCurrency.put(order.currency(), before.plus(order, event));
       }
     }
-    byCurrency.values().removeIf(MoneyView.NONE::equals);
+    byCurrency.values().removeIf(EventRevenueView.NONE::equals);
     long ended = time.nanos();
     return new Counted(ended + REST * (ended - begun), byCurrency);
   }
 
-  private static Money document(String currency, MoneyView money) {
+  private static Money document(String currency, EventRevenueView money) {
     return new Money(
         currency,
         PriceBodies.digits(currency),

@@ -7,7 +7,7 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Outcome.GroupPlaced;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ChartView;
-import io.seatkeeper.core.state.PlacementView;
+import io.seatkeeper.core.state.ShardPlacementView;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
@@ -79,7 +79,7 @@ public final class EventShardAssigner {
 
   /** The group's shard; a new group goes where the fewest are. */
   private Shard place(String group) throws InterruptedException {
-    PlacementView placed = shards.catalogue().read(view -> view.placement(group));
+    ShardPlacementView placed = shards.catalogue().read(view -> view.placement(group));
     String name = placed == null ? null : placed.shard();
     if (name == null) {
       Reply reply = commandSender.ask(shards.catalogue(), new PlaceGroup(group, emptiest()));

@@ -10,7 +10,7 @@ import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.SetupListener;
 import io.seatkeeper.server.api.orders.OrdersFeature;
 import io.seatkeeper.server.api.salesrules.SalesRulesFeature;
-import io.seatkeeper.server.api.shows.ShowsFeature;
+import io.seatkeeper.server.api.shows.EventDetailsFeature;
 import java.util.List;
 
 /** The routes for events as a whole, including the data that other features attach to them. */
@@ -24,7 +24,7 @@ public final class EventsFeature extends ApiFeature {
   public EventsFeature(
       ApiContext context,
       SalesRulesFeature terms,
-      ShowsFeature shows,
+      EventDetailsFeature shows,
       OrdersFeature feature,
       List<ApiFeature> others) {
     ShardRouter shards = context.shards();
@@ -58,7 +58,7 @@ public final class EventsFeature extends ApiFeature {
             shows.book,
             terms.codes,
             papers);
-    addRoutes(new ShowEndpoints(events, shows, copier, context.time()).routes());
+    addRoutes(new EventDetailsEndpoints(events, shows, copier, context.time()).routes());
     addRoutes(
         new RebookingOptions(shards, feature.orders, shows.book, shows.calledOff, context.time())
             .route());

@@ -9,9 +9,9 @@ import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.RequestPipeline;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.exchange.RouteAccess;
-import io.seatkeeper.server.live.EventMap;
-import io.seatkeeper.server.live.EventMapCache;
-import io.seatkeeper.server.live.EventMapCache.Reading;
+import io.seatkeeper.server.live.EncodedSeatMap;
+import io.seatkeeper.server.live.EncodedSeatMapCache;
+import io.seatkeeper.server.live.EncodedSeatMapCache.Reading;
 import io.seatkeeper.server.live.EventUnknownException;
 import io.seatkeeper.server.live.LiveFeed;
 import io.seatkeeper.server.live.TooManyWatchersException;
@@ -31,7 +31,7 @@ public final class LiveEndpoints {
   private static final int WATCHERS_RETRY_SECONDS = 5;
 
   private final TimeSource time;
-  private final EventMapCache cache;
+  private final EncodedSeatMapCache cache;
   private final LiveFeed feed;
   private final Executor executor;
 
@@ -40,7 +40,8 @@ public final class LiveEndpoints {
    *
    * @param executor where maps are put together and compressed, off the event loops
    */
-  public LiveEndpoints(EventMapCache cache, LiveFeed feed, Executor executor, TimeSource time) {
+  public LiveEndpoints(
+      EncodedSeatMapCache cache, LiveFeed feed, Executor executor, TimeSource time) {
     this.time = time;
     this.cache = cache;
     this.feed = feed;
@@ -100,7 +101,7 @@ public final class LiveEndpoints {
 
   private ApiResponse answer(
       Reading reading, long leastAgeMillis, @Nullable String ifNoneMatch, boolean gzip) {
-    EventMap map = reading.map();
+    EncodedSeatMap map = reading.map();
     long ageMillis = Math.max(leastAgeMillis, reading.ageMillis(time.nanos()));
     ApiResponse response;
     if (map.isNamedBy(ifNoneMatch)) {

@@ -17,8 +17,8 @@ import io.seatkeeper.server.api.orders.OrderEndpoints;
 import io.seatkeeper.server.api.orders.OrderService;
 import io.seatkeeper.server.api.orders.OrderService.Found;
 import io.seatkeeper.server.api.shows.EventCancellationStore;
-import io.seatkeeper.server.api.shows.ShowRequests.Show;
-import io.seatkeeper.server.api.shows.ShowStore;
+import io.seatkeeper.server.api.shows.EventDetailsBodies.Show;
+import io.seatkeeper.server.api.shows.EventDetailsStore;
 import io.seatkeeper.server.api.shows.ShowTimeParser;
 import io.seatkeeper.server.api.tickets.ScannerTokenExpiry;
 import io.seatkeeper.server.exchange.ApiResponse;
@@ -43,13 +43,13 @@ public final class RebookingOptions {
   private final TimeSource time;
   private final ShardRouter shards;
   private final OrderService orders;
-  private final ShowStore shows;
+  private final EventDetailsStore shows;
   private final EventCancellationStore calledOff;
 
   public RebookingOptions(
       ShardRouter shards,
       OrderService orders,
-      ShowStore shows,
+      EventDetailsStore shows,
       EventCancellationStore calledOff,
       TimeSource time) {
     this.time = time;

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.export;
 
-import io.seatkeeper.server.charts.ListOptions;
+import io.seatkeeper.server.charts.SeatListImportOptions;
 import io.seatkeeper.server.charts.SeatListImporter;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.problem.Problem;
@@ -34,8 +34,8 @@ public final class SeatListQuery {
    *
    * @param asks whether the list is to be clear where nobody says otherwise
    */
-  public static ListOptions read(Exchange exchange, boolean asks) {
-    return new ListOptions(
+  public static SeatListImportOptions read(Exchange exchange, boolean asks) {
+    return new SeatListImportOptions(
         encoding(exchange),
         given(exchange, SHEET),
         columns(exchange),
@@ -62,11 +62,11 @@ public final class SeatListQuery {
     return said.isEmpty() ? otherwise : said.equals("true");
   }
 
-  private static ListOptions.@Nullable Order order(Exchange exchange) {
+  private static SeatListImportOptions.@Nullable Order order(Exchange exchange) {
     String given = given(exchange, ORDER);
     return given.isEmpty()
         ? null
-        : Stream.of(ListOptions.Order.values())
+        : Stream.of(SeatListImportOptions.Order.values())
             .filter(order -> order.word().equalsIgnoreCase(given))
             .findFirst()
             .orElseThrow(() -> invalid(ORDER, "Use order=listed, order=counted or order=sides."));
@@ -82,13 +82,13 @@ public final class SeatListQuery {
                 .toList();
     Set<String> once = new HashSet<>();
     for (String column : columns) {
-      boolean isKnown = column.isEmpty() || ListOptions.COLUMNS.contains(column);
+      boolean isKnown = column.isEmpty() || SeatListImportOptions.COLUMNS.contains(column);
       if (!isKnown || !(column.isEmpty() || column.equals("section") || once.add(column))) {
         throw invalid(
             COLUMNS,
             "List the columns from left to right, as in columns=section,row,seat. Leave unused"
                 + " columns empty. Only section may be repeated. Valid names are "
-                + String.join(", ", ListOptions.COLUMNS)
+                + String.join(", ", SeatListImportOptions.COLUMNS)
                 + ".");
       }
     }

@@ -1,19 +1,19 @@
 package io.seatkeeper.server.api.imports;
 
-import static io.seatkeeper.server.api.imports.ListColumnKind.COUNT;
-import static io.seatkeeper.server.api.imports.ListColumnKind.FIRST_NAME;
-import static io.seatkeeper.server.api.imports.ListColumnKind.LANGUAGE;
-import static io.seatkeeper.server.api.imports.ListColumnKind.LAST_NAME;
-import static io.seatkeeper.server.api.imports.ListColumnKind.MAIL;
-import static io.seatkeeper.server.api.imports.ListColumnKind.NAME;
-import static io.seatkeeper.server.api.imports.ListColumnKind.ORDER;
-import static io.seatkeeper.server.api.imports.ListColumnKind.ROW;
-import static io.seatkeeper.server.api.imports.ListColumnKind.SEAT;
-import static io.seatkeeper.server.api.imports.ListColumnKind.SECTION;
-import static io.seatkeeper.server.api.imports.ListColumnKind.SHOW;
-import static io.seatkeeper.server.api.imports.ListColumnKind.SHOW_DATE;
-import static io.seatkeeper.server.api.imports.ListColumnKind.STATUS;
-import static io.seatkeeper.server.api.imports.ListColumnKind.TYPE;
+import static io.seatkeeper.server.api.imports.ImportColumnKind.COUNT;
+import static io.seatkeeper.server.api.imports.ImportColumnKind.FIRST_NAME;
+import static io.seatkeeper.server.api.imports.ImportColumnKind.LANGUAGE;
+import static io.seatkeeper.server.api.imports.ImportColumnKind.LAST_NAME;
+import static io.seatkeeper.server.api.imports.ImportColumnKind.MAIL;
+import static io.seatkeeper.server.api.imports.ImportColumnKind.NAME;
+import static io.seatkeeper.server.api.imports.ImportColumnKind.ORDER;
+import static io.seatkeeper.server.api.imports.ImportColumnKind.ROW;
+import static io.seatkeeper.server.api.imports.ImportColumnKind.SEAT;
+import static io.seatkeeper.server.api.imports.ImportColumnKind.SECTION;
+import static io.seatkeeper.server.api.imports.ImportColumnKind.SHOW;
+import static io.seatkeeper.server.api.imports.ImportColumnKind.SHOW_DATE;
+import static io.seatkeeper.server.api.imports.ImportColumnKind.STATUS;
+import static io.seatkeeper.server.api.imports.ImportColumnKind.TYPE;
 
 import io.seatkeeper.core.chart.ObjectKind;
 import io.seatkeeper.core.chart.Venue;
@@ -21,13 +21,13 @@ import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.engine.Limits;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.salesrules.PromoCodeStore;
+import io.seatkeeper.server.cells.ColumnHeaderNormalizer;
 import io.seatkeeper.server.cells.CorruptedCellDetector;
 import io.seatkeeper.server.cells.DateCorruptedRange;
 import io.seatkeeper.server.cells.ExampleCollector;
-import io.seatkeeper.server.cells.HeaderNormalizer;
 import io.seatkeeper.server.cells.SheetRow;
 import io.seatkeeper.server.charts.ImportError;
-import io.seatkeeper.server.question.ListQuestion;
+import io.seatkeeper.server.question.SeatListImportQuestion;
 import io.seatkeeper.server.text.NormalizedText;
 import io.seatkeeper.server.ticketing.personaldata.MailAddress;
 import java.util.ArrayList;
@@ -46,8 +46,8 @@ import org.jspecify.annotations.Nullable;
 final class GuestListReader {
   static final String WHICH_SHOW = "show";
 
-  static final UploadedList.Form FORM =
-      new UploadedList.Form(
+  static final UploadedSpreadsheetRows.Form FORM =
+      new UploadedSpreadsheetRows.Form(
           List.of(
               MAIL,
               FIRST_NAME,
@@ -80,7 +80,7 @@ final class GuestListReader {
   private static final int LONGEST_NAME = 200;
   private static final int LONGEST_MAIL = 254;
 
-  private final UploadedList list;
+  private final UploadedSpreadsheetRows list;
   private final ListImportReport report;
   private final String usualLanguage;
   private final Venue venue;
@@ -97,7 +97,10 @@ final class GuestListReader {
   private @Nullable GuestParty above;
 
   GuestListReader(
-      UploadedList list, EventMetadata metadata, String usualLanguage, ListImportReport report) {
+      UploadedSpreadsheetRows list,
+      EventMetadata metadata,
+      String usualLanguage,
+      ListImportReport report) {
     this.usualLanguage = usualLanguage;
     this.list = list;
     this.report = report;
@@ -159,14 +162,14 @@ final class GuestListReader {
     List<SheetRow> its = show.isEmpty() ? null : shows.get(show);
     if (its == null) {
       throw ListImportReport.whichOne(
-          ListQuestion.Code.SHOW, WHICH_SHOW, shows.keySet(), list.lines());
+          SeatListImportQuestion.Code.SHOW, WHICH_SHOW, shows.keySet(), list.lines());
     }
     report.note("Only the rows for " + ExampleCollector.cut(show) + " were read.");
     return its;
   }
 
   private void take(SheetRow row) {
-    String status = HeaderNormalizer.plain(list.cell(row, STATUS));
+    String status = ColumnHeaderNormalizer.plain(list.cell(row, STATUS));
     String name = list.name(row);
     boolean namesPlace =
         Stream.of(SECTION, ROW, SEAT).anyMatch(column -> !list.cell(row, column).isEmpty());
@@ -275,7 +278,7 @@ final class GuestListReader {
           named.isBlank()
               ? "This row has no seat. Enter a seat or a standing area."
               : "This matches no seat in the venue, or more than one. Enter section, row and seat"
-                    + " as in the seating chart, such as "
+                  + " as in the seating chart, such as "
                   + venue.drawn(0).label()
                   + ".";
       fault(

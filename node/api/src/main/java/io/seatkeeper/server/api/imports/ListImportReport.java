@@ -1,14 +1,14 @@
 package io.seatkeeper.server.api.imports;
 
 import io.seatkeeper.server.cells.ExampleCollector;
-import io.seatkeeper.server.cells.ListColumns;
+import io.seatkeeper.server.cells.SeatListColumnMapping;
 import io.seatkeeper.server.cells.SheetRow;
 import io.seatkeeper.server.charts.ImportError;
-import io.seatkeeper.server.charts.ListSampler;
+import io.seatkeeper.server.charts.SeatListSampler;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.Problem.DrawingFault;
 import io.seatkeeper.server.problem.ProblemCode;
-import io.seatkeeper.server.question.ListQuestion;
+import io.seatkeeper.server.question.SeatListImportQuestion;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -56,7 +56,10 @@ final class ListImportReport {
 
   /** The refusal of a list that cannot be read as a whole. */
   static RuntimeException refusal(
-      String place, ImportError.Code code, String message, @Nullable ListQuestion question) {
+      String place,
+      ImportError.Code code,
+      String message,
+      @Nullable SeatListImportQuestion question) {
     return Problem.of(
             code == ImportError.Code.TOO_LARGE
                 ? ProblemCode.BODY_TOO_LARGE
@@ -69,19 +72,22 @@ final class ListImportReport {
 
   /** The refusal of a list that has several things, of which a query parameter is to name one. */
   static RuntimeException whichOne(
-      ListQuestion.Code code, String option, Collection<String> names, List<SheetRow> lines) {
+      SeatListImportQuestion.Code code,
+      String option,
+      Collection<String> names,
+      List<SheetRow> lines) {
     List<String> offered = names.stream().limit(MAX_FAULTS * 5L).toList();
     return refusal(
         "",
         ImportError.Code.UNCLEAR,
         "Specify which %s to import, as in %s=%s. The list has %d."
             .formatted(option, option, ExampleCollector.cut(offered.getFirst()), names.size()),
-        new ListQuestion(
+        new SeatListImportQuestion(
             code,
             option,
             offered.getFirst(),
             List.of(),
-            offered.stream().map(name -> new ListQuestion.Choice(name, "")).toList(),
-            ListSampler.sample(lines, 0, ListColumns.chosen(List.of()))));
+            offered.stream().map(name -> new SeatListImportQuestion.Choice(name, "")).toList(),
+            SeatListSampler.sample(lines, 0, SeatListColumnMapping.chosen(List.of()))));
   }
 }

@@ -6,7 +6,7 @@ import io.seatkeeper.server.api.context.ApiFeature;
 import io.seatkeeper.server.api.mails.MailsFeature;
 import io.seatkeeper.server.api.orders.OrdersFeature;
 import io.seatkeeper.server.api.salesrules.SalesRulesFeature;
-import io.seatkeeper.server.api.shows.ShowsFeature;
+import io.seatkeeper.server.api.shows.EventDetailsFeature;
 
 /** Imports of guest lists and members' codes. */
 public final class ListImportsFeature extends ApiFeature {
@@ -14,12 +14,12 @@ public final class ListImportsFeature extends ApiFeature {
       ApiContext context,
       SalesRulesFeature terms,
       ChartsFeature houses,
-      ShowsFeature shows,
+      EventDetailsFeature shows,
       OrdersFeature orders,
       MailsFeature mails) {
     addRoutes(
-        new OwnCodeEndpoint(context, terms.codes, shows.book, orders.times, houses.imports)
+        new PromoCodeImportEndpoint(context, terms.codes, shows.book, orders.times, houses.imports)
             .route());
-    addRoutes(new GuestEndpoint(context, orders, mails.desk, houses.imports).route());
+    addRoutes(new GuestListImportEndpoint(context, orders, mails.desk, houses.imports).route());
   }
 }

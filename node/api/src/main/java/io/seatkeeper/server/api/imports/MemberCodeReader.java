@@ -1,14 +1,14 @@
 package io.seatkeeper.server.api.imports;
 
-import static io.seatkeeper.server.api.imports.ListColumnKind.CODE;
-import static io.seatkeeper.server.api.imports.ListColumnKind.COUNT;
-import static io.seatkeeper.server.api.imports.ListColumnKind.FIRST_NAME;
-import static io.seatkeeper.server.api.imports.ListColumnKind.FROM;
-import static io.seatkeeper.server.api.imports.ListColumnKind.LAST_NAME;
-import static io.seatkeeper.server.api.imports.ListColumnKind.MEMBER;
-import static io.seatkeeper.server.api.imports.ListColumnKind.NAME;
-import static io.seatkeeper.server.api.imports.ListColumnKind.UNTIL;
-import static io.seatkeeper.server.api.imports.ListColumnKind.USES;
+import static io.seatkeeper.server.api.imports.ImportColumnKind.CODE;
+import static io.seatkeeper.server.api.imports.ImportColumnKind.COUNT;
+import static io.seatkeeper.server.api.imports.ImportColumnKind.FIRST_NAME;
+import static io.seatkeeper.server.api.imports.ImportColumnKind.FROM;
+import static io.seatkeeper.server.api.imports.ImportColumnKind.LAST_NAME;
+import static io.seatkeeper.server.api.imports.ImportColumnKind.MEMBER;
+import static io.seatkeeper.server.api.imports.ImportColumnKind.NAME;
+import static io.seatkeeper.server.api.imports.ImportColumnKind.UNTIL;
+import static io.seatkeeper.server.api.imports.ImportColumnKind.USES;
 
 import io.seatkeeper.core.engine.Limits;
 import io.seatkeeper.replication.time.TimeSource;
@@ -17,14 +17,14 @@ import io.seatkeeper.server.api.salesrules.ImportedCodes;
 import io.seatkeeper.server.api.salesrules.ImportedCodes.OwnCode;
 import io.seatkeeper.server.api.salesrules.ImportedCodes.OwnLimit;
 import io.seatkeeper.server.api.salesrules.SaleRequests;
+import io.seatkeeper.server.cells.ColumnHeaderNormalizer;
 import io.seatkeeper.server.cells.CorruptedCellDetector;
 import io.seatkeeper.server.cells.ExampleCollector;
-import io.seatkeeper.server.cells.HeaderNormalizer;
 import io.seatkeeper.server.cells.ListDateParser;
 import io.seatkeeper.server.cells.SeatRangeCell;
 import io.seatkeeper.server.cells.SheetRow;
 import io.seatkeeper.server.charts.ImportError;
-import io.seatkeeper.server.ticketing.personaldata.CodeHolderStore;
+import io.seatkeeper.server.ticketing.personaldata.PromoCodeHolderStore;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.HashMap;
@@ -43,8 +43,8 @@ import org.jspecify.annotations.Nullable;
 final class MemberCodeReader {
   static final int MAX_CODES = 50_000;
 
-  static final UploadedList.Form FORM =
-      new UploadedList.Form(
+  static final UploadedSpreadsheetRows.Form FORM =
+      new UploadedSpreadsheetRows.Form(
           List.of(CODE, MEMBER, USES, COUNT, FROM, UNTIL, FIRST_NAME, LAST_NAME, NAME),
           List.of(CODE, MEMBER));
 
@@ -55,7 +55,7 @@ final class MemberCodeReader {
       Set.of("unlimited", "any", "unbegrenzt", "illimite", "ilimitado", "illimitato");
 
   private final TimeSource time;
-  private final UploadedList list;
+  private final UploadedSpreadsheetRows list;
   private final ListImportReport report;
   private final ZoneId zone;
   private final Map<String, String> used;
@@ -80,7 +80,7 @@ final class MemberCodeReader {
    * @param used how orders spell codes: their uses count on only under that name
    */
   MemberCodeReader(
-      UploadedList list,
+      UploadedSpreadsheetRows list,
       ZoneId zone,
       Map<String, String> used,
       ListImportReport report,
@@ -177,7 +177,7 @@ final class MemberCodeReader {
     }
     if (SHORTENED.matcher(code).matches()) {
       return "The spreadsheet has shortened this number. Format the column as text and enter it"
-                 + " again.";
+          + " again.";
     }
     if (code.length() > SaleRequests.CODE
         || EventPromoCodes.plain(code).length() < SaleRequests.LEAST_CODE) {
@@ -201,12 +201,12 @@ final class MemberCodeReader {
           null);
     }
     String name = list.name(row);
-    if (name.length() > CodeHolderStore.LONGEST_NAME) {
+    if (name.length() > PromoCodeHolderStore.LONGEST_NAME) {
       report.fault(
           row.number(),
           name,
           ImportError.Code.BAD_VALUE,
-          "A name can have at most " + CodeHolderStore.LONGEST_NAME + " characters.");
+          "A name can have at most " + PromoCodeHolderStore.LONGEST_NAME + " characters.");
     } else if (before == null && !name.isEmpty()) {
       names.put(code, name);
     } else if (own.equals(before)) {
@@ -219,7 +219,7 @@ final class MemberCodeReader {
           (before.code().equals(code)
                   ? "Line %d also has %s, with different uses or dates. Keep only one of them."
                   : "Line %d has %s, which is the same when case, spaces and hyphens are ignored."
-                        + " Add a letter or zeros to one of them.")
+                      + " Add a letter or zeros to one of them.")
               .formatted(firstLines.get(plain), before.code()));
     }
   }
@@ -227,7 +227,7 @@ final class MemberCodeReader {
   private OwnLimit limit(SheetRow row) {
     boolean isEndless =
         !SeatRangeCell.isNumber(list.cell(row, USES))
-            && ANY_NUMBER.contains(HeaderNormalizer.plain(list.cell(row, USES)));
+            && ANY_NUMBER.contains(ColumnHeaderNormalizer.plain(list.cell(row, USES)));
     Instant from = time(row, FROM);
     Instant until = time(row, UNTIL);
     if (from != null && until != null && !until.isAfter(from)) {
@@ -246,7 +246,7 @@ final class MemberCodeReader {
         until == null ? null : until.toString());
   }
 
-  private @Nullable Instant time(SheetRow row, ListColumnKind column) {
+  private @Nullable Instant time(SheetRow row, ImportColumnKind column) {
     String cell = list.cell(row, column);
     try {
       return cell.isEmpty() ? null : parser.read(cell, zone, column == UNTIL);

@@ -10,8 +10,8 @@ import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.shows.EventCancellationStore;
-import io.seatkeeper.server.api.shows.ShowRequests.Show;
-import io.seatkeeper.server.api.shows.ShowStore;
+import io.seatkeeper.server.api.shows.EventDetailsBodies.Show;
+import io.seatkeeper.server.api.shows.EventDetailsStore;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
@@ -31,7 +31,7 @@ public final class EventReminders {
 
   private final TimeSource time;
   private final EventDirectory events;
-  private final ShowStore shows;
+  private final EventDetailsStore shows;
   private final EventCancellationStore calledOff;
   private final PersonalDataStore people;
   private final NotificationService service;
@@ -42,7 +42,7 @@ public final class EventReminders {
    */
   public EventReminders(
       EventDirectory events,
-      ShowStore shows,
+      EventDetailsStore shows,
       EventCancellationStore calledOff,
       PersonalDataStore people,
       NotificationService service,

@@ -7,7 +7,7 @@ import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.orders.OrderEndpoints;
 import io.seatkeeper.server.api.orders.OrderService;
 import io.seatkeeper.server.api.orders.OrderService.Found;
-import io.seatkeeper.server.api.shows.ShowStore;
+import io.seatkeeper.server.api.shows.EventDetailsStore;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
@@ -34,12 +34,15 @@ public final class MailEndpoints {
   private static final JsonBody<Reminder> HOURS = JsonBody.of(Reminder.class);
 
   private final OrderService orders;
-  private final ShowStore shows;
+  private final EventDetailsStore shows;
   private final NotificationService service;
   private final EventReminders reminders;
 
   public MailEndpoints(
-      OrderService orders, ShowStore shows, NotificationService service, EventReminders reminders) {
+      OrderService orders,
+      EventDetailsStore shows,
+      NotificationService service,
+      EventReminders reminders) {
     this.orders = orders;
     this.shows = shows;
     this.service = service;

@@ -6,7 +6,7 @@ import io.seatkeeper.server.api.context.DocumentStore;
 import io.seatkeeper.server.api.orders.OrderService;
 import io.seatkeeper.server.api.orders.OrdersFeature;
 import io.seatkeeper.server.api.payments.PaymentsFeature;
-import io.seatkeeper.server.api.shows.ShowsFeature;
+import io.seatkeeper.server.api.shows.EventDetailsFeature;
 import io.seatkeeper.server.api.texts.CustomTextsFeature;
 import io.seatkeeper.server.api.tickets.OrderEventDetails;
 import io.seatkeeper.server.api.tickets.TicketsFeature;
@@ -27,7 +27,7 @@ public final class MailsFeature extends ApiFeature {
    */
   public MailsFeature(
       ApiContext context,
-      ShowsFeature shows,
+      EventDetailsFeature shows,
       CustomTextsFeature texts,
       OrdersFeature feature,
       PaymentsFeature money,

@@ -3,7 +3,7 @@ package io.seatkeeper.server.api.mails;
 import io.seatkeeper.server.api.mails.OrderLinkRecovery.Lost;
 import io.seatkeeper.server.api.orders.OrderBodies.Order;
 import io.seatkeeper.server.api.orders.OrderService;
-import io.seatkeeper.server.api.shows.ShowStore;
+import io.seatkeeper.server.api.shows.EventDetailsStore;
 import io.seatkeeper.server.api.shows.ShowTimeParser;
 import io.seatkeeper.server.mail.EmailBody;
 import io.seatkeeper.server.mail.EmailMessage;
@@ -21,12 +21,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OrderLinksEmail {
   private final OrderLinkRecovery lost;
-  private final ShowStore shows;
+  private final EventDetailsStore shows;
   private final PageTexts texts;
   private final MailSettings settings;
 
   public OrderLinksEmail(
-      OrderLinkRecovery lost, ShowStore shows, PageTexts texts, MailSettings settings) {
+      OrderLinkRecovery lost, EventDetailsStore shows, PageTexts texts, MailSettings settings) {
     this.lost = lost;
     this.shows = shows;
     this.texts = texts;

@@ -2,7 +2,7 @@ package io.seatkeeper.server.api.orders;
 
 import io.avaje.jsonb.Json;
 import io.seatkeeper.core.engine.Limits;
-import io.seatkeeper.server.api.context.Requests;
+import io.seatkeeper.server.api.context.CommonRequests;
 import io.seatkeeper.server.api.orders.OrderBodies.Order;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
@@ -20,7 +20,7 @@ public final class BasketBodies {
   @ApiDoc
   public record NewBasket(
       @ApiDoc("The hold token that holds the places to order.")
-          @FieldLimits(least = 1, most = Requests.TOKEN)
+          @FieldLimits(least = 1, most = CommonRequests.TOKEN)
           String holdToken,
       @ApiDoc(
               "The tickets to order; defaults to everything that the token holds, with the first"
@@ -40,7 +40,8 @@ public final class BasketBodies {
   @ApiDoc
   public record BasketTicket(
       @ApiDoc("The event's key.") @FieldLimits(least = 1, most = 129) String event,
-      @ApiDoc("The object's label.") @FieldLimits(least = 1, most = Requests.LABEL) String label,
+      @ApiDoc("The object's label.") @FieldLimits(least = 1, most = CommonRequests.LABEL)
+          String label,
       @ApiDoc("For areas, the number of places; defaults to 1.") @FieldLimits(least = 1)
           @Nullable Integer quantity,
       @ApiDoc("The ticket type's key; defaults to the event's first type.")

@@ -7,8 +7,8 @@ import io.seatkeeper.replication.personaldata.PersonalDataRecord;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.orders.OrderService.Found;
-import io.seatkeeper.server.api.shows.ShowRequests.Show;
-import io.seatkeeper.server.api.shows.ShowStore;
+import io.seatkeeper.server.api.shows.EventDetailsBodies.Show;
+import io.seatkeeper.server.api.shows.EventDetailsStore;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.KeepingRule;
@@ -38,9 +38,9 @@ public final class BuyerRetentionPolicy {
 
   private final TimeSource time;
   private final PersonalDataStore people;
-  private final ShowStore shows;
+  private final EventDetailsStore shows;
 
-  public BuyerRetentionPolicy(PersonalDataStore people, ShowStore shows, TimeSource time) {
+  public BuyerRetentionPolicy(PersonalDataStore people, EventDetailsStore shows, TimeSource time) {
     this.time = time;
     this.people = people;
     this.shows = shows;

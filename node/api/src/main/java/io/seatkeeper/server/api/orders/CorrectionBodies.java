@@ -1,7 +1,7 @@
 package io.seatkeeper.server.api.orders;
 
 import io.avaje.jsonb.Json;
-import io.seatkeeper.server.api.context.Requests;
+import io.seatkeeper.server.api.context.CommonRequests;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.json.ResponseSchema;
@@ -57,7 +57,8 @@ public final class CorrectionBodies {
   @Json
   @ApiDoc
   public record ReturnedPlace(
-      @ApiDoc("The object's label.") @FieldLimits(least = 1, most = Requests.LABEL) String label,
+      @ApiDoc("The object's label.") @FieldLimits(least = 1, most = CommonRequests.LABEL)
+          String label,
       @ApiDoc("The event's key; defaults to the event in the path.")
           @FieldLimits(least = 1, most = 64)
           @Nullable String event,
@@ -71,7 +72,8 @@ public final class CorrectionBodies {
   @Json
   @ApiDoc
   public record TakenPlace(
-      @ApiDoc("The object's label.") @FieldLimits(least = 1, most = Requests.LABEL) String label,
+      @ApiDoc("The object's label.") @FieldLimits(least = 1, most = CommonRequests.LABEL)
+          String label,
       @ApiDoc("The key of an event in the same placement group; defaults to the event in the path.")
           @FieldLimits(least = 1, most = 64)
           @Nullable String event,

@@ -2,7 +2,7 @@ package io.seatkeeper.server.api.orders;
 
 import io.avaje.jsonb.Json;
 import io.seatkeeper.core.engine.Limits;
-import io.seatkeeper.server.api.context.Requests;
+import io.seatkeeper.server.api.context.CommonRequests;
 import io.seatkeeper.server.api.salesrules.SaleRequests;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
@@ -244,14 +244,14 @@ public final class OrderBodies {
   @ApiDoc
   public record NewOrder(
       @ApiDoc("The hold token that holds the places to order.")
-          @FieldLimits(least = 1, most = Requests.TOKEN)
+          @FieldLimits(least = 1, most = CommonRequests.TOKEN)
           String holdToken,
       @ApiDoc(
               "The tickets to order; defaults to everything that the token holds, with the first"
                   + " ticket type.")
           @FieldLimits(least = 1, most = 100)
           @Nullable List<Ticket> items,
-      @ApiDoc(Requests.PRESALE_CODE) @FieldLimits(least = 1, most = SaleRequests.CODE)
+      @ApiDoc(CommonRequests.PRESALE_CODE) @FieldLimits(least = 1, most = SaleRequests.CODE)
           @Nullable String presaleCode,
       @ApiDoc(
               "A promo code that unlocks ticket types or gives a discount. Matched after"
@@ -271,7 +271,8 @@ public final class OrderBodies {
   @Json
   @ApiDoc
   public record Ticket(
-      @ApiDoc("The object's label.") @FieldLimits(least = 1, most = Requests.LABEL) String label,
+      @ApiDoc("The object's label.") @FieldLimits(least = 1, most = CommonRequests.LABEL)
+          String label,
       @ApiDoc("For areas, the number of places; defaults to 1.") @FieldLimits(least = 1)
           @Nullable Integer quantity,
       @ApiDoc("The ticket type's key; defaults to the event's first type.")

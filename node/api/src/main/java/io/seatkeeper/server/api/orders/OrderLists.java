@@ -20,7 +20,7 @@ import io.seatkeeper.server.api.orders.OrderBodies.BuyerName;
 import io.seatkeeper.server.api.orders.OrderBodies.Order;
 import io.seatkeeper.server.api.orders.OrderBodies.OrderPage;
 import io.seatkeeper.server.api.salesrules.SaleBodies;
-import io.seatkeeper.server.api.shows.ShowStore;
+import io.seatkeeper.server.api.shows.EventDetailsStore;
 import io.seatkeeper.server.auth.OrderKeys;
 import io.seatkeeper.server.auth.Secret;
 import io.seatkeeper.server.exchange.ApiResponse;
@@ -61,10 +61,10 @@ public final class OrderLists {
   private final EventArchive archive;
   private final ShardRouter shards;
   private final PersonalDataStore people;
-  private final ShowStore shows;
+  private final EventDetailsStore shows;
   private final Semaphore downloads = new Semaphore(MAX_DOWNLOADS);
 
-  public OrderLists(OrderService orderService, ApiContext context, ShowStore shows) {
+  public OrderLists(OrderService orderService, ApiContext context, EventDetailsStore shows) {
     this.orderService = orderService;
     this.archive = context.archive();
     this.shards = context.shards();

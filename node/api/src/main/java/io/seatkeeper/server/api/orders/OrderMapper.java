@@ -23,7 +23,7 @@ import io.seatkeeper.server.api.orders.OrderBodies.Refund;
 import io.seatkeeper.server.api.salesrules.PriceBodies;
 import io.seatkeeper.server.auth.OrderKeys;
 import io.seatkeeper.server.auth.Secret;
-import io.seatkeeper.server.charts.RowNames;
+import io.seatkeeper.server.charts.SeatLabelRowSplitter;
 import io.seatkeeper.server.payment.OfflinePayment;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -52,11 +52,21 @@ public final class OrderMapper {
 
   /** What of an event names the places and tickets of its orders. */
   private record Facts(
-      String key, String name, Venue venue, RowNames rows, Prices prices, boolean deleted) {
+      String key,
+      String name,
+      Venue venue,
+      SeatLabelRowSplitter rows,
+      Prices prices,
+      boolean deleted) {
     static Facts of(EventView event, boolean deleted) {
       Venue venue = event.venue();
       return new Facts(
-          event.key(), event.name(), venue, new RowNames(venue), event.prices(), deleted);
+          event.key(),
+          event.name(),
+          venue,
+          new SeatLabelRowSplitter(venue),
+          event.prices(),
+          deleted);
     }
 
     String ticketTypeName(String key) {
@@ -78,7 +88,12 @@ public final class OrderMapper {
             .map(
                 now ->
                     new Facts(
-                        now.key, now.name, venue, new RowNames(venue), now.prices, now.deleted)));
+                        now.key,
+                        now.name,
+                        venue,
+                        new SeatLabelRowSplitter(venue),
+                        now.prices,
+                        now.deleted)));
     return other;
   }
 
@@ -224,9 +239,9 @@ public final class OrderMapper {
     return new Line(
         event.key,
         object.label(),
-        RowNames.label(object),
+        SeatLabelRowSplitter.label(object),
         object.kind().name().toLowerCase(Locale.ROOT),
-        RowNames.label(section),
+        SeatLabelRowSplitter.label(section),
         event.rows.rowOf(line.object()),
         line.quantity(),
         category.key(),

@@ -22,7 +22,7 @@ import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.orders.OrderService.Found;
 import io.seatkeeper.server.payment.OfflinePayment;
 import io.seatkeeper.server.payment.OrderName;
-import io.seatkeeper.server.payment.OrderSteps;
+import io.seatkeeper.server.payment.PaymentOrderAccess;
 import io.seatkeeper.server.payment.PaymentProcessor;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemException;
@@ -218,7 +218,7 @@ public final class OrderOperations {
     }
   }
 
-  private Reply take(Found order, @Nullable RequestKey key, OrderSteps.Step step)
+  private Reply take(Found order, @Nullable RequestKey key, PaymentOrderAccess.Step step)
       throws InterruptedException {
     String reference = order.order().reference();
     Reply reply =

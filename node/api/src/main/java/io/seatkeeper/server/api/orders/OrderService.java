@@ -25,7 +25,7 @@ import io.seatkeeper.server.auth.CurrentApiKey;
 import io.seatkeeper.server.auth.OrderKeys;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.payment.OrderName;
-import io.seatkeeper.server.payment.OrderSteps;
+import io.seatkeeper.server.payment.PaymentOrderAccess;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds orders by event and reference, and sends their commands to the shard that has the event.
  */
-public final class OrderService implements OrderSteps {
+public final class OrderService implements PaymentOrderAccess {
   /** How long an order that is not known here may take to come. */
   private static final Duration CATCH_UP = Duration.ofSeconds(2);
 

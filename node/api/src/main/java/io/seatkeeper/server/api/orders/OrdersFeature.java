@@ -4,7 +4,7 @@ import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.ApiFeature;
 import io.seatkeeper.server.api.context.DocumentStore;
 import io.seatkeeper.server.api.salesrules.SalesRulesFeature;
-import io.seatkeeper.server.api.shows.ShowsFeature;
+import io.seatkeeper.server.api.shows.EventDetailsFeature;
 import io.seatkeeper.server.payment.PaymentProcessor;
 import io.seatkeeper.server.payment.ProviderPollTrigger;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.AskedOfBuyers;
@@ -17,7 +17,7 @@ public final class OrdersFeature extends ApiFeature {
   public final BuyerRetentionPolicy times;
   public final DocumentStore<AskedOfBuyers> asked;
 
-  public OrdersFeature(ApiContext context, SalesRulesFeature terms, ShowsFeature shows) {
+  public OrdersFeature(ApiContext context, SalesRulesFeature terms, EventDetailsFeature shows) {
     orders =
         new OrderService(
             context.shards(), context.events(), context.archive(), context.dispatcher());

@@ -4,7 +4,7 @@ import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
 
 import io.seatkeeper.core.outcome.OrderState;
-import io.seatkeeper.core.state.MoneyView;
+import io.seatkeeper.core.state.EventRevenueView;
 import io.seatkeeper.core.state.OrderLine;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.time.TimeSource;
@@ -107,7 +107,7 @@ public final class EventCancellationEndpoints {
      * where its buyer had moved to another date before.
      */
     private boolean isReturned(OrderView order) {
-      MoneyView money = MoneyView.NONE.plus(order, event);
+      EventRevenueView money = EventRevenueView.NONE.plus(order, event);
       long gaveBack = 0;
       for (OrderLine line : order.corrections().returned()) {
         gaveBack += line.event() == event ? line.amount() : 0;

@@ -2,7 +2,7 @@ package io.seatkeeper.server.api.payments;
 
 import io.avaje.jsonb.Json;
 import io.seatkeeper.server.api.receipts.SellerRequests.Seller;
-import io.seatkeeper.server.api.shows.ShowRequests;
+import io.seatkeeper.server.api.shows.EventDetailsBodies;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.json.ResponseSchema;
@@ -45,7 +45,7 @@ public final class PaymentMethodRequests {
       @ApiDoc("The bank's BIC, if buyers need it.") @FieldLimits(most = 11) @Nullable String bic,
       @ApiDoc("Details of an account without an IBAN, as multi-line text.") @FieldLimits(most = 400)
           @Nullable String account,
-      @ApiDoc("Additional payment instructions.") @FieldLimits(most = ShowRequests.NOTES)
+      @ApiDoc("Additional payment instructions.") @FieldLimits(most = EventDetailsBodies.NOTES)
           @Nullable String text) {}
 
   /** Payment at the counter. */
@@ -58,7 +58,7 @@ public final class PaymentMethodRequests {
       @ApiDoc("Unpaid reservations are released after this many days.")
           @FieldLimits(least = 1, most = MAX_DAYS)
           @Nullable Integer days,
-      @ApiDoc("Where and when buyers can pay.") @FieldLimits(most = ShowRequests.NOTES)
+      @ApiDoc("Where and when buyers can pay.") @FieldLimits(most = EventDetailsBodies.NOTES)
           @Nullable String text) {}
 
   /**

@@ -11,9 +11,9 @@ import io.seatkeeper.server.api.payments.PaymentMethodRequests.Instructions;
 import io.seatkeeper.server.api.payments.PaymentMethodRequests.OfferedWay;
 import io.seatkeeper.server.api.payments.PaymentMethodRequests.Ways;
 import io.seatkeeper.server.api.salesrules.PriceBodies;
-import io.seatkeeper.server.api.shows.ShowStore;
+import io.seatkeeper.server.api.shows.EventDetailsStore;
 import io.seatkeeper.server.api.shows.ShowTimeParser;
-import io.seatkeeper.server.auth.PageKey;
+import io.seatkeeper.server.auth.PagePublicApiKey;
 import io.seatkeeper.server.payment.OfflinePayment;
 import io.seatkeeper.server.payment.OfflinePayment.Way;
 import io.seatkeeper.server.payment.PageSalePolicy;
@@ -34,10 +34,11 @@ public final class PaymentMethods {
   private static final LocalTime LAST_MINUTE = LocalTime.of(23, 59);
 
   private final DocumentStore<Ways> folder;
-  private final ShowStore shows;
+  private final EventDetailsStore shows;
   private final PageSalePolicy policy;
 
-  public PaymentMethods(DocumentStore<Ways> folder, ShowStore shows, PageSalePolicy policy) {
+  public PaymentMethods(
+      DocumentStore<Ways> folder, EventDetailsStore shows, PageSalePolicy policy) {
     this.folder = folder;
     this.shows = shows;
     this.policy = policy;
@@ -58,7 +59,7 @@ public final class PaymentMethods {
     }
     return metadata.shard().read(ShardView::workspaces).stream()
         .filter(workspace -> workspace.workspace().equals(metadata.workspace()))
-        .map(workspace -> PageKey.of(workspace.mode(), workspace.tokenSecret().toArray()))
+        .map(workspace -> PagePublicApiKey.of(workspace.mode(), workspace.tokenSecret().toArray()))
         .findFirst()
         .orElse("");
   }

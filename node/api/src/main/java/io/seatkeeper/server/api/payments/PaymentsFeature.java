@@ -6,7 +6,7 @@ import io.seatkeeper.server.api.orders.OrderService;
 import io.seatkeeper.server.api.orders.OrdersFeature;
 import io.seatkeeper.server.api.payments.PaymentMethodRequests.Ways;
 import io.seatkeeper.server.api.receipts.ReceiptsFeature;
-import io.seatkeeper.server.api.shows.ShowsFeature;
+import io.seatkeeper.server.api.shows.EventDetailsFeature;
 import io.seatkeeper.server.payment.PaymentProcessor;
 import io.seatkeeper.server.payment.PaymentReconciler;
 import io.seatkeeper.server.payment.PaymentSettings;
@@ -20,7 +20,10 @@ public final class PaymentsFeature extends ApiFeature {
   public final TillStore tills;
 
   public PaymentsFeature(
-      ApiContext context, ShowsFeature shows, OrdersFeature feature, ReceiptsFeature receipts) {
+      ApiContext context,
+      EventDetailsFeature shows,
+      OrdersFeature feature,
+      ReceiptsFeature receipts) {
     OrderService orders = feature.orders;
     PaymentProcessor payments = feature.payments;
     PaymentSettings money = context.payments();
@@ -43,7 +46,7 @@ public final class PaymentsFeature extends ApiFeature {
             context.dispatcher(),
             context.time());
     addRoutes(disputes.route());
-    addRoutes(new WebhookEndpoint(money.providers()).route());
+    addRoutes(new PaymentWebhookEndpoint(money.providers()).route());
     addRoutes(
         new PaymentMethodEndpoints(
                 orders,

@@ -1,7 +1,7 @@
 package io.seatkeeper.server.api.payments;
 
 import io.avaje.jsonb.Json;
-import io.seatkeeper.server.api.context.Requests;
+import io.seatkeeper.server.api.context.CommonRequests;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.json.ResponseSchema;
@@ -27,7 +27,8 @@ public final class TillRequests {
   @Json
   @ApiDoc
   public record TillPayment(
-      @ApiDoc("The key of one of the order's events.") @FieldLimits(least = 1, most = Requests.KEY)
+      @ApiDoc("The key of one of the order's events.")
+          @FieldLimits(least = 1, most = CommonRequests.KEY)
           String event,
       @ApiDoc("The order's reference.") @FieldLimits(least = 1, most = 20) String order,
       @ApiDoc("How it was paid: in cash, or with the till's own card terminal.")
@@ -38,7 +39,8 @@ public final class TillRequests {
   @Json
   @ApiDoc("Refunds the full amount due.")
   public record TillRefund(
-      @ApiDoc("The key of one of the order's events.") @FieldLimits(least = 1, most = Requests.KEY)
+      @ApiDoc("The key of one of the order's events.")
+          @FieldLimits(least = 1, most = CommonRequests.KEY)
           String event,
       @ApiDoc("The order's reference.") @FieldLimits(least = 1, most = 20) String order,
       @ApiDoc("How it was refunded: in cash, or with the till's own card terminal.")

@@ -1,7 +1,7 @@
 package io.seatkeeper.server.api.payments;
 
 import io.seatkeeper.core.outcome.OrderState;
-import io.seatkeeper.core.state.OrderCorrections.FurtherPayment;
+import io.seatkeeper.core.state.OrderCorrectionHistory.FurtherPayment;
 import io.seatkeeper.core.state.OrderLedger.Refund;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Shard;

@@ -4,7 +4,7 @@ import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.ApiFeature;
 import io.seatkeeper.server.api.salesrules.SalesRulesFeature;
 import io.seatkeeper.server.payment.Providers;
-import io.seatkeeper.server.ticketing.personaldata.CodeHolderStore;
+import io.seatkeeper.server.ticketing.personaldata.PromoCodeHolderStore;
 
 /** The routes for prices and promo codes. */
 public final class PricesFeature extends ApiFeature {
@@ -24,7 +24,7 @@ public final class PricesFeature extends ApiFeature {
                 context.events(),
                 terms.codes,
                 providers,
-                new CodeHolderStore(context.personalData()))
+                new PromoCodeHolderStore(context.personalData()))
             .routes());
   }
 }

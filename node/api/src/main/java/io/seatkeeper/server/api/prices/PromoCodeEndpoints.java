@@ -2,7 +2,7 @@ package io.seatkeeper.server.api.prices;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 
-import io.seatkeeper.core.state.CodeUse;
+import io.seatkeeper.core.state.PromoCodeUsage;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.context.EventDirectory;
@@ -32,7 +32,7 @@ import io.seatkeeper.server.payment.Providers;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.text.NormalizedText;
-import io.seatkeeper.server.ticketing.personaldata.CodeHolderStore;
+import io.seatkeeper.server.ticketing.personaldata.PromoCodeHolderStore;
 import java.security.SecureRandom;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -69,7 +69,7 @@ public final class PromoCodeEndpoints {
       EventDirectory events,
       PromoCodeStore store,
       Providers providers,
-      CodeHolderStore codeHolderStore) {
+      PromoCodeHolderStore codeHolderStore) {
     this.table = new PromoCodeExport(store, codeHolderStore);
     this.events = events;
     this.store = store;
@@ -288,9 +288,9 @@ public final class PromoCodeEndpoints {
   private ApiResponse shown(Exchange exchange, EventMetadata metadata) {
     EventPromoCodes kept = store.of(metadata);
     PromoCodeExport.Seen seen = PromoCodeExport.find(metadata);
-    Map<String, CodeUse> ofCodes = new HashMap<>();
-    Map<String, List<CodeUse>> ofLists = new HashMap<>();
-    for (CodeUse use : seen.used()) {
+    Map<String, PromoCodeUsage> ofCodes = new HashMap<>();
+    Map<String, List<PromoCodeUsage>> ofLists = new HashMap<>();
+    for (PromoCodeUsage use : seen.used()) {
       KeptList list = kept.listOf(SignedPromoCodes.number(EventPromoCodes.plain(use.code())));
       list = list == null ? store.ownListOf(metadata, use.code()) : list;
       ofCodes.put(use.code(), use);
@@ -307,7 +307,8 @@ public final class PromoCodeEndpoints {
                     code ->
                         document(
                             code,
-                            ofCodes.getOrDefault(code.code(), new CodeUse(code.code(), 0, 0)),
+                            ofCodes.getOrDefault(
+                                code.code(), new PromoCodeUsage(code.code(), 0, 0)),
                             PromoCodeExport.url(exchange, metadata, code.code())))
                 .toList(),
             kept.lists().stream()
@@ -317,11 +318,11 @@ public final class PromoCodeEndpoints {
             PriceBodies.digits(seen.prices().currency())));
   }
 
-  private static Code document(KeptCode code, CodeUse use, String url) {
+  private static Code document(KeptCode code, PromoCodeUsage use, String url) {
     return new Code(code.code(), code.terms(), code.ended(), use.orders(), use.saved(), url);
   }
 
-  private CodeList document(EventMetadata metadata, KeptList list, List<CodeUse> uses) {
+  private CodeList document(EventMetadata metadata, KeptList list, List<PromoCodeUsage> uses) {
     return new CodeList(
         list.list(),
         list.name(),
@@ -330,7 +331,7 @@ public final class PromoCodeEndpoints {
         list.terms(),
         list.ended(),
         uses.size(),
-        uses.stream().mapToInt(CodeUse::orders).sum(),
-        uses.stream().mapToLong(CodeUse::saved).sum());
+        uses.stream().mapToInt(PromoCodeUsage::orders).sum(),
+        uses.stream().mapToLong(PromoCodeUsage::saved).sum());
   }
 }

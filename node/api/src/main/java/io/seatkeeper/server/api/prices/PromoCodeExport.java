@@ -1,8 +1,8 @@
 package io.seatkeeper.server.api.prices;
 
 import io.seatkeeper.core.command.Prices;
-import io.seatkeeper.core.state.CodeUse;
 import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.PromoCodeUsage;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.export.TableExport;
 import io.seatkeeper.server.api.salesrules.EventPromoCodes;
@@ -16,7 +16,7 @@ import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
-import io.seatkeeper.server.ticketing.personaldata.CodeHolderStore;
+import io.seatkeeper.server.ticketing.personaldata.PromoCodeHolderStore;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -30,15 +30,15 @@ import java.util.stream.Stream;
 /** Exports all promo codes of a list, each with a link to the event's page that applies it. */
 public final class PromoCodeExport {
   private final PromoCodeStore store;
-  private final CodeHolderStore codeHolderStore;
+  private final PromoCodeHolderStore codeHolderStore;
 
-  PromoCodeExport(PromoCodeStore store, CodeHolderStore codeHolderStore) {
+  PromoCodeExport(PromoCodeStore store, PromoCodeHolderStore codeHolderStore) {
     this.store = store;
     this.codeHolderStore = codeHolderStore;
   }
 
   /** What an event knows of its codes. */
-  record Seen(Prices prices, List<CodeUse> used) {}
+  record Seen(Prices prices, List<PromoCodeUsage> used) {}
 
   static Seen find(EventMetadata metadata) {
     Seen found =
@@ -60,7 +60,9 @@ public final class PromoCodeExport {
     return find(metadata).used().stream()
         .collect(
             Collectors.toMap(
-                use -> EventPromoCodes.plain(use.code()), CodeUse::code, (first, _) -> first));
+                use -> EventPromoCodes.plain(use.code()),
+                PromoCodeUsage::code,
+                (first, _) -> first));
   }
 
   /** The list that a request names. */
@@ -79,11 +81,11 @@ public final class PromoCodeExport {
     KeptList list = list(store.of(metadata), exchange);
     Seen seen = find(metadata);
     int digits = PriceBodies.digits(seen.prices().currency());
-    Map<String, CodeUse> uses = new HashMap<>();
+    Map<String, PromoCodeUsage> uses = new HashMap<>();
     seen.used().forEach(use -> uses.put(use.code(), use));
     Consumer<String> line =
         code -> {
-          CodeUse use = uses.getOrDefault(code, new CodeUse(code, 0, 0));
+          PromoCodeUsage use = uses.getOrDefault(code, new PromoCodeUsage(code, 0, 0));
           table
               .cell(code)
               .cell(url(exchange, metadata, code))

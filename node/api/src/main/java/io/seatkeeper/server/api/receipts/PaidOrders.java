@@ -61,7 +61,7 @@ public final class PaidOrders {
   public record Account(
       OrderView order,
       List<ReceiptAmounts> changes,
-      IntFunction<ShowFacts> shows,
+      IntFunction<ReceiptEventDetails> shows,
       Function<OrderLine, Line> lines) {}
 
   /**
@@ -91,7 +91,7 @@ public final class PaidOrders {
             .collect(Collectors.partitioningBy(OrderView::isFree));
     ReceiptBuilder builder = service.maker(workspace, source.home());
     OrderMapper mapper = new OrderMapper(archive, source.home());
-    IntFunction<ShowFacts> shows = builder::facts;
+    IntFunction<ReceiptEventDetails> shows = builder::facts;
     byPrice.forEach(
         (isFree, orders) -> {
           Map<String, List<OrderRevision>> turns = (isFree ? free : service.trail()).of(orders);

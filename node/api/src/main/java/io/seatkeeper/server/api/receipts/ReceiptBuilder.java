@@ -10,7 +10,6 @@ import io.seatkeeper.server.api.receipts.ReceiptWordingArchive.Named;
 import io.seatkeeper.server.ticketing.receipt.OrderChargeReplay;
 import io.seatkeeper.server.ticketing.receipt.OrderRevision;
 import io.seatkeeper.server.ticketing.receipt.OrderRevisions;
-import io.seatkeeper.server.ticketing.receipt.PricePart;
 import io.seatkeeper.server.ticketing.receipt.ReceiptAmounts;
 import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.Receipt;
 import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.ReceiptLine;
@@ -19,6 +18,7 @@ import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.ReceiptTax;
 import io.seatkeeper.server.ticketing.receipt.TaxHistory;
 import io.seatkeeper.server.ticketing.receipt.TaxRates;
 import io.seatkeeper.server.ticketing.receipt.TaxRequests.Taxes;
+import io.seatkeeper.server.ticketing.receipt.TaxedPriceComponent;
 import io.seatkeeper.server.ticketing.receipt.WordingHistory;
 import io.seatkeeper.server.ticketing.receipt.WordingHistory.EventWording;
 import io.seatkeeper.server.ticketing.receipt.WordingHistory.WordingVersion;
@@ -106,9 +106,9 @@ final class ReceiptBuilder {
   }
 
   /** The event's current key, name, start and time zone. */
-  ShowFacts facts(int number) {
+  ReceiptEventDetails facts(int number) {
     Event event = event(number);
-    return new ShowFacts(
+    return new ReceiptEventDetails(
         event.key(), event.now.name(), event.now.startsAt(), ZoneId.of(event.now.timeZone()));
   }
 
@@ -147,7 +147,7 @@ final class ReceiptBuilder {
         OrderChargeReplay.statements(order, turns, rates(order, turns), isIncluded(told))) {
       long issued = receiptAmounts.wallMillis();
       List<ReceiptLine> lines = new ArrayList<>();
-      for (PricePart charge : receiptAmounts.charges()) {
+      for (TaxedPriceComponent charge : receiptAmounts.charges()) {
         if (charge.line() != null && charge.quantity() > 0) {
           soldAt.put(charge.line(), issued);
         }
@@ -180,7 +180,8 @@ final class ReceiptBuilder {
     return told == null || told.included();
   }
 
-  private ReceiptLine line(PricePart charge, @Nullable Taxes told, long wordedWallMillis) {
+  private ReceiptLine line(
+      TaxedPriceComponent charge, @Nullable Taxes told, long wordedWallMillis) {
     long price = isIncluded(told) ? charge.each() : charge.rate().net(charge.each());
     String kind = charge.kind().name().toLowerCase(Locale.ROOT);
     String percent = told == null ? null : charge.rate().percent();

@@ -72,7 +72,7 @@ public final class ReceiptService {
     List<Receipt> receipts = builder.receipts(order, turns);
     boolean awaited = order.state() == OrderState.OPEN || order.state() == OrderState.CONFIRMED;
     boolean unpaid = awaited && !order.isFree();
-    ShowFacts event = builder.facts(order.event());
+    ReceiptEventDetails event = builder.facts(order.event());
     Taxes told = builder.taxes(order, turns);
     String link =
         page(

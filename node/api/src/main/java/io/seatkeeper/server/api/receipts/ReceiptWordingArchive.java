@@ -22,8 +22,8 @@ import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.receipts.SellerRequests.Seller;
 import io.seatkeeper.server.api.salesrules.SaleBodies;
 import io.seatkeeper.server.api.salesrules.SaleScheduleBuilder;
-import io.seatkeeper.server.api.shows.ShowRequests.Show;
-import io.seatkeeper.server.api.shows.ShowStore;
+import io.seatkeeper.server.api.shows.EventDetailsBodies.Show;
+import io.seatkeeper.server.api.shows.EventDetailsStore;
 import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.ReceiptSeller;
 import io.seatkeeper.server.ticketing.receipt.WordingHistory;
 import io.seatkeeper.server.ticketing.receipt.WordingHistory.EventWording;
@@ -44,13 +44,13 @@ final class ReceiptWordingArchive implements CommandDispatcher.BeforeCommand {
   private static final Duration CATCH_UP = Duration.ofSeconds(5);
 
   private final ApiContext context;
-  private final ShowStore shows;
+  private final EventDetailsStore shows;
   private final SellerEndpoints sellers;
 
   /** By the number of the event, which outlives its key. */
   private final DocumentStore<WordingHistory> histories;
 
-  ReceiptWordingArchive(ApiContext context, ShowStore shows, SellerEndpoints sellers) {
+  ReceiptWordingArchive(ApiContext context, EventDetailsStore shows, SellerEndpoints sellers) {
     this.context = context;
     this.shows = shows;
     this.sellers = sellers;
@@ -66,8 +66,8 @@ final class ReceiptWordingArchive implements CommandDispatcher.BeforeCommand {
       case ChangeChart chart -> freeze(shard, chart.event(), command);
       case DeleteEvent delete -> freeze(shard, delete.event(), command);
       case BringEventBack back -> freeze(shard, back.event(), command);
-      case StorePaper paper when paper.name().startsWith(ShowStore.FOLDER) -> {
-        String key = paper.name().substring(ShowStore.FOLDER.length());
+      case StorePaper paper when paper.name().startsWith(EventDetailsStore.FOLDER) -> {
+        String key = paper.name().substring(EventDetailsStore.FOLDER.length());
         Shard home = context.shards().having(key);
         if (home == null) {
           yield null;

@@ -4,7 +4,7 @@ import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.ApiFeature;
 import io.seatkeeper.server.api.orders.OrdersFeature;
 import io.seatkeeper.server.api.receipts.SellerRequests.Seller;
-import io.seatkeeper.server.api.shows.ShowsFeature;
+import io.seatkeeper.server.api.shows.EventDetailsFeature;
 import io.seatkeeper.server.api.texts.CustomTextsFeature;
 import io.seatkeeper.server.ticketing.receipt.TaxHistory;
 
@@ -16,7 +16,10 @@ public final class ReceiptsFeature extends ApiFeature {
   public final PaidOrders paid;
 
   public ReceiptsFeature(
-      ApiContext context, ShowsFeature shows, CustomTextsFeature texts, OrdersFeature orders) {
+      ApiContext context,
+      EventDetailsFeature shows,
+      CustomTextsFeature texts,
+      OrdersFeature orders) {
     taxes =
         new TaxStore(
             context.documentStore("taxes/", TaxHistory.class, TaxHistory.NONE), context.time());

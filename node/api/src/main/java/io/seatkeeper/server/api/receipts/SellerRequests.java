@@ -1,7 +1,7 @@
 package io.seatkeeper.server.api.receipts;
 
 import io.avaje.jsonb.Json;
-import io.seatkeeper.server.api.shows.ShowRequests;
+import io.seatkeeper.server.api.shows.EventDetailsBodies;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
 import org.jspecify.annotations.Nullable;
@@ -14,16 +14,16 @@ public final class SellerRequests {
   @Json
   @ApiDoc("The seller's details, shown to buyers before they pay. All fields are optional.")
   public record Seller(
-      @ApiDoc("The company or person.") @FieldLimits(most = ShowRequests.LINE)
+      @ApiDoc("The company or person.") @FieldLimits(most = EventDetailsBodies.LINE)
           @Nullable String name,
       @ApiDoc("The URL of the terms of sale, with https://.")
-          @FieldLimits(most = ShowRequests.ADDRESS)
+          @FieldLimits(most = EventDetailsBodies.ADDRESS)
           @Nullable String terms,
       @ApiDoc("The URL of the privacy policy, with https://.")
-          @FieldLimits(most = ShowRequests.ADDRESS)
+          @FieldLimits(most = EventDetailsBodies.ADDRESS)
           @Nullable String privacy,
       @ApiDoc("The URL of the legal notice, with https://.")
-          @FieldLimits(most = ShowRequests.ADDRESS)
+          @FieldLimits(most = EventDetailsBodies.ADDRESS)
           @Nullable String imprint,
       @ApiDoc("Street, town and country, on separate lines. Printed on receipts.")
           @FieldLimits(most = 400)

@@ -14,7 +14,7 @@ import io.seatkeeper.replication.Reply;
 import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.RequestedObjects;
-import io.seatkeeper.server.api.salesrules.IdempotencyReserve;
+import io.seatkeeper.server.api.salesrules.IdempotencyCacheHeadroom;
 import io.seatkeeper.server.api.salesrules.SaleRequestSupport;
 import io.seatkeeper.server.api.seats.SeatRequests.BestAvailable;
 import io.seatkeeper.server.api.seats.SeatResponses.Held;
@@ -38,7 +38,7 @@ public final class HoldEndpoints {
       JsonBody.of(SeatRequests.HoldAcross.class);
 
   private final SaleRequestSupport sale;
-  private final IdempotencyReserve reserve = new IdempotencyReserve();
+  private final IdempotencyCacheHeadroom reserve = new IdempotencyCacheHeadroom();
 
   public HoldEndpoints(SaleRequestSupport sale) {
     this.sale = sale;

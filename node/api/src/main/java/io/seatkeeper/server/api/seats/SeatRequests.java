@@ -2,9 +2,9 @@ package io.seatkeeper.server.api.seats;
 
 import io.avaje.jsonb.Json;
 import io.seatkeeper.core.engine.Limits;
-import io.seatkeeper.server.api.context.Requests;
-import io.seatkeeper.server.api.context.Requests.EventObjects;
-import io.seatkeeper.server.api.context.Requests.ObjectRef;
+import io.seatkeeper.server.api.context.CommonRequests;
+import io.seatkeeper.server.api.context.CommonRequests.EventObjects;
+import io.seatkeeper.server.api.context.CommonRequests.ObjectRef;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
 import java.util.List;
@@ -25,16 +25,16 @@ public final class SeatRequests {
   @ApiDoc("Either objects or bestAvailable.")
   public record Hold(
       @ApiDoc("A hold token from POST /v1/hold-tokens.")
-          @FieldLimits(least = 1, most = Requests.TOKEN)
+          @FieldLimits(least = 1, most = CommonRequests.TOKEN)
           String holdToken,
-      @ApiDoc(Requests.OBJECTS) @FieldLimits(most = Limits.OBJECTS_PER_COMMAND, later = true)
+      @ApiDoc(CommonRequests.OBJECTS) @FieldLimits(most = Limits.OBJECTS_PER_COMMAND, later = true)
           @Nullable List<ObjectRef> objects,
       @Nullable BestAvailable bestAvailable,
       @ApiDoc(value = CHANNELS, each = "A channel's key.")
-          @FieldLimits(most = 32, each = Requests.CHANNEL)
+          @FieldLimits(most = 32, each = CommonRequests.CHANNEL)
           @Nullable List<String> channels,
       @ApiDoc(IGNORE_CHANNELS) @Nullable Boolean ignoreChannels,
-      @ApiDoc(Requests.PRESALE_CODE) @FieldLimits(least = 1, most = 64)
+      @ApiDoc(CommonRequests.PRESALE_CODE) @FieldLimits(least = 1, most = 64)
           @Nullable String presaleCode) {}
 
   /** A list of labels as somebody pasted it. */
@@ -54,7 +54,7 @@ public final class SeatRequests {
                   "Channels whose objects the buyer may take, in addition to objects without a"
                       + " channel.",
               each = "A channel's key.")
-          @FieldLimits(most = 32, each = Requests.CHANNEL)
+          @FieldLimits(most = 32, each = CommonRequests.CHANNEL)
           @Nullable List<String> channels,
       @ApiDoc("A presale code.") @FieldLimits(least = 1, most = 64) @Nullable String presaleCode) {}
 
@@ -85,29 +85,29 @@ public final class SeatRequests {
   @ApiDoc
   public record HoldAcross(
       @ApiDoc("A hold token from POST /v1/hold-tokens.")
-          @FieldLimits(least = 1, most = Requests.TOKEN)
+          @FieldLimits(least = 1, most = CommonRequests.TOKEN)
           String holdToken,
       @ApiDoc(SELECTIONS) @FieldLimits(most = 100) List<EventObjects> selections,
       @ApiDoc(value = CHANNELS, each = "A channel's key.")
-          @FieldLimits(most = 32, each = Requests.CHANNEL)
+          @FieldLimits(most = 32, each = CommonRequests.CHANNEL)
           @Nullable List<String> channels,
       @ApiDoc(IGNORE_CHANNELS) @Nullable Boolean ignoreChannels,
-      @ApiDoc(Requests.PRESALE_CODE) @FieldLimits(least = 1, most = 64)
+      @ApiDoc(CommonRequests.PRESALE_CODE) @FieldLimits(least = 1, most = 64)
           @Nullable String presaleCode) {}
 
   /** Objects of one event to sell. */
   @Json
   @ApiDoc
   public record Book(
-      @ApiDoc(Requests.OBJECTS) @FieldLimits(most = Limits.OBJECTS_PER_COMMAND, later = true)
+      @ApiDoc(CommonRequests.OBJECTS) @FieldLimits(most = Limits.OBJECTS_PER_COMMAND, later = true)
           List<ObjectRef> objects,
       @ApiDoc("Books objects held by this token. Without it, available objects are booked.")
-          @FieldLimits(least = 1, most = Requests.TOKEN)
+          @FieldLimits(least = 1, most = CommonRequests.TOKEN)
           @Nullable String holdToken,
       @ApiDoc(
               "The order's reference. Booking the same objects with it again never has any effect."
                   + " Defaults to a reference derived from the idempotency key.")
-          @FieldLimits(least = 1, most = Requests.ORDER)
+          @FieldLimits(least = 1, most = CommonRequests.ORDER)
           @Nullable String order,
       @ApiDoc(
               "The shop's pseudonym for the buyer, counted against purchase limits; no personal"
@@ -115,10 +115,10 @@ public final class SeatRequests {
           @FieldLimits(least = 1, most = 64)
           @Nullable String buyer,
       @ApiDoc(value = CHANNELS, each = "A channel's key.")
-          @FieldLimits(most = 32, each = Requests.CHANNEL)
+          @FieldLimits(most = 32, each = CommonRequests.CHANNEL)
           @Nullable List<String> channels,
       @ApiDoc(IGNORE_CHANNELS) @Nullable Boolean ignoreChannels,
-      @ApiDoc(Requests.PRESALE_CODE) @FieldLimits(least = 1, most = 64)
+      @ApiDoc(CommonRequests.PRESALE_CODE) @FieldLimits(least = 1, most = 64)
           @Nullable String presaleCode) {}
 
   /** Objects of several events to sell. */
@@ -127,12 +127,12 @@ public final class SeatRequests {
   public record BookAcross(
       @ApiDoc(SELECTIONS) @FieldLimits(most = 100) List<EventObjects> selections,
       @ApiDoc("Books objects held by this token. Without it, available objects are booked.")
-          @FieldLimits(least = 1, most = Requests.TOKEN)
+          @FieldLimits(least = 1, most = CommonRequests.TOKEN)
           @Nullable String holdToken,
       @ApiDoc(
               "The order's reference. Booking the same objects with it again never has any effect."
                   + " Defaults to a reference derived from the idempotency key.")
-          @FieldLimits(least = 1, most = Requests.ORDER)
+          @FieldLimits(least = 1, most = CommonRequests.ORDER)
           @Nullable String order,
       @ApiDoc(
               "The shop's pseudonym for the buyer, counted against purchase limits; no personal"
@@ -140,10 +140,10 @@ public final class SeatRequests {
           @FieldLimits(least = 1, most = 64)
           @Nullable String buyer,
       @ApiDoc(value = CHANNELS, each = "A channel's key.")
-          @FieldLimits(most = 32, each = Requests.CHANNEL)
+          @FieldLimits(most = 32, each = CommonRequests.CHANNEL)
           @Nullable List<String> channels,
       @ApiDoc(IGNORE_CHANNELS) @Nullable Boolean ignoreChannels,
-      @ApiDoc(Requests.PRESALE_CODE) @FieldLimits(least = 1, most = 64)
+      @ApiDoc(CommonRequests.PRESALE_CODE) @FieldLimits(least = 1, most = 64)
           @Nullable String presaleCode) {}
 
   /** Objects of one event to free. */
@@ -152,11 +152,13 @@ public final class SeatRequests {
       "Without a token or order, the object is released whoever has it (secret key only). Areas"
           + " require one of the two.")
   public record Release(
-      @ApiDoc(Requests.OBJECTS) @FieldLimits(most = Limits.OBJECTS_PER_COMMAND, later = true)
+      @ApiDoc(CommonRequests.OBJECTS) @FieldLimits(most = Limits.OBJECTS_PER_COMMAND, later = true)
           List<ObjectRef> objects,
-      @ApiDoc("Release only what this token holds.") @FieldLimits(least = 1, most = Requests.TOKEN)
+      @ApiDoc("Release only what this token holds.")
+          @FieldLimits(least = 1, most = CommonRequests.TOKEN)
           @Nullable String holdToken,
-      @ApiDoc("Release only what this order booked.") @FieldLimits(least = 1, most = Requests.ORDER)
+      @ApiDoc("Release only what this order booked.")
+          @FieldLimits(least = 1, most = CommonRequests.ORDER)
           @Nullable String order) {}
 
   /** Objects of several events to free. */
@@ -164,25 +166,27 @@ public final class SeatRequests {
   @ApiDoc
   public record ReleaseAcross(
       @ApiDoc(SELECTIONS) @FieldLimits(most = 100) List<EventObjects> selections,
-      @ApiDoc("Release only what this token holds.") @FieldLimits(least = 1, most = Requests.TOKEN)
+      @ApiDoc("Release only what this token holds.")
+          @FieldLimits(least = 1, most = CommonRequests.TOKEN)
           @Nullable String holdToken,
-      @ApiDoc("Release only what this order booked.") @FieldLimits(least = 1, most = Requests.ORDER)
+      @ApiDoc("Release only what this order booked.")
+          @FieldLimits(least = 1, most = CommonRequests.ORDER)
           @Nullable String order) {}
 
   /** A status for objects of one event. */
   @Json
   @ApiDoc
   public record ChangeStatus(
-      @ApiDoc(Requests.OBJECTS) @FieldLimits(most = Limits.OBJECTS_PER_COMMAND, later = true)
+      @ApiDoc(CommonRequests.OBJECTS) @FieldLimits(most = Limits.OBJECTS_PER_COMMAND, later = true)
           List<ObjectRef> objects,
       @ApiDoc("free or a custom status, [A-Za-z0-9_-]{1,32}; not held or booked.")
-          @FieldLimits(least = 1, most = Requests.STATUS)
+          @FieldLimits(least = 1, most = CommonRequests.STATUS)
           String status,
       @ApiDoc(value = "If not empty, rejects objects in any other status.", each = "A status.")
-          @FieldLimits(most = 64, each = Requests.STATUS)
+          @FieldLimits(most = 64, each = CommonRequests.STATUS)
           @Nullable List<String> allowedPrevious,
       @ApiDoc(value = "Rejects objects in any of these statuses.", each = "A status.")
-          @FieldLimits(most = 64, each = Requests.STATUS)
+          @FieldLimits(most = 64, each = CommonRequests.STATUS)
           @Nullable List<String> rejectedPrevious) {}
 
   /** A status for objects of several events. */
@@ -191,13 +195,13 @@ public final class SeatRequests {
   public record ChangeStatusAcross(
       @ApiDoc(SELECTIONS) @FieldLimits(most = 100) List<EventObjects> selections,
       @ApiDoc("free or a custom status, [A-Za-z0-9_-]{1,32}; not held or booked.")
-          @FieldLimits(least = 1, most = Requests.STATUS)
+          @FieldLimits(least = 1, most = CommonRequests.STATUS)
           String status,
       @ApiDoc(value = "If not empty, rejects objects in any other status.", each = "A status.")
-          @FieldLimits(most = 64, each = Requests.STATUS)
+          @FieldLimits(most = 64, each = CommonRequests.STATUS)
           @Nullable List<String> allowedPrevious,
       @ApiDoc(value = "Rejects objects in any of these statuses.", each = "A status.")
-          @FieldLimits(most = 64, each = Requests.STATUS)
+          @FieldLimits(most = 64, each = CommonRequests.STATUS)
           @Nullable List<String> rejectedPrevious) {}
 
   /** A hold token to make. */
@@ -240,7 +244,7 @@ public final class SeatRequests {
   @ApiDoc("Omitted fields are unchanged.")
   public record ObjectPatch(
       @ApiDoc("An object's label, such as Stalls-A-1.")
-          @FieldLimits(least = 1, most = Requests.LABEL)
+          @FieldLimits(least = 1, most = CommonRequests.LABEL)
           String label,
       @ApiDoc("Whether it may be held and booked.") @Nullable Boolean forSale,
       @ApiDoc("The reason for blocking it; empty to unblock.") @FieldLimits(most = 256)

@@ -20,11 +20,12 @@ public final class SeatsFeature extends ApiFeature {
                 context.shards(), context.dispatcher(), context.leases(), context.signedBuyers())
             .routes());
     addRoutes(
-        new ExtensionEndpoint(context.shards(), context.dispatcher(), context.leases()).routes());
-    addRoutes(new ObjectEndpoints(context.events()).routes());
-    addRoutes(new UpdateEndpoint(context.events(), context.dispatcher()).route());
-    addRoutes(new PlanEndpoint(context.events()).routes());
-    addRoutes(new KeptEndpoints(context.events(), terms.codeDesk, context.time()).routes());
-    addRoutes(new LabelEndpoint(context.events()).route());
+        new HoldExtensionEndpoint(context.shards(), context.dispatcher(), context.leases())
+            .routes());
+    addRoutes(new SeatDetailsEndpoints(context.events()).routes());
+    addRoutes(new ObjectPropertyUpdateEndpoint(context.events(), context.dispatcher()).route());
+    addRoutes(new SeatAllocationEndpoint(context.events()).routes());
+    addRoutes(new WithheldSeatEndpoints(context.events(), terms.codeDesk, context.time()).routes());
+    addRoutes(new SeatLabelLookupEndpoint(context.events()).route());
   }
 }

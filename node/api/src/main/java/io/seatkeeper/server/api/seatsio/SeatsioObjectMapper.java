@@ -8,7 +8,7 @@ import io.seatkeeper.core.chart.VenueObject;
 import io.seatkeeper.server.api.seatsio.SeatsioObjectState.Holder;
 import io.seatkeeper.server.auth.HoldToken;
 import io.seatkeeper.server.auth.HoldTokenSigner;
-import io.seatkeeper.server.charts.RowNames;
+import io.seatkeeper.server.charts.SeatLabelRowSplitter;
 import io.vertx.core.json.JsonObject;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,7 +26,7 @@ final class SeatsioObjectMapper {
   private static final long AGAIN_MILLIS = 0;
 
   private final Venue venue;
-  private final RowNames rows;
+  private final SeatLabelRowSplitter rows;
   private final HoldTokenSigner signer;
   private final @Nullable HoldToken asking;
 
@@ -35,7 +35,7 @@ final class SeatsioObjectMapper {
    */
   SeatsioObjectMapper(Venue venue, HoldTokenSigner signer, @Nullable HoldToken asking) {
     this.venue = venue;
-    this.rows = new RowNames(venue);
+    this.rows = new SeatLabelRowSplitter(venue);
     this.signer = signer;
     this.asking = asking;
   }
@@ -116,7 +116,7 @@ final class SeatsioObjectMapper {
 
   private JsonObject names(int object, Section section) {
     VenueObject drawn = venue.object(object);
-    String own = without(RowNames.label(drawn), RowNames.label(section));
+    String own = without(SeatLabelRowSplitter.label(drawn), SeatLabelRowSplitter.label(section));
     String ownId = without(drawn.label(), section.label());
     String row = rows.rowOf(object);
     JsonObject labels =
@@ -128,7 +128,7 @@ final class SeatsioObjectMapper {
       labels.put("parent", JsonObject.of("label", row, "type", "row"));
       ids.put("parent", ownId.substring(0, dash));
     }
-    SeatsioRequest.put(labels, "section", RowNames.label(section));
+    SeatsioRequest.put(labels, "section", SeatLabelRowSplitter.label(section));
     SeatsioRequest.put(ids, "section", section.label());
     return JsonObject.of("labels", labels, "ids", ids);
   }

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.settlements;
 
-import io.seatkeeper.core.state.OrderCorrections.FurtherPayment;
+import io.seatkeeper.core.state.OrderCorrectionHistory.FurtherPayment;
 import io.seatkeeper.core.state.OrderLedger.Refund;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.api.orders.PaymentMethodName;

@@ -4,7 +4,7 @@ import io.seatkeeper.core.state.OrderLine;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.api.orders.OrderBodies.Line;
 import io.seatkeeper.server.api.receipts.PaidOrders.Account;
-import io.seatkeeper.server.api.receipts.ShowFacts;
+import io.seatkeeper.server.api.receipts.ReceiptEventDetails;
 import io.seatkeeper.server.api.salesrules.PriceBodies;
 import io.seatkeeper.server.api.settlements.OrderCashFlow.Move;
 import io.seatkeeper.server.api.settlements.SettlementBodies.BooksEvening;
@@ -13,8 +13,8 @@ import io.seatkeeper.server.api.settlements.SettlementBodies.BooksRow;
 import io.seatkeeper.server.api.settlements.SettlementBodies.BooksSheet;
 import io.seatkeeper.server.api.settlements.SettlementBodies.BooksSums;
 import io.seatkeeper.server.api.settlements.SettlementBodies.BooksTax;
-import io.seatkeeper.server.ticketing.receipt.PricePart;
 import io.seatkeeper.server.ticketing.receipt.ReceiptAmounts;
+import io.seatkeeper.server.ticketing.receipt.TaxedPriceComponent;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -45,7 +45,7 @@ final class SettlementTotals {
   private final Map<BigDecimal, BooksSums> taxes = new TreeMap<>(Comparator.reverseOrder());
   private final Map<String, BooksMoney> money =
       new TreeMap<>(Comparator.comparingInt(WAYS::indexOf));
-  private final Map<ShowFacts, BooksSums> evenings = new HashMap<>();
+  private final Map<ReceiptEventDetails, BooksSums> evenings = new HashMap<>();
   private long toPay;
   private long toReturn;
 
@@ -101,11 +101,11 @@ final class SettlementTotals {
     Map<Key, Net> changed = new HashMap<>();
     long[] tax = change.taxOfCharges();
     for (int at = 0; at < tax.length; at++) {
-      PricePart charge = change.charges().get(at);
+      TaxedPriceComponent charge = change.charges().get(at);
       OrderLine line = charge.line() == null ? charge.feeOf() : charge.line();
       int event = line == null ? account.order().event() : line.event();
       if (events.test(event)) {
-        boolean fee = charge.kind() == PricePart.Kind.FEE;
+        boolean fee = charge.kind() == TaxedPriceComponent.Kind.FEE;
         Net net =
             new Net(
                 charge.line() == null ? 0 : charge.quantity(),
@@ -121,7 +121,7 @@ final class SettlementTotals {
   }
 
   private static Key key(
-      Account account, PricePart charge, @Nullable OrderLine line, String paidBy) {
+      Account account, TaxedPriceComponent charge, @Nullable OrderLine line, String paidBy) {
     if (line != null) {
       Line named = account.lines().apply(line);
       return new Key("ticket", named.categoryName(), named.ticketTypeName(), paidBy, line.price());
@@ -191,7 +191,7 @@ final class SettlementTotals {
         percent.toPlainString(), sums.total() - sums.tax(), sums.tax(), sums.total());
   }
 
-  private static BooksEvening evening(ShowFacts show, BooksSums sums) {
+  private static BooksEvening evening(ReceiptEventDetails show, BooksSums sums) {
     return new BooksEvening(
         show.key(),
         show.name(),

@@ -3,13 +3,13 @@ package io.seatkeeper.server.api.settlements;
 import io.seatkeeper.server.api.context.ApiFeature;
 import io.seatkeeper.server.api.payments.PaymentsFeature;
 import io.seatkeeper.server.api.receipts.ReceiptsFeature;
-import io.seatkeeper.server.api.shows.ShowsFeature;
+import io.seatkeeper.server.api.shows.EventDetailsFeature;
 import io.seatkeeper.server.api.texts.CustomTextsFeature;
 
 /** The routes for settlements. */
 public final class SettlementsFeature extends ApiFeature {
   public SettlementsFeature(
-      ShowsFeature shows,
+      EventDetailsFeature shows,
       CustomTextsFeature texts,
       ReceiptsFeature receipts,
       PaymentsFeature money) {

@@ -5,7 +5,7 @@ import io.seatkeeper.server.api.context.ApiFeature;
 import io.seatkeeper.server.api.events.EventsFeature;
 import io.seatkeeper.server.api.orders.OrdersFeature;
 import io.seatkeeper.server.api.receipts.ReceiptsFeature;
-import io.seatkeeper.server.api.shows.ShowsFeature;
+import io.seatkeeper.server.api.shows.EventDetailsFeature;
 import io.seatkeeper.server.api.texts.CustomTextsFeature;
 import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.certificate.CertificateRenewer;
@@ -29,20 +29,21 @@ public final class SetupFeature extends ApiFeature {
   public SetupFeature(
       ApiContext context,
       CustomTextsFeature texts,
-      ShowsFeature shows,
+      EventDetailsFeature shows,
       OrdersFeature orders,
       ReceiptsFeature receipts,
       EventsFeature events,
       ApiKeyCache keys,
-      OutsideSettings outside,
+      IntegrationFileSettings outside,
       CarryOver webhooks) {
-    ConnectionStore store = new ConnectionStore(context, outside);
+    IntegrationSettingsStore store = new IntegrationSettingsStore(context, outside);
     certificates = new CertificateRenewer(outside.acme(), store, context.time());
     GoLiveEndpoint endpoint =
         new GoLiveEndpoint(
             context, keys, new GoLiveEventMover(context, events, orders, receipts.taxes), webhooks);
-    addRoutes(new ConnectionEndpoints(context, store, certificates, endpoint).routes(keys));
-    addRoutes(new ConnectionTests(context, texts.texts.pages(), shows.profiles).routes(keys));
+    addRoutes(
+        new IntegrationSettingsEndpoints(context, store, certificates, endpoint).routes(keys));
+    addRoutes(new MailAndStripeProbe(context, texts.texts.pages(), shows.profiles).routes(keys));
     addRoutes(endpoint.route());
     store.refresh();
     schedule(

@@ -5,7 +5,7 @@ import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.state.EventSale;
 import io.seatkeeper.core.state.EventView;
-import io.seatkeeper.core.state.PlaceCounts;
+import io.seatkeeper.core.state.InventoryCounts;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardException;
@@ -17,12 +17,12 @@ import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.salesrules.PromoCodeStore;
 import io.seatkeeper.server.api.shows.EventCancellationBodies.CalledOff;
-import io.seatkeeper.server.api.shows.ShowRequests.FurtherDate;
-import io.seatkeeper.server.api.shows.ShowRequests.Show;
+import io.seatkeeper.server.api.shows.EventDetailsBodies.FurtherDate;
+import io.seatkeeper.server.api.shows.EventDetailsBodies.Show;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.text.Letterhead;
-import io.seatkeeper.server.ticketing.page.ListedShow;
-import io.seatkeeper.server.ticketing.page.ShowList;
+import io.seatkeeper.server.ticketing.page.EventListingSource;
+import io.seatkeeper.server.ticketing.page.PublicEventListing;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
  * Caches the events that public pages list, for up to two seconds. An organiser who has just
  * changed or cancelled an event sees the change immediately.
  */
-public final class EventListingCache implements ShowList {
+public final class EventListingCache implements EventListingSource {
   private static final Logger LOG = LoggerFactory.getLogger(EventListingCache.class);
 
   private static final long FRESH_NANOS = Duration.ofSeconds(2).toNanos();
@@ -50,25 +50,25 @@ public final class EventListingCache implements ShowList {
 
   private static final int MAX_OTHER_DATES = 60;
 
-  private static final Comparator<ListedShow> NEXT_FIRST =
+  private static final Comparator<PublicEventListing> NEXT_FIRST =
       Comparator.comparing(
-              ListedShow::starts, Comparator.nullsLast(Comparator.<Instant>naturalOrder()))
-          .thenComparing(ListedShow::event);
+              PublicEventListing::starts, Comparator.nullsLast(Comparator.<Instant>naturalOrder()))
+          .thenComparing(PublicEventListing::event);
 
   private final TimeSource time;
   private final EventDirectory events;
-  private final ShowStore store;
+  private final EventDetailsStore store;
   private final EventCancellationStore calledOff;
   private final PromoCodeStore codes;
   private final OrganiserProfileStore profiles;
   private final Shard catalogue;
-  private @Nullable CompletableFuture<List<ListedShow>> read;
+  private @Nullable CompletableFuture<List<PublicEventListing>> read;
   private long readNanos;
   private long readStores;
 
   EventListingCache(
       ApiContext context,
-      ShowStore store,
+      EventDetailsStore store,
       EventCancellationStore calledOff,
       PromoCodeStore codes,
       OrganiserProfileStore profiles) {
@@ -82,8 +82,8 @@ public final class EventListingCache implements ShowList {
   }
 
   @Override
-  public synchronized CompletionStage<List<ListedShow>> shows() {
-    CompletableFuture<List<ListedShow>> last = read;
+  public synchronized CompletionStage<List<PublicEventListing>> shows() {
+    CompletableFuture<List<PublicEventListing>> last = read;
     long stores = store.papers().stores() + calledOff.stores();
     if (last == null
         || stores != readStores
@@ -96,14 +96,14 @@ public final class EventListingCache implements ShowList {
     return last;
   }
 
-  private List<ListedShow> readAll() {
+  private List<PublicEventListing> readAll() {
     Instant now = time.instant();
-    List<ListedShow> shows = new ArrayList<>();
+    List<PublicEventListing> shows = new ArrayList<>();
     boolean real =
         catalogue.read(ShardView::workspaces).stream().anyMatch(each -> each.mode() == Mode.LIVE);
     for (Map.Entry<String, Kept<Show>> told : store.all().entrySet()) {
       try {
-        ListedShow show = read(told.getKey(), told.getValue(), real);
+        PublicEventListing show = read(told.getKey(), told.getValue(), real);
         if (show != null && !isOver(show, now)) {
           shows.add(show);
         }
@@ -116,7 +116,7 @@ public final class EventListingCache implements ShowList {
     return List.copyOf(shows);
   }
 
-  private static boolean isOver(ListedShow show, Instant now) {
+  private static boolean isOver(PublicEventListing show, Instant now) {
     Instant starts = show.starts();
     Instant ends = show.ends() == null && starts != null ? starts.plus(LASTS) : show.ends();
     return ends != null && ends.isBefore(now);
@@ -125,10 +125,11 @@ public final class EventListingCache implements ShowList {
   /** The other evenings of a show that buyers can find; may block. */
   public List<FurtherDate> otherDates(String event, String name) {
     List<FurtherDate> others = new ArrayList<>();
-    for (ListedShow show : shows().toCompletableFuture().join()) {
+    for (PublicEventListing show : shows().toCompletableFuture().join()) {
       Instant starts = show.starts();
       boolean toBeHad =
-          show.sale() != ListedShow.Sale.CALLED_OFF && show.sale() != ListedShow.Sale.OVER;
+          show.sale() != PublicEventListing.Sale.CALLED_OFF
+              && show.sale() != PublicEventListing.Sale.OVER;
       if (starts != null
           && toBeHad
           && show.listed()
@@ -139,7 +140,7 @@ public final class EventListingCache implements ShowList {
                 show.event(),
                 starts.toString(),
                 show.zone().getId(),
-                show.sale() == ListedShow.Sale.SOLD_OUT));
+                show.sale() == PublicEventListing.Sale.SOLD_OUT));
       }
     }
     return others.subList(0, Math.min(others.size(), MAX_OTHER_DATES));
@@ -150,7 +151,7 @@ public final class EventListingCache implements ShowList {
    *
    * @param real whether real tickets are sold here: then no trial is listed between them
    */
-  private @Nullable ListedShow read(String key, Kept<Show> told, boolean real) {
+  private @Nullable PublicEventListing read(String key, Kept<Show> told, boolean real) {
     EventMetadata event = events.find(WorkspaceScope.of(told.workspace()), key);
     boolean listed =
         Boolean.TRUE.equals(told.record().listed()) && (!real || event.mode() == Mode.LIVE);
@@ -168,7 +169,7 @@ public final class EventListingCache implements ShowList {
             });
   }
 
-  private static ListedShow listed(
+  private static PublicEventListing listed(
       EventView event,
       Kept<Show> told,
       @Nullable CalledOff off,
@@ -179,7 +180,7 @@ public final class EventListingCache implements ShowList {
     ShowTimeParser parser = ShowTimeParser.of(show);
     EventSale sale = event.sale();
     long opensAt = sale.opensAtWallMillis();
-    return new ListedShow(
+    return new PublicEventListing(
         event.key(),
         event.name(),
         text(show.subtitle()),
@@ -192,7 +193,7 @@ public final class EventListingCache implements ShowList {
         text(show.organiser()),
         text(show.website()),
         text(show.picture()),
-        off == null ? state(event) : ListedShow.Sale.CALLED_OFF,
+        off == null ? state(event) : PublicEventListing.Sale.CALLED_OFF,
         opensAt == Long.MAX_VALUE ? null : Instant.ofEpochMilli(opensAt),
         least(PromoCodeStore.without(event.prices(), hidden)),
         event.prices().currency(),
@@ -209,21 +210,23 @@ public final class EventListingCache implements ShowList {
     return calledOff.isAfter(changed) ? calledOff : changed;
   }
 
-  private static ListedShow.Sale state(EventView event) {
+  private static PublicEventListing.Sale state(EventView event) {
     return switch (event.sale().state()) {
-      case DRAFT -> ListedShow.Sale.NOT_YET;
+      case DRAFT -> PublicEventListing.Sale.NOT_YET;
       case SCHEDULED ->
           event.sale().opensAtWallMillis() == Long.MAX_VALUE
-              ? ListedShow.Sale.NOT_YET
-              : ListedShow.Sale.ANNOUNCED;
-      case PAUSED -> ListedShow.Sale.PAUSED;
-      case CLOSED -> ListedShow.Sale.OVER;
+              ? PublicEventListing.Sale.NOT_YET
+              : PublicEventListing.Sale.ANNOUNCED;
+      case PAUSED -> PublicEventListing.Sale.PAUSED;
+      case CLOSED -> PublicEventListing.Sale.OVER;
       case ON_SALE ->
-          isSoldOut(event.counts()) ? ListedShow.Sale.SOLD_OUT : ListedShow.Sale.ON_SALE;
+          isSoldOut(event.counts())
+              ? PublicEventListing.Sale.SOLD_OUT
+              : PublicEventListing.Sale.ON_SALE;
     };
   }
 
-  private static boolean isSoldOut(PlaceCounts counts) {
+  private static boolean isSoldOut(InventoryCounts counts) {
     return counts.free() == 0 && counts.held() == 0;
   }
 
@@ -233,10 +236,10 @@ public final class EventListingCache implements ShowList {
     return least > 0 ? least + prices.feePerTicket() + prices.feePerOrder() : least;
   }
 
-  private static ListedShow.Place place(ShowRequests.@Nullable Place place) {
+  private static PublicEventListing.Place place(EventDetailsBodies.@Nullable Place place) {
     return place == null
-        ? ListedShow.Place.NONE
-        : new ListedShow.Place(
+        ? PublicEventListing.Place.NONE
+        : new PublicEventListing.Place(
             place.name(),
             text(place.street()),
             text(place.postalCode()),

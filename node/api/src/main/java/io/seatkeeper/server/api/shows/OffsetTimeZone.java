@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.shows;
 
-import io.seatkeeper.server.api.shows.ShowRequests.Show;
+import io.seatkeeper.server.api.shows.EventDetailsBodies.Show;
 import java.time.DateTimeException;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;

@@ -1,7 +1,7 @@
 package io.seatkeeper.server.api.shows;
 
 import io.seatkeeper.core.command.Bytes;
-import io.seatkeeper.server.api.shows.ShowRequests.StoredPicture;
+import io.seatkeeper.server.api.shows.EventDetailsBodies.StoredPicture;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;

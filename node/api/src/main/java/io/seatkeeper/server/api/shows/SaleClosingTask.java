@@ -14,7 +14,7 @@ import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.context.DocumentStore.Kept;
 import io.seatkeeper.server.api.context.WorkspaceScope;
-import io.seatkeeper.server.api.shows.ShowRequests.Show;
+import io.seatkeeper.server.api.shows.EventDetailsBodies.Show;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -30,9 +30,9 @@ public final class SaleClosingTask {
 
   private final TimeSource time;
   private final ShardRouter shards;
-  private final ShowStore store;
+  private final EventDetailsStore store;
 
-  public SaleClosingTask(ShardRouter shards, ShowStore store, TimeSource time) {
+  public SaleClosingTask(ShardRouter shards, EventDetailsStore store, TimeSource time) {
     this.time = time;
     this.shards = shards;
     this.store = store;

@@ -24,7 +24,7 @@ public record ShowTimeParser(
    *
    * @throws io.seatkeeper.server.problem.ProblemException when one is none, or they are in no order
    */
-  public static ShowTimeParser of(ShowRequests.Show show) {
+  public static ShowTimeParser of(EventDetailsBodies.Show show) {
     ShowTimeParser parser =
         new ShowTimeParser(
             instant(show.startsAt(), "/startsAt"),
@@ -56,7 +56,7 @@ public record ShowTimeParser(
    * The same show on another date: what is told of a date moves with it, by the clocks of its
    * venue.
    */
-  public ShowRequests.Show moved(ShowRequests.Show show, Instant to) {
+  public EventDetailsBodies.Show moved(EventDetailsBodies.Show show, Instant to) {
     return show.at(to.toString(), at(ends, to), at(doors, to), show.timeZone(), at(saleEnds, to));
   }
 

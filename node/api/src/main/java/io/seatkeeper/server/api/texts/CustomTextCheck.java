@@ -5,7 +5,7 @@ import static java.util.stream.Collectors.toCollection;
 import io.seatkeeper.server.api.texts.TextRequests.Wording;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
-import io.seatkeeper.server.ticketing.page.TextFiles;
+import io.seatkeeper.server.ticketing.page.TranslationFiles;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -25,7 +25,7 @@ final class CustomTextCheck {
   /** A wording by its plural forms. */
   static Map<String, String> forms(Wording wording) {
     Map<String, String> forms = new LinkedHashMap<>();
-    put(forms, TextFiles.ONLY, wording.text());
+    put(forms, TranslationFiles.ONLY, wording.text());
     put(forms, ONE, wording.one());
     put(forms, OTHER, wording.other());
     return forms;
@@ -39,7 +39,7 @@ final class CustomTextCheck {
 
   /** The same the other way round. */
   static Wording wording(Map<String, String> forms) {
-    return new Wording(forms.get(TextFiles.ONLY), forms.get(ONE), forms.get(OTHER));
+    return new Wording(forms.get(TranslationFiles.ONLY), forms.get(ONE), forms.get(OTHER));
   }
 
   /**
@@ -51,10 +51,10 @@ final class CustomTextCheck {
     Map<String, String> forms = forms(own);
     if (!forms.keySet().equals(original.keySet())) {
       throw refused(
-          original.containsKey(TextFiles.ONLY)
+          original.containsKey(TranslationFiles.ONLY)
               ? "This text has no plural forms. Send it as \"text\", without \"one\" and \"other\"."
               : "This text has singular and plural forms. Send \"one\" and \"other\", without"
-                    + " \"text\".");
+                  + " \"text\".");
     }
     if (forms.values().stream().anyMatch(String::isBlank)) {
       throw refused(

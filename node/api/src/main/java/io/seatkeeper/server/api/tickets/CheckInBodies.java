@@ -1,7 +1,7 @@
 package io.seatkeeper.server.api.tickets;
 
 import io.avaje.jsonb.Json;
-import io.seatkeeper.server.api.context.Requests;
+import io.seatkeeper.server.api.context.CommonRequests;
 import io.seatkeeper.server.api.salesrules.SaleRequests;
 import io.seatkeeper.server.auth.ScannerTokenSigner;
 import io.seatkeeper.server.json.ApiDoc;
@@ -33,7 +33,7 @@ public final class CheckInBodies {
   @ApiDoc
   public record NewDoorPass(
       @ApiDoc(each = "The key of an event whose tickets are scanned at this entrance.")
-          @FieldLimits(least = 1, most = MAX_EVENTS, each = Requests.KEY)
+          @FieldLimits(least = 1, most = MAX_EVENTS, each = CommonRequests.KEY)
           List<String> events,
       @ApiDoc(
               "The entrance's name. If it matches an entrance of the chart's sections, tickets for"
@@ -94,7 +94,7 @@ public final class CheckInBodies {
       @ApiDoc("The scanner token.")
           @FieldLimits(least = 1, most = ScannerTokenSigner.MAX_CHARACTERS)
           String pass,
-      @ApiDoc("The event's key.") @FieldLimits(least = 1, most = Requests.KEY) String event,
+      @ApiDoc("The event's key.") @FieldLimits(least = 1, most = CommonRequests.KEY) String event,
       @ApiDoc("The chart version that the scanner has; defaults to 0, meaning none.")
           @Nullable Integer chartVersion,
       @ApiDoc(each = "The scanner's version of a part, in part order.")
@@ -185,7 +185,7 @@ public final class CheckInBodies {
       @ApiDoc("The scanner token.")
           @FieldLimits(least = 1, most = ScannerTokenSigner.MAX_CHARACTERS)
           String pass,
-      @ApiDoc("The event's key.") @FieldLimits(least = 1, most = Requests.KEY) String event,
+      @ApiDoc("The event's key.") @FieldLimits(least = 1, most = CommonRequests.KEY) String event,
       @ApiDoc("The scanner's own random id: 12 characters of 0-9 and a-f.")
           @FieldLimits(least = PHONE, most = PHONE)
           String phone,

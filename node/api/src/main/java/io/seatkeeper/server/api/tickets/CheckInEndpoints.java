@@ -12,7 +12,7 @@ import io.seatkeeper.server.api.context.CompressedResponse;
 import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.WorkspaceScope;
-import io.seatkeeper.server.api.shows.ShowStore;
+import io.seatkeeper.server.api.shows.EventDetailsStore;
 import io.seatkeeper.server.api.shows.ShowTimeParser;
 import io.seatkeeper.server.api.tickets.CheckInBodies.AskPlaces;
 import io.seatkeeper.server.api.tickets.CheckInBodies.DoorEvent;
@@ -32,7 +32,7 @@ import io.seatkeeper.server.api.tickets.CheckInBodies.Scans;
 import io.seatkeeper.server.api.tickets.CheckInBodies.SendScans;
 import io.seatkeeper.server.api.tickets.CheckInBodies.TwiceIn;
 import io.seatkeeper.server.auth.ScannerToken;
-import io.seatkeeper.server.charts.RowNames;
+import io.seatkeeper.server.charts.SeatLabelRowSplitter;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
@@ -70,7 +70,7 @@ public final class CheckInEndpoints {
 
   private final TimeSource time;
   private final EventDirectory events;
-  private final ShowStore shows;
+  private final EventDetailsStore shows;
   private final ScanStore store;
   private final ScannerKeys keys;
   private final CheckInListCache cache;
@@ -78,7 +78,7 @@ public final class CheckInEndpoints {
   public CheckInEndpoints(
       ScannerKeys keys,
       EventDirectory events,
-      ShowStore shows,
+      EventDetailsStore shows,
       ScanStore store,
       CheckInNames names,
       TicketPlaceLookup places,
@@ -188,9 +188,9 @@ public final class CheckInEndpoints {
     List<String> labels = new ArrayList<>(venue.objectCount());
     List<String> rows = new ArrayList<>(venue.objectCount());
     List<Integer> sections = new ArrayList<>(venue.objectCount());
-    RowNames names = new RowNames(venue);
+    SeatLabelRowSplitter names = new SeatLabelRowSplitter(venue);
     for (int object = 0; object < venue.objectCount(); object++) {
-      labels.add(RowNames.label(venue.object(object)));
+      labels.add(SeatLabelRowSplitter.label(venue.object(object)));
       rows.add(names.rowOf(object));
       sections.add(venue.object(object).section());
     }
@@ -200,7 +200,9 @@ public final class CheckInEndpoints {
         rows,
         sections,
         venue.sections().stream()
-            .map(section -> new HouseSection(RowNames.label(section), section.entrance()))
+            .map(
+                section ->
+                    new HouseSection(SeatLabelRowSplitter.label(section), section.entrance()))
             .toList());
   }
 
@@ -293,7 +295,7 @@ public final class CheckInEndpoints {
 
   private static String label(EventMetadata metadata, int object) {
     Venue venue = metadata.venue();
-    return object < venue.objectCount() ? RowNames.label(venue.object(object)) : "";
+    return object < venue.objectCount() ? SeatLabelRowSplitter.label(venue.object(object)) : "";
   }
 
   private static Entered entered(CheckInTally.Entry entry) {

@@ -2,7 +2,7 @@ package io.seatkeeper.server.api.tickets;
 
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.context.EventMetadata;
-import io.seatkeeper.server.api.shows.ShowStore;
+import io.seatkeeper.server.api.shows.EventDetailsStore;
 import io.seatkeeper.server.api.shows.ShowTimeParser;
 import io.seatkeeper.server.api.tickets.CheckInList.Names;
 import io.seatkeeper.server.problem.ProblemException;
@@ -20,9 +20,9 @@ public final class CheckInNames {
 
   private final TimeSource time;
   private final PersonalDataStore people;
-  private final ShowStore shows;
+  private final EventDetailsStore shows;
 
-  public CheckInNames(PersonalDataStore people, ShowStore shows, TimeSource time) {
+  public CheckInNames(PersonalDataStore people, EventDetailsStore shows, TimeSource time) {
     this.time = time;
     this.people = people;
     this.shows = shows;

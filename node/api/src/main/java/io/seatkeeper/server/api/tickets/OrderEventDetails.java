@@ -5,8 +5,8 @@ import io.seatkeeper.server.api.context.EventArchive;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.shows.EventCancellationBodies.CalledOff;
 import io.seatkeeper.server.api.shows.EventCancellationStore;
-import io.seatkeeper.server.api.shows.ShowRequests.Show;
-import io.seatkeeper.server.api.shows.ShowStore;
+import io.seatkeeper.server.api.shows.EventDetailsBodies.Show;
+import io.seatkeeper.server.api.shows.EventDetailsStore;
 import io.seatkeeper.server.ticketing.ticket.TicketBodies.TicketShow;
 import java.util.Collection;
 import java.util.List;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * event loops.
  */
 public record OrderEventDetails(
-    EventArchive past, ShowStore shows, EventCancellationStore calledOff) {
+    EventArchive past, EventDetailsStore shows, EventCancellationStore calledOff) {
   /**
    * One of them.
    *

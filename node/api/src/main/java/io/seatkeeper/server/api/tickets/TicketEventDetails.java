@@ -7,9 +7,9 @@ import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.command.Prices.TicketType;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.server.api.salesrules.SaleBodies;
-import io.seatkeeper.server.api.shows.ShowRequests.Place;
-import io.seatkeeper.server.api.shows.ShowRequests.Show;
-import io.seatkeeper.server.charts.RowNames;
+import io.seatkeeper.server.api.shows.EventDetailsBodies.Place;
+import io.seatkeeper.server.api.shows.EventDetailsBodies.Show;
+import io.seatkeeper.server.charts.SeatLabelRowSplitter;
 import io.seatkeeper.server.ticketing.ticket.TicketBodies.TicketShow;
 import io.seatkeeper.server.ticketing.ticket.TicketCode;
 import java.util.List;
@@ -19,14 +19,19 @@ import org.jspecify.annotations.Nullable;
 
 /** A copy of the event's details that tickets show. */
 record TicketEventDetails(
-    String key, String name, Venue venue, RowNames rows, Prices prices, String timeZone) {
+    String key,
+    String name,
+    Venue venue,
+    SeatLabelRowSplitter rows,
+    Prices prices,
+    String timeZone) {
   static TicketEventDetails of(EventView event) {
     Venue venue = event.venue();
     return new TicketEventDetails(
         event.key(),
         event.name(),
         venue,
-        new RowNames(venue),
+        new SeatLabelRowSplitter(venue),
         event.prices(),
         SaleBodies.timeZone(event.sale().schedule()));
   }
@@ -38,9 +43,9 @@ record TicketEventDetails(
   Named named(int object) {
     VenueObject drawn = venue.object(object);
     Section section = venue.sections().get(drawn.section());
-    String sectionName = RowNames.label(section);
+    String sectionName = SeatLabelRowSplitter.label(section);
     String row = rows.rowOf(object);
-    String seat = without(sectionName, RowNames.label(drawn));
+    String seat = without(sectionName, SeatLabelRowSplitter.label(drawn));
     return new Named(
         drawn.label(),
         drawn.kind().name().toLowerCase(Locale.ROOT),

@@ -15,9 +15,9 @@ import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.orders.DirectBookings;
 import io.seatkeeper.server.api.orders.OrderMapper;
 import io.seatkeeper.server.api.orders.OrderService;
+import io.seatkeeper.server.api.shows.EventDetailsFeature;
+import io.seatkeeper.server.api.shows.EventDetailsStore;
 import io.seatkeeper.server.api.shows.OrganiserProfileStore;
-import io.seatkeeper.server.api.shows.ShowStore;
-import io.seatkeeper.server.api.shows.ShowsFeature;
 import io.seatkeeper.server.api.tickets.TicketEventDetails.Named;
 import io.seatkeeper.server.auth.HoldTokenSigner;
 import io.seatkeeper.server.auth.OrderKeys;
@@ -52,7 +52,7 @@ public final class TicketService {
   private final TimeSource time;
   private final OrderService orders;
   private final EventArchive archive;
-  private final ShowStore shows;
+  private final EventDetailsStore shows;
   private final OrganiserProfileStore profiles;
   private final DirectBookings booked;
   private final TicketPlaceLookup places;
@@ -61,7 +61,7 @@ public final class TicketService {
   public TicketService(
       OrderService orders,
       EventArchive archive,
-      ShowsFeature shows,
+      EventDetailsFeature shows,
       EventAuditLog auditLog,
       TicketPlaceLookup places,
       TimeSource time) {

@@ -4,7 +4,7 @@ import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.ApiFeature;
 import io.seatkeeper.server.api.context.EventAuditLog;
 import io.seatkeeper.server.api.orders.OrdersFeature;
-import io.seatkeeper.server.api.shows.ShowsFeature;
+import io.seatkeeper.server.api.shows.EventDetailsFeature;
 import io.seatkeeper.server.api.texts.CustomTextsFeature;
 
 /** Tickets and check-in. */
@@ -14,7 +14,10 @@ public final class TicketsFeature extends ApiFeature {
   public final TicketService tickets;
 
   public TicketsFeature(
-      ApiContext context, ShowsFeature shows, CustomTextsFeature texts, OrdersFeature orders) {
+      ApiContext context,
+      EventDetailsFeature shows,
+      CustomTextsFeature texts,
+      OrdersFeature orders) {
     EventAuditLog auditLog = context.auditLog();
     places = new TicketPlaceLookup(context.archive(), auditLog);
     scans = new ScanStore(context.shards(), context.dispatcher());

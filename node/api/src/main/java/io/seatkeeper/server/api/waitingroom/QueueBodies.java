@@ -86,7 +86,7 @@ public final class QueueBodies {
    * @param hidden the ticket types that not everybody may see
    * @param calledOff null while the show takes place
    */
-  record Beside(List<String> hidden, LineNotes notes, @Nullable String calledOff) {}
+  record Beside(List<String> hidden, QueueSupplementalSettings notes, @Nullable String calledOff) {}
 
   /** A proof of work. */
   @Json
@@ -147,7 +147,7 @@ public final class QueueBodies {
     WaitingRoomSettings settings = room.plan();
     List<Draw> draws =
         room.draws().stream().filter(QueueDraw::closed).map(draw -> draw(draw, room)).toList();
-    LineNotes notes = beside.notes();
+    QueueSupplementalSettings notes = beside.notes();
     return new Line(
         beside.calledOff() == null ? state(event, room, nowMillis, free) : "over",
         room.people(),

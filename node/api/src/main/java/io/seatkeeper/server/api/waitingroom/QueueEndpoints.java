@@ -7,7 +7,7 @@ import io.seatkeeper.core.command.MerkleProof;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RoomCommand.Enter;
 import io.seatkeeper.core.outcome.Outcome.Entered;
-import io.seatkeeper.core.waitingroom.DrawHashes;
+import io.seatkeeper.core.waitingroom.QueueDrawHasher;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.context.CommandDispatcher;
@@ -84,7 +84,7 @@ public final class QueueEndpoints {
     String key = exchange.param("event");
     Bytes path = Bytes.copyOf(QueueRequests.bytes(body.path(), "/path"));
     byte[] secret = QueueRequests.bytes(body.secret(), "/secret");
-    Bytes slip = Bytes.copyOf(new DrawHashes().slip(key, secret));
+    Bytes slip = Bytes.copyOf(new QueueDrawHasher().slip(key, secret));
     MerkleProof proof = new MerkleProof(body.batch(), body.leaf(), path);
     String signed =
         PublicKeyRestrictions.buyer(exchange.credential(), body.buyer(), body.buyerSignature());

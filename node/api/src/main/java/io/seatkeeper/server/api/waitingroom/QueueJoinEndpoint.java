@@ -4,7 +4,7 @@ import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 
 import io.seatkeeper.core.command.WaitingRoomSettings;
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.core.waitingroom.DrawHashes;
+import io.seatkeeper.core.waitingroom.QueueDrawHasher;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.PublicKeyRestrictions;
@@ -94,7 +94,7 @@ public final class QueueJoinEndpoint {
             ? secretOf(exchange, notice.event(), body.buyer(), body.buyerSignature())
             : body.registration() != null ? registered(notice, body.registration()) : null;
     byte[] slip =
-        secret == null ? solved(exchange, notice, body) : new DrawHashes().slip(key, secret);
+        secret == null ? solved(exchange, notice, body) : new QueueDrawHasher().slip(key, secret);
     String own = secret == null ? null : Base64Url.of(secret);
     int event = notice.event().number();
     long leftMillis = notice.drawAtWallMillis() - time.millis();
@@ -226,6 +226,6 @@ public final class QueueJoinEndpoint {
     event.permit(credential);
     PublicKeyRestrictions.buyer(credential, buyer, signature);
     byte[] mac = credential.tokens().derive("line\n" + event.key() + "\n" + buyer);
-    return Arrays.copyOf(mac, DrawHashes.SECRET_BYTES);
+    return Arrays.copyOf(mac, QueueDrawHasher.SECRET_BYTES);
   }
 }

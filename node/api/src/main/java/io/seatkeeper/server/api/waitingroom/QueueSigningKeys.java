@@ -15,7 +15,7 @@ import io.seatkeeper.server.json.Base64Url;
 import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.ticketing.waitingroom.JoinBatchReceipt;
 import io.seatkeeper.server.ticketing.waitingroom.PlaceInLine;
-import io.seatkeeper.server.ticketing.waitingroom.Registrations;
+import io.seatkeeper.server.ticketing.waitingroom.QueueRegistrationSecrets;
 import io.seatkeeper.server.webhook.WebhookSecret;
 import java.util.List;
 import java.util.Map;
@@ -43,8 +43,8 @@ final class QueueSigningKeys {
   }
 
   /** May block. */
-  Registrations registrations(EventMetadata metadata) {
-    return new Registrations(of(metadata).tokens(), metadata.key());
+  QueueRegistrationSecrets registrations(EventMetadata metadata) {
+    return new QueueRegistrationSecrets(of(metadata).tokens(), metadata.key());
   }
 
   /** Signs what goes to the organiser's sender of text messages. */

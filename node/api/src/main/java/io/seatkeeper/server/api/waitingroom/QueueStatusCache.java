@@ -13,8 +13,8 @@ import io.seatkeeper.server.exchange.CacheHeaders;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.ticketing.waitingroom.QueueRegistrationSecrets;
 import io.seatkeeper.server.ticketing.waitingroom.QueueSpeedEstimator;
-import io.seatkeeper.server.ticketing.waitingroom.Registrations;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -100,7 +100,7 @@ public final class QueueStatusCache {
       long insideMillis,
       boolean over,
       boolean mustRegister,
-      Registrations registrations,
+      QueueRegistrationSecrets registrations,
       long madeNanos) {}
 
   /** Goes on with what is known of an event's line, at once or in a moment. Call on the loop. */

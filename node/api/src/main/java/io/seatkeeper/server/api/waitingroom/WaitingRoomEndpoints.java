@@ -13,7 +13,7 @@ import io.seatkeeper.core.command.RoomCommand.SetRoom;
 import io.seatkeeper.core.command.WaitingRoomSettings;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.WaitingRoomView;
-import io.seatkeeper.core.waitingroom.DrawHashes;
+import io.seatkeeper.core.waitingroom.QueueDrawHasher;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.context.CommandDispatcher;
@@ -31,7 +31,7 @@ import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.json.ResponseSchema;
-import io.seatkeeper.server.metrics.WaitingRoomFigures;
+import io.seatkeeper.server.metrics.WaitingRoomStatistics;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
@@ -72,7 +72,7 @@ public final class WaitingRoomEndpoints {
   private final EventDirectory events;
   private final CommandDispatcher dispatcher;
   private final TokenLeaseConverter tokenLeaseConverter;
-  private final QueueNotesStore store;
+  private final QueueSupplementalSettingsStore store;
   private final WebhookUrlPolicy webhookUrlPolicy;
   private final SecureRandom random = new SecureRandom();
 
@@ -80,7 +80,7 @@ public final class WaitingRoomEndpoints {
       EventDirectory events,
       CommandDispatcher dispatcher,
       TokenLeaseConverter tokenLeaseConverter,
-      QueueNotesStore store,
+      QueueSupplementalSettingsStore store,
       WebhookUrlPolicy webhookUrlPolicy,
       TimeSource time) {
     this.time = time;
@@ -129,14 +129,17 @@ public final class WaitingRoomEndpoints {
       boolean paused,
       @ApiDoc("If absent, as many as the sale can serve.") @Nullable Integer perMinute,
       boolean drawn,
-      @Nullable WaitingRoomFigures figures,
+      @Nullable WaitingRoomStatistics figures,
       @ApiDoc("Whether people who join now enter a draw that has not closed yet.") boolean drawOpen,
       @ApiDoc("How long one core of this node takes to compute a seed.") long seedMillis,
       @Nullable DrandBeacon beacon,
       @ApiDoc("The message shown to everyone waiting; empty for none.") String message,
-      RegistrationEndpoints.Ways registration) {
+      QueueRegistrationEndpoints.Ways registration) {
     static Room of(
-        WaitingRoomView room, WaitingRoomFigures figures, LineNotes notes, long stepsAMilli) {
+        WaitingRoomView room,
+        WaitingRoomStatistics figures,
+        QueueSupplementalSettings notes,
+        long stepsAMilli) {
       WaitingRoomSettings plan = room.plan();
       int perMinute = room.rule().perMinute();
       return new Room(
@@ -153,10 +156,10 @@ public final class WaitingRoomEndpoints {
           plan.chainSteps() / stepsAMilli,
           DrandBeacon.named(plan.beacon()),
           notes.message(),
-          RegistrationEndpoints.Ways.of(notes, null));
+          QueueRegistrationEndpoints.Ways.of(notes, null));
     }
 
-    static Room none(LineNotes notes) {
+    static Room none(QueueSupplementalSettings notes) {
       return new Room(
           false,
           OPENS_BEFORE_MILLIS,
@@ -171,7 +174,7 @@ public final class WaitingRoomEndpoints {
           DRAW_BEFORE_MILLIS / 2,
           null,
           notes.message(),
-          RegistrationEndpoints.Ways.of(notes, null));
+          QueueRegistrationEndpoints.Ways.of(notes, null));
     }
   }
 
@@ -181,7 +184,7 @@ public final class WaitingRoomEndpoints {
   }
 
   private ApiResponse shown(EventMetadata metadata) {
-    LineNotes notes = store.of(metadata);
+    QueueSupplementalSettings notes = store.of(metadata);
     long stepsAMilli = SeedDifficulty.stepsFor(1);
     Room room =
         metadata
@@ -195,7 +198,10 @@ public final class WaitingRoomEndpoints {
                       : found == null
                           ? Room.none(notes)
                           : Room.of(
-                              found, WaitingRoomFigures.of(view, seen, found), notes, stepsAMilli);
+                              found,
+                              WaitingRoomStatistics.of(view, seen, found),
+                              notes,
+                              stepsAMilli);
                 });
     if (room == null) {
       throw Problems.eventUnknown(metadata.key()).thrown();
@@ -219,7 +225,7 @@ public final class WaitingRoomEndpoints {
         new DrandBeacon(
             wish.url() == null
                 ? usual.url()
-                : RegistrationEndpoints.reachable(
+                : QueueRegistrationEndpoints.reachable(
                         wish.url(), usual.url(), webhookUrlPolicy, "/beacon/url")
                     .replaceFirst("/+$", ""),
             Objects.requireNonNullElse(wish.publicKey(), usual.publicKey())
@@ -266,7 +272,7 @@ public final class WaitingRoomEndpoints {
     long draw = or(body.drawBeforeMillis(), DRAW_BEFORE_MILLIS);
     boolean isNew = before.plan().puzzle().length() == 0;
     boolean hasMoved = before.isEmpty() && draw != before.plan().drawBeforeMillis();
-    byte[] puzzle = new byte[DrawHashes.SECRET_BYTES];
+    byte[] puzzle = new byte[QueueDrawHasher.SECRET_BYTES];
     random.nextBytes(puzzle);
     return new WaitingRoomSettings(
         body.on(),
@@ -300,7 +306,9 @@ public final class WaitingRoomEndpoints {
         store
             .change(
                 metadata,
-                was -> new LineNotes(text, was.byMail(), was.smsUrl(), was.byCode(), was.codes()))
+                was ->
+                    new QueueSupplementalSettings(
+                        text, was.byMail(), was.smsUrl(), was.byCode(), was.codes()))
             .reply();
     return CommandDispatcher.stamped(shown(metadata), reply);
   }

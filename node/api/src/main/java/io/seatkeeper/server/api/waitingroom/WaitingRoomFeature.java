@@ -10,7 +10,7 @@ import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.salesrules.SalesRulesFeature;
 import io.seatkeeper.server.api.shows.EventCancellationBodies.CalledOff;
-import io.seatkeeper.server.api.shows.ShowsFeature;
+import io.seatkeeper.server.api.shows.EventDetailsFeature;
 import io.seatkeeper.server.api.texts.CustomTextsFeature;
 import io.seatkeeper.server.metrics.CommandRates;
 import io.seatkeeper.server.problem.Problem;
@@ -31,12 +31,12 @@ public final class WaitingRoomFeature extends ApiFeature {
   public WaitingRoomFeature(
       ApiContext context,
       SalesRulesFeature terms,
-      ShowsFeature shows,
+      EventDetailsFeature shows,
       CustomTextsFeature texts,
       WebhookUrlPolicy webhookUrlPolicy) {
     QueueSigningKeys keys =
         new QueueSigningKeys(context.events(), context.catalogue(), context.time());
-    QueueNotesStore store = new QueueNotesStore(context);
+    QueueSupplementalSettingsStore store = new QueueSupplementalSettingsStore(context);
     attach(store);
     QueueJoinBatcher slips =
         new QueueJoinBatcher(
@@ -91,9 +91,10 @@ public final class WaitingRoomFeature extends ApiFeature {
                 context.time())
             .routes());
     addRoutes(
-        new RegistrationEndpoints(context, shows.calledOff, store, keys, links, webhookUrlPolicy)
+        new QueueRegistrationEndpoints(
+                context, shows.calledOff, store, keys, links, webhookUrlPolicy)
             .routes());
-    addRoutes(new DrawEndpoints(context.events(), keys, context.time()).routes());
+    addRoutes(new QueueDrawEndpoints(context.events(), keys, context.time()).routes());
 
     WaitingRoomTask rooms =
         new WaitingRoomTask(

@@ -93,7 +93,7 @@ class ClusterHealthChecksTest {
   private List<Check> checks() {
     NodeReport own =
         new NodeReport("1", 1, 1L, true, false, true, 1L, 1L, 0, nodes.getFirst().replicas(), null);
-    ShardTable table = ShardTable.of(nodes, own, votes);
+    ShardReplicaListing table = ShardReplicaListing.of(nodes, own, votes);
     return new ClusterHealthChecks(nodes.stream().map(Known::node).toList(), table.shards(), nodes)
         .all();
   }

@@ -41,7 +41,11 @@ class UnscopedLookupsTest {
   void shouldReadAShardsEventsByKeyOnlyThroughAScope() throws IOException {
     assertThat(classesWith("\\beventByKey\\b"))
         .containsExactlyInAnyOrder(
-            "WorkspaceScope", "EventDirectory", "EventMapCache", "ShardFeed", "DeletionEndpoints");
+            "WorkspaceScope",
+            "EventDirectory",
+            "EncodedSeatMapCache",
+            "ShardFeed",
+            "DeletionEndpoints");
   }
 
   private static List<String> classesWith(String regex) throws IOException {

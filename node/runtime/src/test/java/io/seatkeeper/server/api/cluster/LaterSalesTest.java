@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.backup.BackupSettings;
 import io.seatkeeper.replication.backup.RestorePoint;
-import io.seatkeeper.server.api.salesrules.LaterSalesTable;
+import io.seatkeeper.server.api.salesrules.RestoreLostSalesCsv;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
@@ -44,7 +44,7 @@ class LaterSalesTest {
     }
 
     ByteArrayOutputStream table = new ByteArrayOutputStream();
-    LaterSalesTable.write(RestorePoint.find(copies, moment), table);
+    RestoreLostSalesCsv.write(RestorePoint.find(copies, moment), table);
 
     assertThat(table.toString(UTF_8).lines())
         .hasSize(3)

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.Command.Mode;
-import io.seatkeeper.core.waitingroom.DrawHashes;
+import io.seatkeeper.core.waitingroom.QueueDrawHasher;
 import io.seatkeeper.server.auth.BuyerSignatures;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.exchange.Rate;
@@ -68,7 +68,7 @@ class SignedBuyersTest {
   }
 
   private static String slip() {
-    return "\"slip\":\"" + Base64Url.of(new DrawHashes().slip("gala", SECRET)) + "\"";
+    return "\"slip\":\"" + Base64Url.of(new QueueDrawHasher().slip("gala", SECRET)) + "\"";
   }
 
   /** What lets somebody in, but for who it is. */

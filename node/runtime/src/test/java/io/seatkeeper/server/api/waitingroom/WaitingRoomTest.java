@@ -3,7 +3,7 @@ package io.seatkeeper.server.api.waitingroom;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.core.waitingroom.DrawHashes;
+import io.seatkeeper.core.waitingroom.QueueDrawHasher;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import java.nio.ByteBuffer;
@@ -60,7 +60,7 @@ class WaitingRoomTest {
 
   private static Kept join(String event, String more) {
     byte[] secret = "%016d".formatted(PEOPLE.incrementAndGet()).getBytes(UTF_8);
-    byte[] slip = new DrawHashes().slip(event, secret);
+    byte[] slip = new QueueDrawHasher().slip(event, secret);
     String body = "{\"slip\":\"%s\"%s}".formatted(TEXT.encodeToString(slip), more);
     return new Kept(
         TEXT.encodeToString(secret),
@@ -155,7 +155,7 @@ class WaitingRoomTest {
     assertThat(join("worked", "").place().code()).isEqualTo("PUZZLE_NOT_SOLVED");
 
     byte[] secret = "%016d".formatted(PEOPLE.incrementAndGet()).getBytes(UTF_8);
-    byte[] slip = new DrawHashes().slip("worked", secret);
+    byte[] slip = new QueueDrawHasher().slip("worked", secret);
     String body =
         "{\"slip\":\"%s\",\"answers\":[%s]}"
             .formatted(TEXT.encodeToString(slip), solve(puzzle, slip, 4));

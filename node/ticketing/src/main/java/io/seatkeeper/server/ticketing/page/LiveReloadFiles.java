@@ -91,7 +91,7 @@ final class LiveReloadFiles {
     try {
       return sources == null
           ? ""
-          : Files.getLastModifiedTime(sources.resolve(TextFiles.of(language))).toString();
+          : Files.getLastModifiedTime(sources.resolve(TranslationFiles.of(language))).toString();
     } catch (IOException _) {
       return "gone";
     }

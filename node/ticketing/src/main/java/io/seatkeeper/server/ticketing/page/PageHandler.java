@@ -87,7 +87,7 @@ public final class PageHandler implements Handler<HttpServerRequest> {
   private final PageKeyLookup lookup;
   private final Predicate<String> rooms;
   private final ShopRedirectKeys shops;
-  private final ShowPages shows;
+  private final EventListingHandler shows;
   private final LostOrderPage lost;
 
   /**
@@ -106,7 +106,7 @@ public final class PageHandler implements Handler<HttpServerRequest> {
       PageKeyLookup lookup,
       Predicate<String> rooms,
       ShopRedirectKeys shops,
-      ShowList shows,
+      EventListingSource shows,
       PageTexts texts,
       PageSalePolicy policy,
       BooleanSupplier mails) {
@@ -117,7 +117,7 @@ public final class PageHandler implements Handler<HttpServerRequest> {
     this.texts = texts;
     this.policy = policy;
     this.lost = new LostOrderPage(texts, mails, edited);
-    this.shows = new ShowPages(shows, texts, lost, edited);
+    this.shows = new EventListingHandler(shows, texts, lost, edited);
   }
 
   /**
@@ -161,7 +161,7 @@ public final class PageHandler implements Handler<HttpServerRequest> {
     List<String> event = names(path, EVENT_PATH, 1);
     List<String> order = names(path, ORDER_PATH, 2);
     List<String> ticket = names(path, ORDER_PATH, 3);
-    if (ShowPages.has(path)) {
+    if (EventListingHandler.has(path)) {
       shows.answer(request, path);
     } else if (path.equals(LostOrderPage.PATH)) {
       send(request, lost.document(), Map.of());
@@ -204,7 +204,7 @@ public final class PageHandler implements Handler<HttpServerRequest> {
   private void sendEvent(HttpServerRequest request, String event, @Nullable String key) {
     String shop = shop(request.query());
     if (shop != null) {
-      sendToShop(request, event, ShopAddress.of(shop));
+      sendToShop(request, event, ShopPageUrl.of(shop));
     } else if (key == null) {
       shows.of(event, show -> sendSeats(request, event, "", show));
     } else if (!key.isEmpty() && rooms.test(event)) {
@@ -243,7 +243,7 @@ public final class PageHandler implements Handler<HttpServerRequest> {
 
   /** The page where places are chosen, and paid for where there is a key. */
   private void sendSeats(
-      HttpServerRequest request, String event, String key, @Nullable ListedShow show) {
+      HttpServerRequest request, String event, String key, @Nullable PublicEventListing show) {
     CardForm cards = cards(key);
     send(
         request,
@@ -286,7 +286,7 @@ public final class PageHandler implements Handler<HttpServerRequest> {
   /**
    * Before a shop's own page people stand in line, whoever sells there; without a line they go on.
    */
-  private void sendToShop(HttpServerRequest request, String event, ShopAddress shop) {
+  private void sendToShop(HttpServerRequest request, String event, ShopPageUrl shop) {
     String key = shops.lineKey(event);
     if (!shop.isAllowed(origins, request)) {
       request.response().setStatusCode(403);

@@ -32,7 +32,7 @@ public final class PageTexts {
   private Map<String, Map<String, Map<String, String>>> own = Map.of();
 
   public PageTexts() {
-    this.source = TextFiles::read;
+    this.source = TranslationFiles::read;
     this.worded = Worded.OURS;
   }
 
@@ -52,7 +52,7 @@ public final class PageTexts {
     private static final String FIRST = " ??= { parts: {} }";
 
     /** What comes with the program: read once, however many nodes a process has. */
-    private static final Worded OURS = with(Map.of(), TextFiles::read);
+    private static final Worded OURS = with(Map.of(), TranslationFiles::read);
 
     static Worded with(
         Map<String, Map<String, Map<String, String>>> own,
@@ -92,7 +92,8 @@ public final class PageTexts {
                 .put(name.substring(dot + 1), forms);
           });
       return parts.entrySet().stream()
-          .collect(Collectors.toMap(Map.Entry::getKey, part -> TextFiles.write(part.getValue())));
+          .collect(
+              Collectors.toMap(Map.Entry::getKey, part -> TranslationFiles.write(part.getValue())));
     }
 
     /**
@@ -129,7 +130,7 @@ public final class PageTexts {
 
   /** What buyers read in a language, by name, each text with its plural forms. */
   public static NavigableMap<String, Map<String, String>> forBuyers(String language) {
-    NavigableMap<String, Map<String, String>> texts = whole(TextFiles::read, language);
+    NavigableMap<String, Map<String, String>> texts = whole(TranslationFiles::read, language);
     texts.keySet().removeIf(name -> !FOR_BUYERS.contains(name.substring(0, name.indexOf('.'))));
     return texts;
   }
@@ -142,8 +143,8 @@ public final class PageTexts {
   /**
    * Takes an organiser's own texts instead of those that it had: they win over ours.
    *
-   * @param own by language and name, each with its plural forms as {@link TextFiles} has them;
-   *     names that no page knows are left out
+   * @param own by language and name, each with its plural forms as {@link TranslationFiles} has
+   *     them; names that no page knows are left out
    */
   public synchronized void reword(Map<String, Map<String, Map<String, String>>> own) {
     this.own = own;
@@ -154,8 +155,10 @@ public final class PageTexts {
   synchronized void readFrom(LiveReloadFiles edited) {
     source =
         language -> {
-          byte[] file = edited.read(TextFiles.of(language));
-          return file == null ? TextFiles.read(language) : TextFiles.read(language, file);
+          byte[] file = edited.read(TranslationFiles.of(language));
+          return file == null
+              ? TranslationFiles.read(language)
+              : TranslationFiles.read(language, file);
         };
     worded = Worded.with(own, source);
   }
@@ -174,9 +177,9 @@ public final class PageTexts {
   /** A text that has one form only. */
   String text(String language, String name) {
     Map<String, String> forms = worded.texts().getOrDefault(language, new TreeMap<>()).get(name);
-    if (forms == null || !forms.containsKey(TextFiles.ONLY)) {
+    if (forms == null || !forms.containsKey(TranslationFiles.ONLY)) {
       throw new IllegalArgumentException("there is no plain text " + name + " in " + language);
     }
-    return forms.get(TextFiles.ONLY);
+    return forms.get(TranslationFiles.ONLY);
   }
 }

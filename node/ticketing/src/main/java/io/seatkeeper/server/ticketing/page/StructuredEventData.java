@@ -18,7 +18,7 @@ final class StructuredEventData {
   private StructuredEventData() {}
 
   /** A script element with the shows as structured data; it runs nothing. */
-  static String script(List<ListedShow> shows, String origin) {
+  static String script(List<PublicEventListing> shows, String origin) {
     JsonArray all = new JsonArray();
     shows.forEach(show -> all.add(event(show, origin)));
     // Within a script element only an end of it means anything.
@@ -27,7 +27,7 @@ final class StructuredEventData {
   }
 
   /** What a link to a show looks like where somebody shares it. */
-  static String preview(ListedShow show, ShowTexts texts, String origin) {
+  static String preview(PublicEventListing show, EventListingTexts texts, String origin) {
     Instant starts = show.starts();
     String when =
         starts == null
@@ -40,7 +40,7 @@ final class StructuredEventData {
     return meta("og:type", "website")
         + meta("og:site_name", show.house().name())
         + meta("og:title", show.name())
-        + meta("og:url", origin + ShowListPage.path(show))
+        + meta("og:url", origin + EventListingPage.path(show))
         + meta("og:description", about.length() > 300 ? about.substring(0, 300) : about)
         + (show.picture().isEmpty() ? "" : meta("og:image", picture(show, origin)));
   }
@@ -52,13 +52,13 @@ final class StructuredEventData {
             .formatted(property, PageDocument.escape(content));
   }
 
-  private static JsonObject event(ListedShow show, String origin) {
+  private static JsonObject event(PublicEventListing show, String origin) {
     JsonObject event =
         new JsonObject()
             .put("@context", "https://schema.org")
             .put("@type", "Event")
             .put("name", show.name())
-            .put("url", origin + ShowListPage.path(show))
+            .put("url", origin + EventListingPage.path(show))
             .put("eventStatus", SCHEMA + status(show))
             .put("eventAttendanceMode", SCHEMA + "OfflineEventAttendanceMode");
     put(event, "startDate", time(show, show.starts()));
@@ -83,11 +83,11 @@ final class StructuredEventData {
     return event.put("offers", offer(show, origin));
   }
 
-  private static String status(ListedShow show) {
-    return show.sale() == ListedShow.Sale.CALLED_OFF ? "EventCancelled" : "EventScheduled";
+  private static String status(PublicEventListing show) {
+    return show.sale() == PublicEventListing.Sale.CALLED_OFF ? "EventCancelled" : "EventScheduled";
   }
 
-  private static JsonObject place(ListedShow.Place place) {
+  private static JsonObject place(PublicEventListing.Place place) {
     JsonObject address = new JsonObject().put("@type", "PostalAddress");
     put(address, "streetAddress", place.street());
     put(address, "postalCode", place.postalCode());
@@ -96,7 +96,7 @@ final class StructuredEventData {
     return new JsonObject().put("@type", "Place").put("name", place.name()).put("address", address);
   }
 
-  private static JsonObject offer(ListedShow show, String origin) {
+  private static JsonObject offer(PublicEventListing show, String origin) {
     String availability =
         switch (show.sale()) {
           case ON_SALE -> "InStock";
@@ -107,25 +107,25 @@ final class StructuredEventData {
     JsonObject offer =
         new JsonObject()
             .put("@type", "Offer")
-            .put("url", origin + ShowListPage.path(show))
+            .put("url", origin + EventListingPage.path(show))
             .put("availability", SCHEMA + availability);
     if (show.leastAmount() >= 0 && !show.currency().isEmpty()) {
       Currency currency = Currency.getInstance(show.currency());
       offer
-          .put("price", ShowTexts.major(show.leastAmount(), currency).toPlainString())
+          .put("price", EventListingTexts.major(show.leastAmount(), currency).toPlainString())
           .put("priceCurrency", show.currency());
     }
     put(offer, "validFrom", time(show, show.onSaleAt()));
     return offer;
   }
 
-  private static String time(ListedShow show, @Nullable Instant time) {
+  private static String time(PublicEventListing show, @Nullable Instant time) {
     return time == null
         ? ""
         : DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(time.atZone(show.zone()));
   }
 
-  private static String picture(ListedShow show, String origin) {
+  private static String picture(PublicEventListing show, String origin) {
     return origin + "/v1/pictures/" + show.picture();
   }
 

@@ -3,7 +3,7 @@ package io.seatkeeper.server.ticketing.receipt;
 import io.seatkeeper.core.state.OrderLine;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.ticketing.receipt.OrderRevisions.Correction;
-import io.seatkeeper.server.ticketing.receipt.PricePart.Kind;
+import io.seatkeeper.server.ticketing.receipt.TaxedPriceComponent.Kind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -27,7 +27,7 @@ public final class OrderChargeReplay {
   private final OrderView order;
   private final IntFunction<TaxRates> rates;
   private final boolean included;
-  private final List<PricePart> charges = new ArrayList<>();
+  private final List<TaxedPriceComponent> charges = new ArrayList<>();
   private final List<ReceiptAmounts> statements = new ArrayList<>();
   private List<TaxSum> told = List.of();
 
@@ -66,19 +66,19 @@ public final class OrderChargeReplay {
   }
 
   private void pay(OrderRevisions revisions) {
-    List<PricePart> paid = new ArrayList<>(of(revisions.first()));
+    List<TaxedPriceComponent> paid = new ArrayList<>(of(revisions.first()));
     if (order.orderFee() > 0) {
-      paid.add(new PricePart(Kind.FEE, null, fees(order.event()), order.orderFee(), 1));
+      paid.add(new TaxedPriceComponent(Kind.FEE, null, fees(order.event()), order.orderFee(), 1));
     }
     long rest = revisions.firstTotal() - sum(paid);
     if (rest != 0) {
-      paid.add(new PricePart(Kind.ALLOWANCE, null, fees(order.event()), rest, 1));
+      paid.add(new TaxedPriceComponent(Kind.ALLOWANCE, null, fees(order.event()), rest, 1));
     }
     state(revisions.wallMillis(), paid);
   }
 
   private void correct(Correction correction) {
-    List<PricePart> changed = new ArrayList<>();
+    List<TaxedPriceComponent> changed = new ArrayList<>();
     of(correction.returned()).forEach(charge -> changed.add(charge.back()));
     changed.addAll(of(correction.taken()));
     if (correction.adjusted() > 0) {
@@ -91,9 +91,9 @@ public final class OrderChargeReplay {
 
   /** Everything is given back but what was kept, before and now. */
   private void end(OrderRevision revision) {
-    List<PricePart> changed = new ArrayList<>();
+    List<TaxedPriceComponent> changed = new ArrayList<>();
     long kept = 0;
-    for (PricePart charge : charges) {
+    for (TaxedPriceComponent charge : charges) {
       if (charge.kind() == Kind.KEPT) {
         kept += charge.amount();
       } else {
@@ -105,7 +105,7 @@ public final class OrderChargeReplay {
     state(revision.wallMillis(), changed);
   }
 
-  private void state(long wallMillis, List<PricePart> changed) {
+  private void state(long wallMillis, List<TaxedPriceComponent> changed) {
     charges.addAll(changed);
     List<TaxSum> now = TaxSum.of(charges, included);
     statements.add(new ReceiptAmounts(wallMillis, changed, TaxSum.change(told, now)));
@@ -113,19 +113,20 @@ public final class OrderChargeReplay {
   }
 
   /** Tickets and their fees, in an order that does not depend on what became of them. */
-  private List<PricePart> of(List<OrderLine> lines) {
+  private List<TaxedPriceComponent> of(List<OrderLine> lines) {
     Map<OrderLine, Integer> quantities = new LinkedHashMap<>();
     lines.stream()
         .sorted(BY_PLACE)
         .forEach(line -> quantities.merge(line.of(1), line.quantity(), Integer::sum));
-    List<PricePart> found = new ArrayList<>();
+    List<TaxedPriceComponent> found = new ArrayList<>();
     quantities.forEach(
         (line, quantity) -> {
           TaxRate rate = rates.apply(line.event()).ofTickets(line.ticketType());
-          found.add(new PricePart(Kind.TICKET, line, rate, line.price(), quantity));
+          found.add(new TaxedPriceComponent(Kind.TICKET, line, rate, line.price(), quantity));
           if (line.fee() > 0) {
             found.add(
-                new PricePart(Kind.FEE, null, line, fees(line.event()), line.fee(), quantity));
+                new TaxedPriceComponent(
+                    Kind.FEE, null, line, fees(line.event()), line.fee(), quantity));
           }
         });
     return found;
@@ -136,7 +137,7 @@ public final class OrderChargeReplay {
   }
 
   /** The fees are what is kept first; after them the prices, place by place. */
-  private List<PricePart> kept(List<OrderLine> returned, long amount) {
+  private List<TaxedPriceComponent> kept(List<OrderLine> returned, long amount) {
     Map<TaxRate, Long> parts = new LinkedHashMap<>();
     long left = amount;
     for (OrderLine line : returned) {
@@ -154,8 +155,8 @@ public final class OrderChargeReplay {
   }
 
   /** What is given without places lowers all prices alike. */
-  private List<PricePart> allowance(List<PricePart> changed, long amount) {
-    List<PricePart> now = new ArrayList<>(charges);
+  private List<TaxedPriceComponent> allowance(List<TaxedPriceComponent> changed, long amount) {
+    List<TaxedPriceComponent> now = new ArrayList<>(charges);
     now.addAll(changed);
     List<TaxSum> sums = TaxSum.of(now, included).stream().filter(sum -> sum.gross() > 0).toList();
     long left = amount;
@@ -171,34 +172,36 @@ public final class OrderChargeReplay {
     return charges(Kind.ALLOWANCE, parts, -1);
   }
 
-  private static List<PricePart> charges(Kind kind, Map<TaxRate, Long> parts, int quantity) {
+  private static List<TaxedPriceComponent> charges(
+      Kind kind, Map<TaxRate, Long> parts, int quantity) {
     return parts.entrySet().stream()
         .filter(part -> part.getValue() != 0)
-        .map(part -> new PricePart(kind, null, part.getKey(), part.getValue(), quantity))
+        .map(part -> new TaxedPriceComponent(kind, null, part.getKey(), part.getValue(), quantity))
         .toList();
   }
 
-  private static long sum(List<PricePart> charges) {
-    return charges.stream().mapToLong(PricePart::amount).sum();
+  private static long sum(List<TaxedPriceComponent> charges) {
+    return charges.stream().mapToLong(TaxedPriceComponent::amount).sum();
   }
 
   /** What a charge on paper is about: equal ones are one line. */
   private record Item(Kind kind, @Nullable OrderLine line, TaxRate rate, long each) {}
 
-  private static List<PricePart> joined(List<PricePart> charges) {
+  private static List<TaxedPriceComponent> joined(List<TaxedPriceComponent> charges) {
     Map<Item, Integer> items = new LinkedHashMap<>();
-    for (PricePart charge : charges) {
+    for (TaxedPriceComponent charge : charges) {
       Item item = new Item(charge.kind(), charge.line(), charge.rate(), charge.each());
       items.merge(item, charge.quantity(), Integer::sum);
     }
-    List<PricePart> joined = new ArrayList<>();
+    List<TaxedPriceComponent> joined = new ArrayList<>();
     items.forEach(
         (item, quantity) -> {
           if (quantity != 0) {
-            joined.add(new PricePart(item.kind, item.line, item.rate, item.each, quantity));
+            joined.add(
+                new TaxedPriceComponent(item.kind, item.line, item.rate, item.each, quantity));
           }
         });
-    joined.sort(Comparator.comparing(PricePart::kind));
+    joined.sort(Comparator.comparing(TaxedPriceComponent::kind));
     return joined;
   }
 }

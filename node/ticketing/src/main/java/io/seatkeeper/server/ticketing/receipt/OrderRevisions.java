@@ -1,6 +1,6 @@
 package io.seatkeeper.server.ticketing.receipt;
 
-import io.seatkeeper.core.state.OrderCorrections.Adjustment;
+import io.seatkeeper.core.state.OrderCorrectionHistory.Adjustment;
 import io.seatkeeper.core.state.OrderLine;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.ticketing.receipt.OrderRevision.Taken;

@@ -10,7 +10,8 @@ import java.util.Map;
  * @param charges what is paid for, or given back
  * @param taxes the same by rate
  */
-public record ReceiptAmounts(long wallMillis, List<PricePart> charges, List<TaxSum> taxes) {
+public record ReceiptAmounts(
+    long wallMillis, List<TaxedPriceComponent> charges, List<TaxSum> taxes) {
   public long net() {
     return taxes.stream().mapToLong(TaxSum::net).sum();
   }
@@ -22,7 +23,7 @@ public record ReceiptAmounts(long wallMillis, List<PricePart> charges, List<TaxS
     Map<TaxRate, Long> left = new HashMap<>();
     taxes.forEach(sum -> left.put(sum.rate(), sum.tax()));
     for (int at = 0; at < parts.length; at++) {
-      PricePart charge = charges.get(at);
+      TaxedPriceComponent charge = charges.get(at);
       parts[at] = (charge.each() - charge.rate().net(charge.each())) * charge.quantity();
       left.merge(charge.rate(), -parts[at], Long::sum);
       if (charge.each() != 0) {

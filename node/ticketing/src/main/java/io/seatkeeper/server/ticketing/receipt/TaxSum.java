@@ -20,9 +20,9 @@ public record TaxSum(TaxRate rate, long net, long gross) {
    * it is reckoned once for each rate, from the sum. Where it comes on top, each price was rounded
    * when it was made, and buyers have read the net ones: these add up.
    */
-  static List<TaxSum> of(List<PricePart> charges, boolean included) {
+  static List<TaxSum> of(List<TaxedPriceComponent> charges, boolean included) {
     Map<TaxRate, long[]> sums = new TreeMap<>(HIGHEST_FIRST);
-    for (PricePart charge : charges) {
+    for (TaxedPriceComponent charge : charges) {
       long[] sum = sums.computeIfAbsent(charge.rate(), _ -> new long[2]);
       sum[0] += charge.rate().net(charge.each()) * charge.quantity();
       sum[1] += charge.amount();

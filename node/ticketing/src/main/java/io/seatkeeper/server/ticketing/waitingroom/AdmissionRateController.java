@@ -1,7 +1,7 @@
 package io.seatkeeper.server.ticketing.waitingroom;
 
 import io.seatkeeper.core.command.AdmissionPolicy;
-import io.seatkeeper.server.metrics.WaitingRoomFigures;
+import io.seatkeeper.server.metrics.WaitingRoomStatistics;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.LongBinaryOperator;
@@ -81,7 +81,7 @@ final class AdmissionRateController {
    */
   Step next(
       long nowMillis,
-      WaitingRoomFigures figures,
+      WaitingRoomStatistics figures,
       AdmissionPolicy policy,
       boolean quick,
       LongBinaryOperator came) {
@@ -116,7 +116,7 @@ final class AdmissionRateController {
    * What nobody has tried is not known to be possible: more are let in when many were inside since
    * the last step. Some may have their seats and be gone again.
    */
-  private void adapt(WaitingRoomFigures figures, boolean quick) {
+  private void adapt(WaitingRoomStatistics figures, boolean quick) {
     long wereInside = lastChoosing + figures.came() - lastCame;
     if (!quick) {
       most = Math.max(LEAST_INSIDE, Math.max(figures.choosing() / 2.0, most * FEWER));

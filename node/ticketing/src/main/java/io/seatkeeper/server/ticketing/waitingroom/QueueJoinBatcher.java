@@ -6,8 +6,8 @@ import io.seatkeeper.core.command.RoomCommand.LogSlips;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.SlipsLogged;
 import io.seatkeeper.core.state.JoinBatch;
-import io.seatkeeper.core.waitingroom.DrawHashes;
 import io.seatkeeper.core.waitingroom.MerkleTree;
+import io.seatkeeper.core.waitingroom.QueueDrawHasher;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.json.Base64Url;
 import java.time.Duration;
@@ -118,7 +118,7 @@ public final class QueueJoinBatcher implements AutoCloseable {
       }
       gatherings.remove(event, this);
       try {
-        MerkleTree tree = new MerkleTree(new DrawHashes(), slips);
+        MerkleTree tree = new MerkleTree(new QueueDrawHasher(), slips);
         Bytes root = Bytes.copyOf(tree.root());
         SlipsLogged logged =
             (SlipsLogged) log.send(event, number -> new LogSlips(number, root, slips.size()));

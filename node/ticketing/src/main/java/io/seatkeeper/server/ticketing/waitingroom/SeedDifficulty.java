@@ -1,8 +1,8 @@
 package io.seatkeeper.server.ticketing.waitingroom;
 
 import io.seatkeeper.core.engine.Limits;
-import io.seatkeeper.core.waitingroom.DrawHashes;
 import io.seatkeeper.core.waitingroom.DrawSeedChain;
+import io.seatkeeper.core.waitingroom.QueueDrawHasher;
 import io.seatkeeper.replication.time.TimeSource;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
@@ -48,7 +48,7 @@ public final class SeedDifficulty {
     long bestNanos = Long.MAX_VALUE;
     for (long spent = 0; spent < MEASURED_NANOS; ) {
       long began = nanos.getAsLong();
-      DrawSeedChain.milestones(new byte[DrawHashes.BYTES], STEPS_A_RUN, () -> true);
+      DrawSeedChain.milestones(new byte[QueueDrawHasher.BYTES], STEPS_A_RUN, () -> true);
       long took = Math.max(1_000_000, nanos.getAsLong() - began);
       bestNanos = Math.min(bestNanos, took);
       spent += took;

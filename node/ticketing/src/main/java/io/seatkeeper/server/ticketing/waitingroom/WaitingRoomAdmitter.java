@@ -5,7 +5,7 @@ import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.WaitingRoomView;
-import io.seatkeeper.server.metrics.WaitingRoomFigures;
+import io.seatkeeper.server.metrics.WaitingRoomStatistics;
 import java.util.HashMap;
 import java.util.Map;
 import org.agrona.collections.LongArrayList;
@@ -25,7 +25,7 @@ public final class WaitingRoomAdmitter {
     /** The places of those who have come in, in that order. */
     private final LongArrayList positions = new LongArrayList();
 
-    Door(WaitingRoomFigures figures) {
+    Door(WaitingRoomStatistics figures) {
       pace = new AdmissionRateController(figures.choosing(), figures.came());
     }
 
@@ -64,7 +64,7 @@ public final class WaitingRoomAdmitter {
       doors.remove(event.event());
       return null;
     }
-    WaitingRoomFigures figures = WaitingRoomFigures.of(view, event, room);
+    WaitingRoomStatistics figures = WaitingRoomStatistics.of(view, event, room);
     Door door = doors.computeIfAbsent(event.event(), _ -> new Door(figures));
     door.read(room);
     AdmissionRateController.Step step =

@@ -33,7 +33,7 @@ class LiveReloadFilesTest {
           _ -> CompletableFuture.completedStage(""),
           _ -> false,
           new NoShops(),
-          ShowList.NONE,
+          EventListingSource.NONE,
           new PageTexts(),
           new PageSalePolicy(Providers.builtIn(), false),
           () -> false);

@@ -125,7 +125,7 @@ class PageTextsTest {
   }
 
   private static Set<String> names(String language) {
-    return TextFiles.read(language).keySet();
+    return TranslationFiles.read(language).keySet();
   }
 
   private static List<String> without(Set<String> names, Set<String> others) {
@@ -171,8 +171,8 @@ class PageTextsTest {
   @ParameterizedTest
   @MethodSource("languages")
   void shouldSayTheSameInEveryLanguage(String language) throws IOException {
-    Map<String, Map<String, String>> english = TextFiles.read("en");
-    Map<String, Map<String, String>> texts = TextFiles.read(language);
+    Map<String, Map<String, String>> english = TranslationFiles.read("en");
+    Map<String, Map<String, String>> texts = TranslationFiles.read(language);
     listMissing(language, english, texts);
 
     assertThat(without(texts.keySet(), english.keySet())).as("in no English text").isEmpty();
@@ -192,7 +192,7 @@ class PageTextsTest {
       throws IOException {
     String missing =
         without(english.keySet(), texts.keySet()).stream()
-            .map(name -> TextFiles.write(Map.of(name, english.getOrDefault(name, Map.of()))))
+            .map(name -> TranslationFiles.write(Map.of(name, english.getOrDefault(name, Map.of()))))
             .map(text -> "  " + text.substring(1, text.length() - 1).replaceFirst(":", ": "))
             .collect(Collectors.joining(",\n", "{\n", "\n}\n"));
     Path folder = Files.createDirectories(Path.of("target", "missing-texts"));
@@ -208,7 +208,7 @@ class PageTextsTest {
     PageTexts texts =
         new PageTexts(
             language -> {
-              NavigableMap<String, Map<String, String>> all = TextFiles.read(language);
+              NavigableMap<String, Map<String, String>> all = TranslationFiles.read(language);
               if (language.equals("de")) {
                 all.remove("line.room");
               }

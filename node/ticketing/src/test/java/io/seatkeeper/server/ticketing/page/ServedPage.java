@@ -32,7 +32,7 @@ final class ServedPage implements AutoCloseable {
                         event.equals("live-show") ? "" : "pk_test_abc"),
             event -> !event.equals("show"),
             new Shops(),
-            ShowList.NONE,
+            EventListingSource.NONE,
             new PageTexts(),
             new PageSalePolicy(Providers.builtIn(), false),
             () -> false);

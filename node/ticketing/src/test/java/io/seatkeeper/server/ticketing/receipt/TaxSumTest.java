@@ -2,7 +2,7 @@ package io.seatkeeper.server.ticketing.receipt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.server.ticketing.receipt.PricePart.Kind;
+import io.seatkeeper.server.ticketing.receipt.TaxedPriceComponent.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -18,12 +18,12 @@ class TaxSumTest {
   private final long seed = asked == null ? new Random().nextLong() : asked;
   private final Random random = new Random(seed);
 
-  private static PricePart charge(String percent, long each, int quantity) {
-    return new PricePart(Kind.TICKET, null, TaxRate.of(percent, ""), each, quantity);
+  private static TaxedPriceComponent charge(String percent, long each, int quantity) {
+    return new TaxedPriceComponent(Kind.TICKET, null, TaxRate.of(percent, ""), each, quantity);
   }
 
-  private List<PricePart> charges() {
-    List<PricePart> charges = new ArrayList<>();
+  private List<TaxedPriceComponent> charges() {
+    List<TaxedPriceComponent> charges = new ArrayList<>();
     for (int count = 1 + random.nextInt(12); count > 0; count--) {
       String percent = PERCENTS.get(random.nextInt(PERCENTS.size()));
       charges.add(charge(percent, random.nextLong(200_000), 1 + random.nextInt(9)));
@@ -42,12 +42,12 @@ class TaxSumTest {
 
   @RepeatedTest(200)
   void shouldAddUpToWhatIsPaid() {
-    List<PricePart> charges = charges();
+    List<TaxedPriceComponent> charges = charges();
 
     for (boolean included : new boolean[] {true, false}) {
       List<TaxSum> sums = TaxSum.of(charges, included);
 
-      long paid = charges.stream().mapToLong(PricePart::amount).sum();
+      long paid = charges.stream().mapToLong(TaxedPriceComponent::amount).sum();
       assertThat(sums.stream().mapToLong(sum -> sum.net() + sum.tax()).sum())
           .as("seed %d", seed)
           .isEqualTo(paid);

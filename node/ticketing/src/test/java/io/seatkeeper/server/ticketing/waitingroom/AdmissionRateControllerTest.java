@@ -3,7 +3,7 @@ package io.seatkeeper.server.ticketing.waitingroom;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.AdmissionPolicy;
-import io.seatkeeper.server.metrics.WaitingRoomFigures;
+import io.seatkeeper.server.metrics.WaitingRoomStatistics;
 import org.junit.jupiter.api.Test;
 
 /** How many people are called, and let in. */
@@ -24,8 +24,8 @@ class AdmissionRateControllerTest {
   /** A second in which this share of those who were called just now comes. */
   private void second(double share, boolean quick, AdmissionPolicy policy) {
     nowMillis += 1000;
-    WaitingRoomFigures figures =
-        new WaitingRoomFigures(PEOPLE, called, came, 0, inside, inside - served, free);
+    WaitingRoomStatistics figures =
+        new WaitingRoomStatistics(PEOPLE, called, came, 0, inside, inside - served, free);
     long before = came;
     AdmissionRateController.Step step =
         controller.next(

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.RoomCommand.LogSlips;
 import io.seatkeeper.core.outcome.Outcome.SlipsLogged;
-import io.seatkeeper.core.waitingroom.DrawHashes;
+import io.seatkeeper.core.waitingroom.QueueDrawHasher;
 import io.seatkeeper.replication.time.TimeSource;
 import java.nio.ByteBuffer;
 import java.util.Base64;
@@ -33,7 +33,7 @@ class QueueJoinBatcherTest {
         PlaceInLine place = places.get(number).join();
         LogSlips batch = logged.get(place.batch());
         byte[] path = Base64.getUrlDecoder().decode(place.path());
-        byte[] root = new DrawHashes().root(slip(number), place.leaf(), batch.people(), path);
+        byte[] root = new QueueDrawHasher().root(slip(number), place.leaf(), batch.people(), path);
         assertThat(root).isEqualTo(batch.root().toArray());
       }
       long tookMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
@@ -81,6 +81,6 @@ class QueueJoinBatcherTest {
   }
 
   private static byte[] slip(int number) {
-    return ByteBuffer.allocate(DrawHashes.BYTES).putInt(number).array();
+    return ByteBuffer.allocate(QueueDrawHasher.BYTES).putInt(number).array();
   }
 }

@@ -1,0 +1,99 @@
+package io.seatkeeper.core.codec;
+
+import static io.seatkeeper.core.codec.ProtobufEnvelope.known;
+
+import io.seatkeeper.core.codec.wire.AddKeyMessage;
+import io.seatkeeper.core.codec.wire.KeyRoleWire;
+import io.seatkeeper.core.codec.wire.RequestMessage;
+import io.seatkeeper.core.codec.wire.RevokeKeyMessage;
+import io.seatkeeper.core.codec.wire.WorkspaceKeyMessage;
+import io.seatkeeper.core.codec.wire.WorkspaceKeysPartMessage;
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.KeyRole;
+import io.seatkeeper.core.state.WorkspaceKey;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Converts workspace keys and their commands to and from protobuf messages. */
+final class ApiKeyWire {
+  private ApiKeyWire() {}
+
+  static void write(Command.KeyCommand command, RequestMessage.Builder request) {
+    switch (command) {
+      case Command.AddKey add ->
+          request.setAddKey(
+              AddKeyMessage.newBuilder()
+                  .setWorkspace(ProtobufEnvelope.text(add.workspace()))
+                  .setName(ProtobufEnvelope.text(add.name()))
+                  .setSecret(add.secret())
+                  .setKeyHash(ProtobufEnvelope.text(add.keyHash()))
+                  .setRole(write(add.role())));
+      case Command.RevokeKey revoke ->
+          request.setRevokeKey(
+              RevokeKeyMessage.newBuilder()
+                  .setWorkspace(ProtobufEnvelope.text(revoke.workspace()))
+                  .setName(ProtobufEnvelope.text(revoke.name())));
+    }
+  }
+
+  static Command read(AddKeyMessage message) {
+    return new Command.AddKey(
+        message.getWorkspace(),
+        message.getName(),
+        message.getSecret(),
+        message.getKeyHash(),
+        read(message.getRole()));
+  }
+
+  static Command read(RevokeKeyMessage message) {
+    return new Command.RevokeKey(message.getWorkspace(), message.getName());
+  }
+
+  private static KeyRoleWire write(KeyRole role) {
+    return switch (role) {
+      case OWNER -> KeyRoleWire.KEY_ROLE_WIRE_OWNER;
+      case BOX_OFFICE -> KeyRoleWire.KEY_ROLE_WIRE_BOX_OFFICE;
+      case DOOR -> KeyRoleWire.KEY_ROLE_WIRE_DOOR;
+      case READER -> KeyRoleWire.KEY_ROLE_WIRE_READER;
+    };
+  }
+
+  private static KeyRole read(KeyRoleWire role) {
+    return switch (role) {
+      case KEY_ROLE_WIRE_OWNER -> KeyRole.OWNER;
+      case KEY_ROLE_WIRE_BOX_OFFICE -> KeyRole.BOX_OFFICE;
+      case KEY_ROLE_WIRE_DOOR -> KeyRole.DOOR;
+      case KEY_ROLE_WIRE_READER -> KeyRole.READER;
+      case UNRECOGNIZED -> throw new UnreadableException("an unknown role of a key");
+    };
+  }
+
+  static WorkspaceKeysPartMessage write(List<WorkspaceKey> keys) {
+    WorkspaceKeysPartMessage.Builder part = WorkspaceKeysPartMessage.newBuilder();
+    for (WorkspaceKey key : keys) {
+      part.addKeys(
+          WorkspaceKeyMessage.newBuilder()
+              .setName(key.name())
+              .setSecret(key.secret())
+              .setHash(key.hash())
+              .setAddedWallMillis(key.addedWallMillis())
+              .setRole(write(key.role())));
+    }
+    return part.build();
+  }
+
+  static List<WorkspaceKey> read(WorkspaceKeysPartMessage part) {
+    List<WorkspaceKey> keys = new ArrayList<>(part.getKeysCount());
+    for (WorkspaceKeyMessage key : part.getKeysList()) {
+      known(key);
+      keys.add(
+          new WorkspaceKey(
+              key.getName(),
+              key.getSecret(),
+              key.getHash(),
+              key.getAddedWallMillis(),
+              read(key.getRole())));
+    }
+    return keys;
+  }
+}

@@ -1,0 +1,99 @@
+package io.seatkeeper.core.codec;
+
+import io.seatkeeper.core.codec.wire.TokenUseMessage;
+import io.seatkeeper.core.codec.wire.TokensPartMessage;
+import io.seatkeeper.core.state.HoldTokenTableSnapshot;
+import io.seatkeeper.core.state.TokenLifecycle;
+import java.util.ArrayList;
+import java.util.List;
+import org.agrona.collections.IntArrayList;
+import org.agrona.collections.LongArrayList;
+
+/** Collects the hold tokens of a snapshot, part by part. */
+final class HoldTokenSnapshotCollector {
+  /** Event, object and people. */
+  static final int NUMBERS_A_HOLDING = 3;
+
+  private final LongArrayList tokens = new LongArrayList();
+  private final LongArrayList deadlines = new LongArrayList();
+  private final List<Boolean> ended = new ArrayList<>();
+  private final List<String> workspaces = new ArrayList<>();
+  private final List<String> buyers = new ArrayList<>();
+  private final List<TokenLifecycle> uses = new ArrayList<>();
+  private final IntArrayList holdingCounts = new IntArrayList();
+  private final IntArrayList holdings = new IntArrayList();
+  private String workspace = "";
+
+  /**
+   * Adds a part.
+   *
+   * @throws UnreadableException when its columns do not fit together
+   */
+  void add(TokensPartMessage part) {
+    int count = part.getTokensCount();
+    ProtobufColumnReader.requireSize("deadlines", part.getDeadlinesCount(), count);
+    ProtobufColumnReader.requireSize("ended tokens", part.getEndedCount(), count);
+    ProtobufColumnReader.requireSize("tokens' workspaces", part.getWorkspacesCount(), count);
+    ProtobufColumnReader.requireSize("tokens' buyers", part.getBuyersCount(), count);
+    ProtobufColumnReader.requireSize("holding counts", part.getHoldingCountsCount(), count);
+    ProtobufColumnReader.requireSize(
+        "tokens' uses", part.getUsesCount(), part.getUsesCount() == 0 ? 0 : count);
+    int held = 0;
+    for (int token = 0; token < count; token++) {
+      tokens.addLong(part.getTokens(token));
+      deadlines.addLong(part.getDeadlines(token));
+      ended.add(part.getEnded(token));
+      workspaces.add(shared(part.getWorkspaces(token)));
+      buyers.add(part.getBuyers(token));
+      uses.add(part.getUsesCount() == 0 ? TokenLifecycle.NONE : read(part.getUses(token)));
+      int holdingCount = part.getHoldingCounts(token);
+      if (holdingCount < 0 || holdingCount > part.getHoldingsCount()) {
+        throw new UnreadableException("a token cannot have " + holdingCount + " holdings");
+      }
+      holdingCounts.addInt(holdingCount);
+      held += holdingCount;
+    }
+    ProtobufColumnReader.requireSize("holdings", part.getHoldingsCount(), NUMBERS_A_HOLDING * held);
+    for (int at = 0; at < part.getHoldingsCount(); at++) {
+      holdings.addInt(part.getHoldings(at));
+    }
+  }
+
+  static TokenUseMessage write(TokenLifecycle lifecycle) {
+    return TokenUseMessage.newBuilder()
+        .setExtensions(lifecycle.extensions())
+        .setExtendedMillis(lifecycle.extendedMillis())
+        .setOrders(lifecycle.orders())
+        .build();
+  }
+
+  static TokenLifecycle read(TokenUseMessage message) {
+    ProtobufEnvelope.known(message);
+    return new TokenLifecycle(
+        message.getExtensions(), message.getExtendedMillis(), message.getOrders());
+  }
+
+  /** Many tokens have the same workspace: one text is enough for them. */
+  private String shared(String next) {
+    if (!workspace.equals(next)) {
+      workspace = next;
+    }
+    return workspace;
+  }
+
+  HoldTokenTableSnapshot image() {
+    boolean[] endedColumn = new boolean[ended.size()];
+    for (int token = 0; token < endedColumn.length; token++) {
+      endedColumn[token] = ended.get(token);
+    }
+    return new HoldTokenTableSnapshot(
+        tokens.toLongArray(),
+        deadlines.toLongArray(),
+        endedColumn,
+        workspaces.toArray(String[]::new),
+        buyers.toArray(String[]::new),
+        uses.toArray(TokenLifecycle[]::new),
+        holdingCounts.toIntArray(),
+        holdings.toIntArray());
+  }
+}

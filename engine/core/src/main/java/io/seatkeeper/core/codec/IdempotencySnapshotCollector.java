@@ -1,0 +1,119 @@
+package io.seatkeeper.core.codec;
+
+import io.seatkeeper.core.codec.wire.RequestsPartMessage;
+import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.core.state.CachedOutcome;
+import io.seatkeeper.core.state.IdempotencyCacheSnapshot;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** Collects the idempotency cache entries of a snapshot or export, part by part. */
+final class IdempotencySnapshotCollector {
+  /** Identity and digest. */
+  private static final int NUMBERS_A_KEY = 4;
+
+  private final IdempotencyCacheSnapshot requests = new IdempotencyCacheSnapshot();
+
+  /** Each group's name once, however many parts have it. */
+  private final Map<String, String> groups = new LinkedHashMap<>();
+
+  /** The requests in parts, of which none is too large or has light requests and others. */
+  static Iterator<RequestsPartMessage> parts(IdempotencyCacheSnapshot requests) {
+    return new Parts(requests);
+  }
+
+  private static final class Parts implements Iterator<RequestsPartMessage> {
+    private final Iterator<CachedOutcome> requests;
+    private int firm;
+    private int light;
+
+    Parts(IdempotencyCacheSnapshot requests) {
+      this.requests = requests.iterator();
+      this.firm = requests.firmSize();
+      this.light = requests.size() - firm;
+    }
+
+    @Override
+    public boolean hasNext() {
+      return firm + light > 0;
+    }
+
+    @Override
+    public RequestsPartMessage next() {
+      boolean isLight = firm == 0;
+      int count = Math.min(SnapshotWriter.PART_ENTRIES, isLight ? light : firm);
+      firm -= isLight ? 0 : count;
+      light -= isLight ? count : 0;
+      return write(requests, count, isLight);
+    }
+  }
+
+  private static RequestsPartMessage write(
+      Iterator<CachedOutcome> requests, int count, boolean light) {
+    RequestsPartMessage.Builder message = RequestsPartMessage.newBuilder().setLight(light);
+    Map<String, Integer> places = new LinkedHashMap<>();
+    int[] groups = new int[count];
+    for (int at = 0; at < count; at++) {
+      CachedOutcome outcome = requests.next();
+      message
+          .addKeys(outcome.key().identityHigh())
+          .addKeys(outcome.key().identityLow())
+          .addKeys(outcome.key().digestHigh())
+          .addKeys(outcome.key().digestLow())
+          .addLogMillis(outcome.logMillis())
+          .addOutcomes(OutcomeCodec.write(outcome.outcome()));
+      if (!outcome.group().isEmpty()) {
+        groups[at] = places.computeIfAbsent(outcome.group(), _ -> places.size() + 1);
+      }
+    }
+    if (!places.isEmpty()) {
+      places.keySet().forEach(message::addGroupNames);
+      for (int group : groups) {
+        message.addGroups(group);
+      }
+    }
+    return message.build();
+  }
+
+  /**
+   * Adds a part.
+   *
+   * @throws UnreadableException when its columns do not fit together
+   */
+  void add(RequestsPartMessage part) {
+    int count = part.getOutcomesCount();
+    ProtobufColumnReader.requireSize("request keys", part.getKeysCount(), NUMBERS_A_KEY * count);
+    ProtobufColumnReader.requireSize("requests' times", part.getLogMillisCount(), count);
+    if (part.getGroupNamesCount() > 0) {
+      ProtobufColumnReader.requireSize("requests' groups", part.getGroupsCount(), count);
+    } else {
+      ProtobufColumnReader.requireSize("requests' groups", part.getGroupsCount(), 0);
+    }
+    for (int at = 0; at < count; at++) {
+      int key = NUMBERS_A_KEY * at;
+      requests.add(
+          new CachedOutcome(
+              new RequestKey(
+                  part.getKeys(key),
+                  part.getKeys(key + 1),
+                  part.getKeys(key + 2),
+                  part.getKeys(key + 3)),
+              part.getLogMillis(at),
+              part.getGroupsCount() == 0 ? "" : group(part, part.getGroups(at)),
+              part.getLight(),
+              OutcomeCodec.read(part.getOutcomes(at))));
+    }
+  }
+
+  IdempotencyCacheSnapshot image() {
+    return requests;
+  }
+
+  private String group(RequestsPartMessage part, int place) {
+    if (place < 0 || place > part.getGroupNamesCount()) {
+      throw new UnreadableException("a request cannot have group " + place);
+    }
+    return place == 0 ? "" : groups.computeIfAbsent(part.getGroupNames(place - 1), name -> name);
+  }
+}

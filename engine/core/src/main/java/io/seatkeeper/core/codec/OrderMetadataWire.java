@@ -1,0 +1,96 @@
+package io.seatkeeper.core.codec;
+
+import static io.seatkeeper.core.codec.ProtobufEnvelope.known;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.text;
+
+import io.seatkeeper.core.codec.wire.OrderCodeMessage;
+import io.seatkeeper.core.codec.wire.OrderMarksMessage;
+import io.seatkeeper.core.codec.wire.ProlongOrderMessage;
+import io.seatkeeper.core.codec.wire.ShopNoteMessage;
+import io.seatkeeper.core.command.OrderCode;
+import io.seatkeeper.core.command.OrderCommand.ProlongOrder;
+import io.seatkeeper.core.command.OrderCommand.ShopNote;
+import io.seatkeeper.core.state.OrderAnnotations;
+
+/**
+ * Converts promo codes, payment extensions and other order metadata to and from protobuf messages.
+ */
+final class OrderMetadataWire {
+  private OrderMetadataWire() {}
+
+  static OrderCodeMessage write(OrderCode code) {
+    OrderCodeMessage.Builder message =
+        OrderCodeMessage.newBuilder()
+            .setCode(text(code.code()))
+            .setMostOrders(code.mostOrders())
+            .setPercent(code.percent())
+            .setAmount(code.amount());
+    code.ticketTypes().forEach(type -> message.addTicketTypes(text(type)));
+    return message.build();
+  }
+
+  static OrderCode read(OrderCodeMessage message) {
+    known(message);
+    return new OrderCode(
+        message.getCode(),
+        message.getMostOrders(),
+        message.getPercent(),
+        message.getAmount(),
+        message.getTicketTypesList());
+  }
+
+  static ProlongOrderMessage write(ProlongOrder prolong) {
+    return ProlongOrderMessage.newBuilder()
+        .setEvent(prolong.event())
+        .setOrder(text(prolong.order()))
+        .setPayByLogMillis(prolong.payByLogMillis())
+        .build();
+  }
+
+  static ProlongOrder read(ProlongOrderMessage message) {
+    known(message);
+    return new ProlongOrder(message.getEvent(), message.getOrder(), message.getPayByLogMillis());
+  }
+
+  static OrderMarksMessage write(OrderAnnotations marks) {
+    OrderMarksMessage.Builder message = OrderMarksMessage.newBuilder();
+    if (!marks.note().isNone()) {
+      message.setNote(write(marks.note()));
+    }
+    return message
+        .setCode(marks.code())
+        .setCodeEvent(marks.codeEvent())
+        .setSaved(marks.saved())
+        .setProlonged(marks.prolonged())
+        .setReceipt(marks.receipt())
+        .addAllFailedRefunds(marks.failedRefunds())
+        .build();
+  }
+
+  static OrderAnnotations read(OrderMarksMessage message) {
+    known(message);
+    return new OrderAnnotations(
+        message.getCode(),
+        message.getCodeEvent(),
+        message.getSaved(),
+        message.getProlonged(),
+        message.getReceipt(),
+        message.getFailedRefundsList(),
+        read(message.getNote()));
+  }
+
+  static ShopNoteMessage write(ShopNote note) {
+    return ShopNoteMessage.newBuilder()
+        .setReference(text(note.reference()))
+        .setMetadata(text(note.metadata()))
+        .setBasket(text(note.basket()))
+        .build();
+  }
+
+  static ShopNote read(ShopNoteMessage message) {
+    known(message);
+    ShopNote note =
+        new ShopNote(message.getReference(), message.getMetadata(), message.getBasket());
+    return note.isNone() ? ShopNote.NONE : note;
+  }
+}

@@ -1,0 +1,148 @@
+package io.seatkeeper.core.codec;
+
+import static io.seatkeeper.core.codec.ProtobufEnvelope.known;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.required;
+
+import com.google.protobuf.ByteString;
+import io.seatkeeper.core.codec.wire.RoomDrawMessage;
+import io.seatkeeper.core.codec.wire.RoomEntryMessage;
+import io.seatkeeper.core.codec.wire.RoomPartMessage;
+import io.seatkeeper.core.command.AdmissionPolicy;
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.state.AdmittedVisitor;
+import io.seatkeeper.core.state.JoinBatch;
+import io.seatkeeper.core.state.QueueDraw;
+import io.seatkeeper.core.state.WaitingRoomSnapshot;
+import io.seatkeeper.core.waitingroom.QueueDrawHasher;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The waiting room of an event in a snapshot. */
+final class WaitingRoomSnapshotWire {
+  private WaitingRoomSnapshotWire() {}
+
+  static RoomPartMessage write(WaitingRoomSnapshot room) {
+    RoomPartMessage.Builder message =
+        RoomPartMessage.newBuilder()
+            .setPlan(WaitingRoomCommandWire.write(room.plan()))
+            .setPaused(room.rule().paused())
+            .setPerMinute(room.rule().perMinute())
+            .setCalled(room.called())
+            .setAdmitted(room.admitted());
+    QueueDraw draw = room.draws().getFirst();
+    if (room.draws().size() == 1 && draw.isPlain()) {
+      message
+          .setClosed(draw.closed())
+          .setDrawnBatches(draw.batches())
+          .setDrawnPeople(draw.people())
+          .setLine(CommandWriter.bytes(draw.line()))
+          .setMilestones(CommandWriter.bytes(draw.milestones()));
+    } else {
+      room.draws().forEach(each -> message.addDraws(write(each)));
+    }
+    ByteString.Output roots = ByteString.newOutput(room.batches().size() * QueueDrawHasher.BYTES);
+    for (JoinBatch batch : room.batches()) {
+      byte[] root = batch.root().toArray();
+      roots.write(root, 0, root.length);
+      message.addPeople(batch.people());
+    }
+    message.setRoots(roots.toByteString());
+    for (AdmittedVisitor visitor : room.entries()) {
+      message.addEntries(write(visitor));
+    }
+    return message.build();
+  }
+
+  private static RoomDrawMessage write(QueueDraw draw) {
+    return RoomDrawMessage.newBuilder()
+        .setClosed(draw.closed())
+        .setFirstBatch(draw.firstBatch())
+        .setBatches(draw.batches())
+        .setPeople(draw.people())
+        .setLine(CommandWriter.bytes(draw.line()))
+        .setClosedWallMillis(draw.closedWallMillis())
+        .setBeacon(draw.beacon())
+        .setBeaconValue(CommandWriter.bytes(draw.beaconValue()))
+        .setMilestones(CommandWriter.bytes(draw.milestones()))
+        .build();
+  }
+
+  private static RoomEntryMessage write(AdmittedVisitor visitor) {
+    RoomEntryMessage.Builder message =
+        RoomEntryMessage.newBuilder()
+            .setToken(visitor.token())
+            .setDeadlineLogMillis(visitor.deadlineLogMillis());
+    return visitor.isGuest()
+        ? message.build()
+        : message
+            .setSlip(CommandWriter.bytes(visitor.slip()))
+            .setProof(WaitingRoomCommandWire.write(visitor.proof()))
+            .setPosition(visitor.position())
+            .build();
+  }
+
+  static WaitingRoomSnapshot read(RoomPartMessage message) {
+    return new WaitingRoomSnapshot(
+        WaitingRoomCommandWire.read(required(message.hasPlan(), message.getPlan())),
+        new AdmissionPolicy(message.getPaused(), message.getPerMinute()),
+        message.getDrawsCount() == 0
+            ? List.of(plainDraw(message))
+            : message.getDrawsList().stream().map(WaitingRoomSnapshotWire::read).toList(),
+        message.getCalled(),
+        message.getAdmitted(),
+        batches(message),
+        message.getEntriesList().stream().map(WaitingRoomSnapshotWire::read).toList());
+  }
+
+  private static QueueDraw plainDraw(RoomPartMessage message) {
+    return new QueueDraw(
+        message.getClosed(),
+        0,
+        message.getDrawnBatches(),
+        message.getDrawnPeople(),
+        CommandReader.bytes(message.getLine()),
+        0,
+        "",
+        Bytes.EMPTY,
+        CommandReader.bytes(message.getMilestones()));
+  }
+
+  private static QueueDraw read(RoomDrawMessage message) {
+    known(message);
+    return new QueueDraw(
+        message.getClosed(),
+        message.getFirstBatch(),
+        message.getBatches(),
+        message.getPeople(),
+        CommandReader.bytes(message.getLine()),
+        message.getClosedWallMillis(),
+        message.getBeacon(),
+        CommandReader.bytes(message.getBeaconValue()),
+        CommandReader.bytes(message.getMilestones()));
+  }
+
+  private static List<JoinBatch> batches(RoomPartMessage message) {
+    ByteString roots = message.getRoots();
+    ProtobufColumnReader.requireSize(
+        "roots", roots.size(), message.getPeopleCount() * QueueDrawHasher.BYTES);
+    List<JoinBatch> batches = new ArrayList<>(message.getPeopleCount());
+    for (int at = 0; at < message.getPeopleCount(); at++) {
+      ByteString root =
+          roots.substring(at * QueueDrawHasher.BYTES, (at + 1) * QueueDrawHasher.BYTES);
+      batches.add(new JoinBatch(CommandReader.bytes(root), message.getPeople(at)));
+    }
+    return batches;
+  }
+
+  private static AdmittedVisitor read(RoomEntryMessage message) {
+    known(message);
+    return message.hasProof()
+        ? new AdmittedVisitor(
+            CommandReader.bytes(message.getSlip()),
+            WaitingRoomCommandWire.read(message.getProof()),
+            message.getPosition(),
+            message.getToken(),
+            message.getDeadlineLogMillis())
+        : AdmittedVisitor.guest(message.getToken(), message.getDeadlineLogMillis());
+  }
+}

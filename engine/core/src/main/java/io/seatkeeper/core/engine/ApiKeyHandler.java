@@ -1,0 +1,98 @@
+package io.seatkeeper.core.engine;
+
+import io.seatkeeper.core.command.Command.AddKey;
+import io.seatkeeper.core.command.Command.KeyCommand;
+import io.seatkeeper.core.command.Command.RevokeKey;
+import io.seatkeeper.core.command.KeyRole;
+import io.seatkeeper.core.command.VersionedFeature;
+import io.seatkeeper.core.outcome.Outcome;
+import io.seatkeeper.core.outcome.Outcome.KeyAdded;
+import io.seatkeeper.core.outcome.Outcome.KeyRevoked;
+import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.ShardState;
+import io.seatkeeper.core.state.WorkspaceKey;
+import io.seatkeeper.core.state.WorkspaceView;
+import org.jspecify.annotations.Nullable;
+
+/** Adds and revokes the keys of workspaces. */
+final class ApiKeyHandler implements Handler<KeyCommand> {
+  private final ShardState state;
+  private final SelectionCheck check;
+
+  ApiKeyHandler(ShardState state, SelectionCheck check) {
+    this.state = state;
+    this.check = check;
+  }
+
+  @Override
+  public @Nullable Outcome check(KeyCommand command) {
+    boolean hasRole = command instanceof AddKey add && add.role() != KeyRole.OWNER;
+    Refused refused = check.behaviour(hasRole ? VersionedFeature.ROLES : VersionedFeature.KEYS);
+    if (refused != null) {
+      return refused;
+    }
+    WorkspaceView workspace = state.catalogue().workspace(command.workspace());
+    if (workspace == null) {
+      return new Refused(Rejection.WORKSPACE_UNKNOWN, command.workspace());
+    }
+    return switch (command) {
+      case AddKey add -> check(add, workspace);
+      case RevokeKey revoke -> check(revoke, workspace);
+    };
+  }
+
+  private static @Nullable Outcome check(AddKey command, WorkspaceView workspace) {
+    if (!WorkspaceHandler.NAME.matcher(command.name()).matches()) {
+      return new Refused(Rejection.KEY_NAME_NOT_POSSIBLE, command.name());
+    }
+    if (!WorkspaceHandler.KEY_HASH.matcher(command.keyHash()).matches()) {
+      return new Refused(Rejection.MALFORMED_COMMAND, "key hash");
+    }
+    if (!command.secret() && command.role() != KeyRole.OWNER) {
+      return new Refused(Rejection.MALFORMED_COMMAND, "role");
+    }
+    for (WorkspaceKey key : workspace.keys()) {
+      if (key.name().equals(command.name()) || key.hash().equals(command.keyHash())) {
+        return new Refused(Rejection.KEY_EXISTS, key.name());
+      }
+    }
+    return workspace.keys().size() >= Limits.KEYS
+        ? new Refused(Rejection.TOO_MUCH_STATE, "keys")
+        : null;
+  }
+
+  private static @Nullable Outcome check(RevokeKey command, WorkspaceView workspace) {
+    WorkspaceKey revoked = null;
+    int owners = 0;
+    for (WorkspaceKey key : workspace.keys()) {
+      revoked = key.name().equals(command.name()) ? key : revoked;
+      owners += key.isOwners() ? 1 : 0;
+    }
+    if (revoked == null) {
+      return new Refused(Rejection.KEY_NAME_UNKNOWN, command.name());
+    }
+    return revoked.isOwners() && owners == 1
+        ? new Refused(Rejection.LAST_SECRET_KEY, command.name())
+        : null;
+  }
+
+  @Override
+  public Outcome carryOut(KeyCommand command) {
+    WorkspaceView workspace = state.catalogue().workspace(command.workspace());
+    if (workspace == null) {
+      throw new IllegalStateException("the workspace was not checked");
+    }
+    return switch (command) {
+      case AddKey(String _, String name, boolean secret, String keyHash, KeyRole role) -> {
+        WorkspaceKey key = new WorkspaceKey(name, secret, keyHash, state.wallMillis(), role);
+        state.catalogue().replaceWorkspace(workspace.with(key));
+        yield new KeyAdded(name);
+      }
+      case RevokeKey(String _, String name) -> {
+        state.catalogue().replaceWorkspace(workspace.without(name));
+        yield new KeyRevoked(name);
+      }
+    };
+  }
+}

@@ -1,0 +1,56 @@
+package io.seatkeeper.core.engine;
+
+import io.seatkeeper.core.chart.Venue;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.EventView.AllotmentView;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Finds the seats and standing places that block an event's switch to a newer venue: those that are
+ * taken and would not exist there.
+ */
+public final class ChartChangeConflictFinder {
+  private ChartChangeConflictFinder() {}
+
+  /**
+   * The indexes of held, ordered and booked objects that are gone in a venue, or too small there
+   * for who has them. A table that somebody has must keep its chairs.
+   *
+   * @param next a venue that continues the event's
+   */
+  public static List<Integer> lostIn(Venue next, EventView event) {
+    List<Integer> lost = new ArrayList<>();
+    Venue venue = event.venue();
+    for (int object = 0; object < venue.objectCount(); object++) {
+      int capacity = next.object(object).capacity();
+      if (venue.areaOf(object) >= 0
+          ? !holds(capacity, event, object)
+          : isHad(event.statusCode(object)) && capacity != venue.object(object).capacity()) {
+        lost.add(object);
+      }
+    }
+    return lost;
+  }
+
+  private static boolean isHad(int status) {
+    return status == EventView.HELD || status == EventView.BOOKED;
+  }
+
+  /** Whether an area still has room for who is in it, and for what is set aside for channels. */
+  private static boolean holds(int capacity, EventView event, int object) {
+    if (capacity == 0) {
+      return event.areaHeld(object) + event.areaBooked(object) == 0;
+    }
+    int general = capacity;
+    int taken = 0;
+    for (AllotmentView part : event.allotments(object)) {
+      if (part.channel().isEmpty()) {
+        taken = part.held() + part.booked();
+      } else {
+        general -= part.capacity();
+      }
+    }
+    return general >= taken;
+  }
+}

@@ -1,0 +1,55 @@
+package io.seatkeeper.core.engine;
+
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.CreateEvent;
+import io.seatkeeper.core.command.Command.EndToken;
+import io.seatkeeper.core.command.Command.ExtendToken;
+import io.seatkeeper.core.command.VersionedFeature;
+import io.seatkeeper.core.state.EventOrigin;
+import io.seatkeeper.core.state.EventState;
+import io.seatkeeper.core.state.ShardState;
+import io.seatkeeper.core.state.TokenTable;
+
+/** Determines a command's placement group, so that its cached outcome can move with the group. */
+final class CommandPlacementGroupLookup {
+  private final ShardState state;
+
+  CommandPlacementGroupLookup(ShardState state) {
+    this.state = state;
+  }
+
+  /** The group of a command that is about to be carried out; empty for none. */
+  String of(Command command) {
+    if (command instanceof CreateEvent create) {
+      return EventOrigin.groupOf(create.key());
+    }
+    if (command instanceof EndToken end) {
+      return ofToken(end.lease().token());
+    }
+    if (command instanceof ExtendToken extend) {
+      return ofToken(extend.token());
+    }
+    int event = EventFence.firstEventOf(command);
+    return event == EventFence.NO_EVENT ? "" : ofEvent(event);
+  }
+
+  /**
+   * None: a token can hold seats in several groups, so the outcome must stay here and be copied
+   * with each group that leaves. Before version 15, the group of its oldest hold.
+   */
+  private String ofToken(long token) {
+    if (VersionedFeature.TOKEN_RETRIES.isIn(state.behaviourVersion())) {
+      return "";
+    }
+    TokenTable tokens = state.tokens();
+    int slot = tokens.slotOf(token);
+    return slot == TokenTable.UNKNOWN || tokens.holdings(slot) == 0
+        ? ""
+        : ofEvent(tokens.event(slot, 0));
+  }
+
+  private String ofEvent(int number) {
+    EventState event = state.event(number);
+    return event == null ? "" : event.group();
+  }
+}

@@ -1,0 +1,256 @@
+package io.seatkeeper.core.engine;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.seatkeeper.core.command.Caller;
+import io.seatkeeper.core.command.Command.ChangePlaces;
+import io.seatkeeper.core.command.ObjectStatusStep;
+import io.seatkeeper.core.command.VersionedFeature;
+import io.seatkeeper.core.outcome.Change.Reason;
+import io.seatkeeper.core.outcome.Outcome;
+import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.StatusChanged;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.EventState;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.TokenTable;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies the steps of one status change atomically: all are dry-run before the first is applied.
+ */
+final class ObjectStatusBatchHandler implements Handler<ChangePlaces> {
+  private final SelectionCheck selectionCheck;
+  private final SaleGate saleGate;
+  private final TokenTable tokens;
+  private final OwnershipChanges transfers;
+  private final ChangeLog changes;
+
+  ObjectStatusBatchHandler(
+      SelectionCheck selectionCheck,
+      SaleGate saleGate,
+      TokenTable tokens,
+      OwnershipChanges transfers,
+      ChangeLog changes) {
+    this.selectionCheck = selectionCheck;
+    this.saleGate = saleGate;
+    this.tokens = tokens;
+    this.transfers = transfers;
+    this.changes = changes;
+  }
+
+  @Override
+  public @Nullable Outcome check(ChangePlaces command) {
+    Refused refused = selectionCheck.behaviour(VersionedFeature.STEPPING);
+    if (refused != null) {
+      return refused;
+    }
+    List<ObjectStatusStep> steps = command.steps();
+    if (steps.isEmpty()) {
+      return new Refused(Rejection.NOTHING_SELECTED, "");
+    }
+    if (steps.size() > Limits.STEPS_PER_COMMAND) {
+      return new Refused(Rejection.TOO_MANY_OBJECTS, Integer.toString(Limits.STEPS_PER_COMMAND));
+    }
+    for (int at = 0; refused == null && at < steps.size(); at++) {
+      refused = step(steps.get(at), steps.subList(0, at));
+    }
+    return refused;
+  }
+
+  private @Nullable Refused step(ObjectStatusStep step, List<ObjectStatusStep> before) {
+    Refused refused = selectionCheck.event(step.event(), null);
+    if (refused != null) {
+      return refused;
+    }
+    EventState event = selectionCheck.event(step.event());
+    if (!before.isEmpty()
+        && !selectionCheck.event(before.getFirst().event()).group().equals(event.group())) {
+      return new Refused(Rejection.EVENTS_IN_DIFFERENT_GROUPS, event.key());
+    }
+    refused = selectionCheck.object(event, step.object(), step.quantity());
+    refused = refused == null ? shape(event, step) : refused;
+    refused = refused == null && !step.frees() ? mayTake(event, step) : refused;
+    if (refused != null) {
+      return refused;
+    }
+    return event.objects().isArea(step.object())
+        ? area(event, step, before)
+        : seat(event, step, before);
+  }
+
+  private @Nullable Refused shape(EventState event, ObjectStatusStep step) {
+    if (step.quantity() < 1) {
+      return refused(Rejection.QUANTITY_INVALID, event, step);
+    }
+    if (!step.books() && !StatusHandler.isSettable(step.status())) {
+      return new Refused(Rejection.STATUS_NOT_SETTABLE, step.status());
+    }
+    if (step.books()
+        && (step.order().isEmpty() || step.order().length() > Limits.ORDER_CHARACTERS)) {
+      return new Refused(Rejection.MALFORMED_COMMAND, "order");
+    }
+    if (step.books() && selectionCheck.isOfOrder(event, step.order())) {
+      return new Refused(Rejection.ORDER_EXISTS, step.order());
+    }
+    String extraData = step.extraData();
+    return extraData != null && extraData.getBytes(UTF_8).length > Limits.EXTRA_DATA_BYTES
+        ? refused(Rejection.EXTRA_DATA_TOO_LONG, event, step)
+        : null;
+  }
+
+  /** What a token holds is paid for by now: that no sale's state stops. */
+  private @Nullable Refused mayTake(EventState event, ObjectStatusStep step) {
+    Refused refused = step.token() == 0 ? saleGate.open(event, Caller.ORGANISER) : null;
+    return refused == null ? selectionCheck.onSale(event, step.object()) : refused;
+  }
+
+  private @Nullable Refused seat(
+      EventState event, ObjectStatusStep step, List<ObjectStatusStep> before) {
+    String now = event.statuses().name(event.objects().status(step.object()));
+    long token = event.tokenOf(step.object());
+    for (ObjectStatusStep earlier : before) {
+      if (isSamePlace(earlier, step)) {
+        now = earlier.status();
+        token = 0;
+      }
+    }
+    boolean allowed = step.allowedPrevious().isEmpty() || step.allowedPrevious().contains(now);
+    if (!allowed || step.rejectedPrevious().contains(now)) {
+      return refused(Rejection.STATUS_NOT_ALLOWED, event, step);
+    }
+    if (step.token() != 0 && step.token() != token) {
+      return refused(Rejection.NOT_HELD_BY_TOKEN, event, step);
+    }
+    if (step.books() && now.equals(step.status())) {
+      return refused(Rejection.OBJECT_NOT_FREE, event, step);
+    }
+    if (!step.frees()
+        && step.token() == 0
+        && !PurchaseScope.of(step.access()).admits(event, step.object())) {
+      return refused(Rejection.CHANNEL_NOT_ALLOWED, event, step);
+    }
+    Refused refused = selectionCheck.inNoOrder(event, step.object());
+    return refused == null ? roomForStatus(event, step, before) : refused;
+  }
+
+  private static @Nullable Refused roomForStatus(
+      EventState event, ObjectStatusStep step, List<ObjectStatusStep> before) {
+    if (event.statuses().numberOf(step.status()) >= 0) {
+      return null;
+    }
+    long fresh =
+        Stream.concat(before.stream(), Stream.of(step))
+            .filter(each -> each.event() == step.event())
+            .map(ObjectStatusStep::status)
+            .filter(status -> event.statuses().numberOf(status) < 0)
+            .distinct()
+            .count();
+    return event.statuses().size() + fresh > EventState.HIGHEST_STATUS + 1
+        ? new Refused(Rejection.EVENT_NAMES_USED_UP, "custom statuses")
+        : null;
+  }
+
+  private @Nullable Refused area(
+      EventState event, ObjectStatusStep step, List<ObjectStatusStep> before) {
+    if (!step.books() && !step.frees()) {
+      return refused(Rejection.AREA_HAS_NO_STATUS, event, step);
+    }
+    long sum = step.quantity();
+    for (ObjectStatusStep earlier : before) {
+      sum += isSamePlace(earlier, step) && isSameSource(earlier, step) ? earlier.quantity() : 0;
+    }
+    int people = (int) Math.min(sum, Integer.MAX_VALUE);
+    int object = step.object();
+    if (step.token() != 0) {
+      return event.area(object).heldBy(step.token()) < people
+          ? refused(Rejection.NOT_HELD_BY_TOKEN, event, step)
+          : selectionCheck.notKept(event, object, people, step.token());
+    }
+    if (step.books()) {
+      return selectionCheck.takeable(event, object, people, PurchaseScope.of(step.access()));
+    }
+    if (step.order().isEmpty()) {
+      return refused(Rejection.AREA_OWNER_NEEDED, event, step);
+    }
+    if (event.areaBookedBy(object, step.order()) < people) {
+      return refused(Rejection.NOT_BOOKED_BY_ORDER, event, step);
+    }
+    return selectionCheck.isOfOrder(event, step.order())
+        ? refused(Rejection.OBJECT_IN_ORDER, event, step)
+        : null;
+  }
+
+  private static boolean isSamePlace(ObjectStatusStep one, ObjectStatusStep other) {
+    return one.event() == other.event() && one.object() == other.object();
+  }
+
+  /** Whether two steps take people of an area from the same token, order or free room. */
+  private static boolean isSameSource(ObjectStatusStep one, ObjectStatusStep other) {
+    if (one.token() != 0 || other.token() != 0) {
+      return one.token() == other.token();
+    }
+    return one.books() ? other.books() : other.frees() && one.order().equals(other.order());
+  }
+
+  private static Refused refused(Rejection why, EventState event, ObjectStatusStep step) {
+    return new Refused(why, SelectionCheck.label(event, step.object()));
+  }
+
+  @Override
+  public Outcome carryOut(ChangePlaces command) {
+    int changed = 0;
+    for (ObjectStatusStep step : command.steps()) {
+      EventState event = selectionCheck.event(step.event());
+      int moves = move(event, step);
+      changed += moves;
+      int object = step.object();
+      String extraData = step.extraData();
+      if (extraData != null && !extraData.equals(event.extraData(object))) {
+        event.setExtraData(object, extraData);
+        if (moves == 0) {
+          changes.object(event, object, Reason.UPDATED, event.objects().status(object), 1, 0, "");
+          changed++;
+        }
+      }
+    }
+    return new StatusChanged(changed);
+  }
+
+  /** Gives an object its status; says how many changes that made. */
+  private int move(EventState event, ObjectStatusStep step) {
+    int object = step.object();
+    if (step.token() != 0 && step.books()) {
+      transfers.bookHeld(event, object, step.quantity(), tokens.slotOf(step.token()), step.order());
+      return 1;
+    }
+    boolean area = event.objects().isArea(object);
+    if (step.books()) {
+      int freed = area ? 0 : mark(event, object, EventView.FREE);
+      transfers.bookFree(
+          event, object, step.quantity(), PurchaseScope.of(step.access()), step.order(), "");
+      return freed + 1;
+    }
+    if (!area) {
+      return mark(event, object, event.statuses().numberFor(step.status()));
+    }
+    if (step.token() == 0) {
+      transfers.releaseBooked(event, object, step.quantity(), step.order());
+    } else {
+      int slot = tokens.slotOf(step.token());
+      transfers.releaseHeld(event, object, step.quantity(), slot, Reason.RELEASED);
+    }
+    return 1;
+  }
+
+  private int mark(EventState event, int object, int status) {
+    if (event.objects().status(object) == status) {
+      return 0;
+    }
+    Reason reason = status == EventView.FREE ? Reason.RELEASED : Reason.STATUS_CHANGED;
+    transfers.takeAway(event, object, status, reason);
+    return 1;
+  }
+}

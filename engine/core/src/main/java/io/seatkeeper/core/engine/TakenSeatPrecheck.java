@@ -1,0 +1,55 @@
+package io.seatkeeper.core.engine;
+
+import io.seatkeeper.core.command.Caller;
+import io.seatkeeper.core.command.ChannelAccess;
+import io.seatkeeper.core.command.Command.HoldBestAvailable;
+import io.seatkeeper.core.command.Command.HoldObjects;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.TokenLease;
+import io.seatkeeper.core.outcome.Outcome;
+import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.state.ShardState;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Rejects requests for taken seats as the log would, in cases where elapsed time cannot change the
+ * outcome.
+ */
+final class TakenSeatPrecheck {
+  private final ShardState state;
+  private final HoldHandler hold;
+  private final BestAvailableHandler holdBestAvailable;
+
+  TakenSeatPrecheck(ShardState state, HoldHandler hold, BestAvailableHandler holdBestAvailable) {
+    this.state = state;
+    this.hold = hold;
+    this.holdBestAvailable = holdBestAvailable;
+  }
+
+  @Nullable Refused why(long logMillis, Request request) {
+    boolean isRepeated = request.key() != null && state.requests().find(request.key()) >= 0;
+    if (isRepeated || state.view().nextDeadlineLogMillis() <= logMillis) {
+      return null;
+    }
+    try {
+      Outcome early =
+          switch (request.command()) {
+            case HoldObjects held when isLasting(held.lease(), held.access(), logMillis) ->
+                hold.check(held);
+            case HoldBestAvailable best when isLasting(best.lease(), best.access(), logMillis) ->
+                holdBestAvailable.check(best);
+            default -> null;
+          };
+      return early instanceof Refused refused && refused.rejection().meansTaken() ? refused : null;
+    } catch (RuntimeException _) {
+      // The log meets it again, and fences the event.
+      return null;
+    }
+  }
+
+  /** The token lives, and no presale begins or ends for its buyer. */
+  private static boolean isLasting(TokenLease lease, ChannelAccess access, long logMillis) {
+    boolean hasCode = access.caller() instanceof Caller.Buyer buyer && !buyer.codeHash().isEmpty();
+    return lease.deadlineLogMillis() > logMillis && !hasCode;
+  }
+}

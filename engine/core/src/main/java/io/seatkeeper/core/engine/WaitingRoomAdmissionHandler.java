@@ -1,0 +1,216 @@
+package io.seatkeeper.core.engine;
+
+import io.seatkeeper.core.command.Caller;
+import io.seatkeeper.core.command.MerkleProof;
+import io.seatkeeper.core.command.RoomCommand;
+import io.seatkeeper.core.command.RoomCommand.AddTime;
+import io.seatkeeper.core.command.RoomCommand.Enter;
+import io.seatkeeper.core.command.RoomCommand.LetIn;
+import io.seatkeeper.core.command.TokenLease;
+import io.seatkeeper.core.command.VersionedFeature;
+import io.seatkeeper.core.outcome.Outcome;
+import io.seatkeeper.core.outcome.Outcome.Entered;
+import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.AdmittedVisitor;
+import io.seatkeeper.core.state.EventState;
+import io.seatkeeper.core.state.QueueDraw;
+import io.seatkeeper.core.state.ShardState;
+import io.seatkeeper.core.state.TokenTable;
+import io.seatkeeper.core.state.WaitingRoomState;
+import io.seatkeeper.core.waitingroom.DrawSeedChain;
+import io.seatkeeper.core.waitingroom.QueueDrawHasher;
+import java.util.Arrays;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Admits visitors from waiting rooms, and extends their time. */
+final class WaitingRoomAdmissionHandler {
+  /** The position of a slip that is not in line. */
+  private static final long NOWHERE = -1;
+
+  private static final Caller.Buyer EVERYBODY = new Caller.Buyer("");
+
+  private final ShardState state;
+  private final LeaseCheck leaseCheck;
+  private final SaleGate saleGate;
+  private final QueueDrawHasher hashes = new QueueDrawHasher();
+
+  WaitingRoomAdmissionHandler(ShardState state, LeaseCheck leaseCheck, SaleGate saleGate) {
+    this.state = state;
+    this.leaseCheck = leaseCheck;
+    this.saleGate = saleGate;
+  }
+
+  /** The workspace that a command must be of; null for any. */
+  @Nullable String workspaceOf(RoomCommand command) {
+    return switch (command) {
+      case Enter enter -> leaseCheck.workspace(enter.lease());
+      case LetIn guest -> leaseCheck.workspace(guest.lease());
+      default -> null;
+    };
+  }
+
+  @Nullable Outcome check(Enter command, EventState event) {
+    WaitingRoomState room = event.room();
+    if (command.slip().length() != QueueDrawHasher.BYTES) {
+      return new Refused(Rejection.MALFORMED_COMMAND, "slip");
+    }
+    if (room == null || !room.plan().on()) {
+      return WaitingRoomHandler.notOpen(event);
+    }
+    AdmittedVisitor known = room.entryOf(command.slip());
+    if (known != null && known.deadlineLogMillis() > state.logMillis()) {
+      return entered(event, known);
+    }
+    if (known != null
+        && (hasOneTurn(command.lease()) || !hasJoinedAgain(command.proof(), known, room))) {
+      return new Refused(Rejection.SLIP_USED, event.key());
+    }
+    Refused refused = saleGate.open(event, EVERYBODY);
+    if (refused == null) {
+      refused = called(command, event, room);
+    }
+    if (refused == null) {
+      refused = lease(command.lease(), event, room);
+    }
+    return refused == null && room.entries().size() - room.guests() >= room.admitted()
+        ? new Refused(Rejection.ROOM_FULL, event.key())
+        : refused;
+  }
+
+  Outcome carryOut(Enter command, EventState event) {
+    WaitingRoomState room = Objects.requireNonNull(event.room());
+    long position = position(command, room);
+    TokenLease lease = command.lease();
+    AdmittedVisitor entry =
+        new AdmittedVisitor(
+            command.slip(), command.proof(), position, lease.token(), deadline(lease, room));
+    return add(entry, lease, event, room);
+  }
+
+  /** The shard learns the token at once, so that more time reaches those who hold nothing yet. */
+  private Outcome add(
+      AdmittedVisitor entry, TokenLease lease, EventState event, WaitingRoomState room) {
+    room.add(entry);
+    if (isFair()) {
+      leaseCheck.learn(lease);
+    }
+    return entered(event, entry);
+  }
+
+  @Nullable Outcome check(LetIn command, EventState event) {
+    WaitingRoomState room = event.room();
+    if (room == null || !room.plan().on()) {
+      return WaitingRoomHandler.notOpen(event);
+    }
+    AdmittedVisitor known = room.entryOf(command.lease().token());
+    return known == null ? lease(command.lease(), event, room) : entered(event, known);
+  }
+
+  Outcome carryOut(LetIn command, EventState event) {
+    WaitingRoomState room = Objects.requireNonNull(event.room());
+    TokenLease lease = command.lease();
+    return add(AdmittedVisitor.guest(lease.token(), deadline(lease, room)), lease, event, room);
+  }
+
+  @Nullable Outcome check(AddTime command, EventState event) {
+    if (command.millis() < 1 || command.millis() > Limits.LONGEST_HOLD_MILLIS) {
+      return new Refused(Rejection.MALFORMED_COMMAND, "millis");
+    }
+    WaitingRoomState room = event.room();
+    return room == null || !room.plan().on() ? WaitingRoomHandler.notOpen(event) : null;
+  }
+
+  Outcome carryOut(AddTime command, EventState event) {
+    WaitingRoomState room = Objects.requireNonNull(event.room());
+    TokenTable tokens = state.tokens();
+    for (int number = 0; number < room.entries().size(); number++) {
+      AdmittedVisitor entry = room.entries().get(number);
+      if (entry.deadlineLogMillis() > state.logMillis()) {
+        room.setDeadline(number, later(entry.deadlineLogMillis(), command, event));
+      }
+      int slot = tokens.slotOf(entry.token());
+      if (slot != TokenTable.UNKNOWN && !tokens.isEnded(slot)) {
+        tokens.prolong(slot, later(tokens.deadline(slot), command, event), tokens.use(slot));
+      }
+    }
+    return new Outcome.RoomSet(event.number());
+  }
+
+  /** No later than the event takes a token, and never earlier. */
+  private long later(long deadline, AddTime command, EventState event) {
+    long latest = state.logMillis() + event.settings().maxHoldMillis();
+    return deadline >= latest ? deadline : Math.min(deadline + command.millis(), latest);
+  }
+
+  private boolean isFair() {
+    return VersionedFeature.FAIR_WAITING.isIn(state.behaviourVersion());
+  }
+
+  private boolean hasOneTurn(TokenLease lease) {
+    return isFair() && lease.namesBuyer();
+  }
+
+  /** Whoever was in before, and has joined again since, stands behind as everybody who is late. */
+  private static boolean hasJoinedAgain(
+      MerkleProof proof, AdmittedVisitor known, WaitingRoomState room) {
+    return proof.batch() > known.proof().batch() && proof.batch() >= room.draw().batches();
+  }
+
+  /** The slip is in line, and its place is called. */
+  private @Nullable Refused called(Enter command, EventState event, WaitingRoomState room) {
+    Refused notYet = new Refused(Rejection.NOT_YOUR_TURN, Long.toString(room.called()));
+    if (!room.view().isDrawn()) {
+      return notYet;
+    }
+    long position = position(command, room);
+    if (position == NOWHERE) {
+      return new Refused(Rejection.SLIP_UNKNOWN, event.key());
+    }
+    return position < room.called() ? null : notYet;
+  }
+
+  private @Nullable Refused lease(TokenLease lease, EventState event, WaitingRoomState room) {
+    Refused refused = LeaseCheck.shape(lease);
+    if (refused == null && room.entryOf(lease.token()) != null) {
+      refused = new Refused(Rejection.MALFORMED_COMMAND, "token");
+    }
+    if (refused == null) {
+      refused = leaseCheck.alive(lease);
+    }
+    if (refused == null && isFair()) {
+      refused = leaseCheck.room(lease);
+    }
+    return refused == null && room.entries().size() >= Limits.ROOM_ENTRIES
+        ? new Refused(Rejection.TOO_MUCH_STATE, "people from the waiting room of " + event.key())
+        : refused;
+  }
+
+  private long position(Enter command, WaitingRoomState room) {
+    MerkleProof proof = command.proof();
+    if (proof.batch() < 0 || proof.batch() >= room.batches().size()) {
+      return NOWHERE;
+    }
+    var batch = room.batches().get(proof.batch());
+    byte[] slip = command.slip().toArray();
+    byte[] root = hashes.root(slip, proof.leaf(), batch.people(), proof.path().toArray());
+    if (root == null || !Arrays.equals(root, batch.root().toArray())) {
+      return NOWHERE;
+    }
+    QueueDraw draw = room.view().drawOf(proof.batch());
+    if (draw == null) {
+      return room.peopleBefore(proof.batch()) + proof.leaf();
+    }
+    byte[] seed = DrawSeedChain.seed(draw.milestones().toArray());
+    return room.peopleBefore(draw.firstBatch()) + hashes.position(seed, slip, draw.people());
+  }
+
+  private long deadline(TokenLease lease, WaitingRoomState room) {
+    return Math.min(lease.deadlineLogMillis(), state.logMillis() + room.plan().insideMillis());
+  }
+
+  private static Outcome entered(EventState event, AdmittedVisitor entry) {
+    return new Entered(event.number(), entry.token(), entry.deadlineLogMillis());
+  }
+}

@@ -1,0 +1,90 @@
+package io.seatkeeper.core.state;
+
+/**
+ * The monetary totals of an event's orders, in minor units of its currency. An order for several
+ * events contributes its share to each.
+ *
+ * @param open of orders that are open
+ * @param authorised of confirmed orders whose money was not taken yet
+ * @param captured of orders whose money was taken
+ * @param refundDue to be returned
+ * @param refunded returned
+ * @param kept of what was taken for places that were given back
+ * @param owed still to be paid for changed orders
+ */
+public record EventRevenueView(
+    long open,
+    long authorised,
+    long captured,
+    long refundDue,
+    long refunded,
+    long kept,
+    long owed) {
+  /** None. */
+  public static final EventRevenueView NONE = new EventRevenueView(0, 0, 0, 0, 0);
+
+  /** Of orders that were never corrected. */
+  public EventRevenueView(
+      long open, long authorised, long captured, long refundDue, long refunded) {
+    this(open, authorised, captured, refundDue, refunded, 0, 0);
+  }
+
+  /** With what an order has in an event. */
+  public EventRevenueView plus(OrderView order, int event) {
+    return plus(of(order, event), 1);
+  }
+
+  /** Without it. */
+  EventRevenueView minus(OrderView order, int event) {
+    return plus(of(order, event), -1);
+  }
+
+  private EventRevenueView plus(EventRevenueView other, int sign) {
+    return new EventRevenueView(
+        open + sign * other.open,
+        authorised + sign * other.authorised,
+        captured + sign * other.captured,
+        refundDue + sign * other.refundDue,
+        refunded + sign * other.refunded,
+        kept + sign * other.kept,
+        owed + sign * other.owed);
+  }
+
+  private static EventRevenueView of(OrderView order, int event) {
+    if (order.isCorrected() && order.isTaken()) {
+      return ofCorrected(order, event);
+    }
+    long amount = order.amountIn(event);
+    EventRevenueView money =
+        switch (order.state()) {
+          case OPEN -> new EventRevenueView(amount, 0, 0, 0, 0);
+          case CONFIRMED -> new EventRevenueView(0, amount, 0, 0, 0);
+          case CAPTURED -> new EventRevenueView(0, 0, amount, 0, 0);
+          case REFUND_DUE -> due(order, event, order.payment());
+          case REFUNDED -> new EventRevenueView(0, 0, 0, 0, amount);
+          case FAILED, EXPIRED, CANCELLED, VOIDED -> NONE;
+        };
+    for (String payment : order.ledger().secondPayments()) {
+      money = money.plus(due(order, event, payment), 1);
+    }
+    return money;
+  }
+
+  /** Payments by mistake belong to the first of its events. */
+  private static EventRevenueView ofCorrected(OrderView order, int event) {
+    EventRevenueView money = new CorrectedOrderBalance(order).in(event);
+    if (event == order.event()) {
+      for (String payment : order.ledger().secondPayments()) {
+        long returned = order.ledger().returnedOf(payment);
+        money = money.plus(new EventRevenueView(0, 0, 0, order.charged() - returned, returned), 1);
+      }
+    }
+    return money;
+  }
+
+  /** A payment that is to be returned, with what was returned of it already. */
+  private static EventRevenueView due(OrderView order, int event, String payment) {
+    long returned = order.shareIn(event, order.ledger().returnedOf(payment));
+    return new EventRevenueView(0, 0, 0, order.amountIn(event) - returned, returned);
+  }
+}

@@ -1,0 +1,172 @@
+package io.seatkeeper.core.state;
+
+import io.seatkeeper.core.chart.VenueObject;
+import io.seatkeeper.core.command.EventSettings;
+import io.seatkeeper.core.command.Prices;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.agrona.collections.Int2ObjectHashMap;
+
+/**
+ * A copy of one event, for snapshots.
+ *
+ * @param statuses status names by code
+ * @param channels channel names by number, the empty name first
+ * @param cells two numbers an object: its properties, and its owner (a token, or an order and a
+ *     buyer number)
+ * @param orders orders by number, empty for unused numbers
+ * @param orderCounts people each order has booked
+ * @param buyers buyers by number, empty for unused numbers
+ * @param buyerCounts people each buyer has taken
+ * @param blockReasons why objects are blocked
+ * @param extraData the organiser's texts
+ * @param areas in the venue's order
+ * @param room its waiting room
+ * @param deletion since when it is deleted
+ */
+@SuppressWarnings("ArrayRecordComponent") // compared by nobody
+public record EventStateSnapshot(
+    int number,
+    EventOrigin origin,
+    String chart,
+    int chartVersion,
+    String name,
+    EventSettings settings,
+    EventSale sale,
+    Prices prices,
+    long version,
+    boolean fenced,
+    List<String> statuses,
+    List<String> channels,
+    long[] cells,
+    String[] orders,
+    int[] orderCounts,
+    String[] buyers,
+    int[] buyerCounts,
+    Texts blockReasons,
+    Texts extraData,
+    List<StandingAreaSnapshot> areas,
+    WaitingRoomSnapshot room,
+    Deletion deletion) {
+  /** Where an object's properties say its kind. */
+  static final int KIND_SHIFT = 24;
+
+  /** What stands there for an object that is gone. */
+  static final long GONE = 4;
+
+  /** The properties of an object to which nothing has happened. */
+  public static long untouched(VenueObject drawn) {
+    return (drawn.isGone() ? GONE : drawn.kind().number()) << KIND_SHIFT;
+  }
+
+  /**
+   * Texts of some objects.
+   *
+   * @param objects venue indexes, ascending
+   * @param texts the text of each
+   */
+  @SuppressWarnings("ArrayRecordComponent") // compared by nobody
+  public record Texts(int[] objects, String[] texts) {
+    static Texts of(Int2ObjectHashMap<String> all) {
+      int[] objects = new int[all.size()];
+      int[] count = new int[1];
+      all.forEachInt((object, text) -> objects[count[0]++] = object);
+      Arrays.sort(objects);
+      String[] texts = new String[objects.length];
+      for (int at = 0; at < texts.length; at++) {
+        texts[at] = all.get(objects[at]);
+      }
+      return new Texts(objects, texts);
+    }
+  }
+
+  static EventStateSnapshot of(EventState event) {
+    List<StandingAreaSnapshot> areas = new ArrayList<>();
+    for (AreaState area : event.areas()) {
+      areas.add(area.image());
+    }
+    WaitingRoomState room = event.room();
+    return new EventStateSnapshot(
+        event.number(),
+        event.origin(),
+        event.chart().chart(),
+        event.chart().version(),
+        event.name(),
+        event.settings(),
+        event.sale(),
+        event.prices(),
+        event.version(),
+        event.isFenced(),
+        event.statuses().copy(),
+        event.channels().copy(),
+        event.objects().copyCells(),
+        event.orders().copyNames(),
+        event.orders().copyCounts(),
+        event.buyers().copyNames(),
+        event.buyers().copyCounts(),
+        Texts.of(event.blockReasons()),
+        Texts.of(event.extraData()),
+        areas,
+        room == null ? WaitingRoomSnapshot.NONE : room.image(),
+        event.deletion());
+  }
+
+  /** The same event with so much more time: for those who were let in to it, or to come back. */
+  EventStateSnapshot delayed(long millis) {
+    return room.entries().isEmpty() && deletion.equals(Deletion.NONE)
+        ? this
+        : with(room.delayed(millis), deletion.delayed(millis));
+  }
+
+  private EventStateSnapshot with(WaitingRoomSnapshot otherRoom, Deletion otherDeletion) {
+    return new EventStateSnapshot(
+        number,
+        origin,
+        chart,
+        chartVersion,
+        name,
+        settings,
+        sale,
+        prices,
+        version,
+        fenced,
+        statuses,
+        channels,
+        cells,
+        orders,
+        orderCounts,
+        buyers,
+        buyerCounts,
+        blockReasons,
+        extraData,
+        areas,
+        otherRoom,
+        otherDeletion);
+  }
+
+  /** Gives a new event the content of this image. */
+  void restoreInto(EventState event) {
+    event.orders().restore(orders, orderCounts);
+    event.buyers().restore(buyers, buyerCounts);
+    event.statuses().restore(statuses);
+    event.channels().restore(channels);
+    event.objects().restore(cells);
+    for (int area = 0; area < areas.size(); area++) {
+      event.areas()[area].restore(areas.get(area));
+    }
+    for (int at = 0; at < blockReasons.objects().length; at++) {
+      event.setBlockReason(blockReasons.objects()[at], blockReasons.texts()[at]);
+    }
+    for (int at = 0; at < extraData.objects().length; at++) {
+      event.setExtraData(extraData.objects()[at], extraData.texts()[at]);
+    }
+    event.setSale(sale);
+    event.setPrices(prices);
+    if (!room.equals(WaitingRoomSnapshot.NONE)) {
+      event.openRoom().restore(room);
+    }
+    event.setVersion(version, fenced);
+    event.setDeletion(deletion);
+  }
+}

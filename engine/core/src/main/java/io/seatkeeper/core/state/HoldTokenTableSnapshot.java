@@ -1,0 +1,34 @@
+package io.seatkeeper.core.state;
+
+/**
+ * A copy of all hold tokens, for snapshots: parallel arrays in no particular order, and one array
+ * of their holdings.
+ *
+ * @param ended whether each was ended before its deadline
+ * @param uses what was done to each one's life
+ * @param holdingCounts how many holdings of {@code holdings} are each token's, taken in turn
+ * @param holdings event, object and people of each holding
+ */
+@SuppressWarnings("ArrayRecordComponent") // compared by nobody
+public record HoldTokenTableSnapshot(
+    long[] tokens,
+    long[] deadlines,
+    boolean[] ended,
+    String[] workspaces,
+    String[] buyers,
+    TokenLifecycle[] uses,
+    int[] holdingCounts,
+    int[] holdings) {
+
+  static HoldTokenTableSnapshot ofSize(int tokens, int holdingNumbers) {
+    return new HoldTokenTableSnapshot(
+        new long[tokens],
+        new long[tokens],
+        new boolean[tokens],
+        new String[tokens],
+        new String[tokens],
+        new TokenLifecycle[tokens],
+        new int[tokens],
+        new int[holdingNumbers]);
+  }
+}

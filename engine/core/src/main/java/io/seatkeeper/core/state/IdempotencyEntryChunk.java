@@ -1,0 +1,207 @@
+package io.seatkeeper.core.state;
+
+import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.core.outcome.Outcome;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.agrona.collections.Object2IntHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A compact chunk of idempotency cache entries. Append-only, and immutable once full, so that
+ * images can share it.
+ */
+final class IdempotencyEntryChunk {
+  /** Requests of a full chunk: so few that none of its arrays is large for the collector. */
+  static final int FULL = 1 << 13;
+
+  private static final int KEY = 4;
+
+  /** The number of a group that no request here is about. */
+  static final int ABSENT = -1;
+
+  private final long sinceLogMillis;
+  private final List<Outcome> others;
+  private final List<String> groups;
+  private long[] keys;
+  private int[] places;
+  private PackedNumbers numbers;
+  private PackedOutcomes outcomes;
+
+  /** Finds groups while there is room; null in a full chunk. */
+  private @Nullable Object2IntHashMap<String> groupNumbers = new Object2IntHashMap<>(ABSENT);
+
+  private int size;
+
+  /**
+   * Nothing yet.
+   *
+   * @param sinceLogMillis about the time of its requests
+   */
+  IdempotencyEntryChunk(long sinceLogMillis) {
+    this(
+        sinceLogMillis,
+        new long[8 * KEY],
+        new int[8],
+        new PackedNumbers(),
+        new ArrayList<>(0),
+        new ArrayList<>(1));
+  }
+
+  private IdempotencyEntryChunk(
+      long sinceLogMillis,
+      long[] keys,
+      int[] places,
+      PackedNumbers numbers,
+      List<Outcome> others,
+      List<String> groups) {
+    this.sinceLogMillis = sinceLogMillis;
+    this.keys = keys;
+    this.places = places;
+    this.numbers = numbers;
+    this.others = others;
+    this.groups = groups;
+    this.outcomes = new PackedOutcomes(numbers, others);
+  }
+
+  int size() {
+    return size;
+  }
+
+  boolean isFull() {
+    return size == FULL;
+  }
+
+  /** This chunk when it is full; a copy of one that still grows. */
+  IdempotencyEntryChunk copy() {
+    if (isFull()) {
+      return this;
+    }
+    IdempotencyEntryChunk copy =
+        new IdempotencyEntryChunk(
+            sinceLogMillis,
+            keys.clone(),
+            places.clone(),
+            numbers.copy(),
+            new ArrayList<>(others),
+            new ArrayList<>(groups));
+    copy.size = size;
+    Object2IntHashMap<String> numbersOfCopy = new Object2IntHashMap<>(ABSENT);
+    for (int number = 0; number < groups.size(); number++) {
+      numbersOfCopy.put(groups.get(number), number);
+    }
+    copy.groupNumbers = numbersOfCopy;
+    return copy;
+  }
+
+  void add(RequestKey key, long logMillis, String group, Outcome outcome) {
+    begin(key.identityHigh(), key.identityLow(), key.digestHigh(), key.digestLow());
+    numbers.add(logMillis - sinceLogMillis);
+    numbers.add(numberOf(group));
+    outcomes.add(outcome, logMillis);
+    end();
+  }
+
+  /** Adds what another chunk has at a place, without taking it apart. */
+  void add(IdempotencyEntryChunk other, int at) {
+    int from = KEY * at;
+    begin(other.keys[from], other.keys[from + 1], other.keys[from + 2], other.keys[from + 3]);
+    PackedNumbers.Reader read = other.numbers.from(other.places[at]);
+    long logMillis = other.sinceLogMillis + read.number();
+    numbers.add(logMillis - sinceLogMillis);
+    numbers.add(numberOf(other.groups.get(read.integer())));
+    if (other.outcomes.isPacked(read.at())) {
+      numbers.add(other.numbers, read.at(), other.endOf(at));
+    } else {
+      outcomes.add(other.outcomes.read(read.at(), logMillis), logMillis);
+    }
+    end();
+  }
+
+  private void begin(long identityHigh, long identityLow, long digestHigh, long digestLow) {
+    if (size == places.length) {
+      keys = Arrays.copyOf(keys, 2 * keys.length);
+      places = Arrays.copyOf(places, 2 * places.length);
+    }
+    int to = KEY * size;
+    keys[to] = identityHigh;
+    keys[to + 1] = identityLow;
+    keys[to + 2] = digestHigh;
+    keys[to + 3] = digestLow;
+    places[size] = numbers.end();
+  }
+
+  private void end() {
+    size++;
+    if (isFull()) {
+      numbers = numbers.copy();
+      outcomes = new PackedOutcomes(numbers, others);
+      groupNumbers = null;
+    }
+  }
+
+  private int numberOf(String group) {
+    Object2IntHashMap<String> known = groupNumbers;
+    if (known == null) {
+      throw new IllegalStateException("the chunk is full");
+    }
+    int number = known.getValue(group);
+    if (number == ABSENT) {
+      number = groups.size();
+      groups.add(group);
+      known.put(group, number);
+    }
+    return number;
+  }
+
+  private int endOf(int at) {
+    return at + 1 < size ? places[at + 1] : numbers.end();
+  }
+
+  long identityHigh(int at) {
+    return keys[KEY * at];
+  }
+
+  long identityLow(int at) {
+    return keys[KEY * at + 1];
+  }
+
+  boolean hasDigestOf(int at, RequestKey key) {
+    return keys[KEY * at + 2] == key.digestHigh() && keys[KEY * at + 3] == key.digestLow();
+  }
+
+  long logMillis(int at) {
+    return sinceLogMillis + numbers.from(places[at]).number();
+  }
+
+  String group(int at) {
+    return groups.get(groupNumber(at));
+  }
+
+  /** The number that a group has in this chunk; {@link #ABSENT} when it has none. */
+  int groupNumber(String group) {
+    return groups.indexOf(group);
+  }
+
+  /** The number of the group that a request is about. */
+  int groupNumber(int at) {
+    PackedNumbers.Reader read = numbers.from(places[at]);
+    read.number();
+    return read.integer();
+  }
+
+  /** What is remembered at a place. */
+  CachedOutcome get(int at, boolean light) {
+    PackedNumbers.Reader read = numbers.from(places[at]);
+    long logMillis = sinceLogMillis + read.number();
+    String group = groups.get(read.integer());
+    int from = KEY * at;
+    return new CachedOutcome(
+        new RequestKey(keys[from], keys[from + 1], keys[from + 2], keys[from + 3]),
+        logMillis,
+        group,
+        light,
+        outcomes.read(read.at(), logMillis));
+  }
+}

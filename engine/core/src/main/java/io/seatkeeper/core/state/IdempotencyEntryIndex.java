@@ -1,0 +1,171 @@
+package io.seatkeeper.core.state;
+
+import java.util.Arrays;
+
+/**
+ * An extendible hash table that finds idempotency cache entries by request identity. Buckets are
+ * split one at a time as they fill, so that no command waits for the whole table to grow.
+ */
+final class IdempotencyEntryIndex {
+  private static final int NUMBER = (1 << IdempotencyEntryStore.NUMBER_BITS) - 1;
+  private static final int FREE = 0;
+  private static final int FEWEST_SLOTS = 16;
+  private static final int MAX_SLOTS = 1024;
+
+  /** No bucket is told from others by more bits: it grows instead. */
+  private static final int MAX_BITS = 24;
+
+  private final Requests requests;
+  private Bucket[] buckets = {new Bucket(0, FEWEST_SLOTS)};
+
+  /** How many of a hash's first bits are a place in {@code buckets}. */
+  private int bits;
+
+  /** What the index is of. */
+  interface Requests {
+    long identityHigh(int number);
+
+    long identityLow(int number);
+  }
+
+  /**
+   * The requests whose hashes begin with the same bits: open addressing, with the number and five
+   * bits of the hash in each slot, of which one at least is set.
+   */
+  private static final class Bucket {
+    private final int bits;
+    private int[] slots;
+    private int used;
+
+    private Bucket(int bits, int slots) {
+      this.bits = bits;
+      this.slots = new int[slots];
+    }
+
+    private void enter(long hash, int number) {
+      int mask = slots.length - 1;
+      int at = (int) hash & mask;
+      while (slots[at] != FREE) {
+        at = (at + 1) & mask;
+      }
+      slots[at] = mark(hash) | number;
+      used++;
+    }
+  }
+
+  IdempotencyEntryIndex(Requests requests) {
+    this.requests = requests;
+  }
+
+  /** The number of the request with an identity, or -1. */
+  int find(long identityHigh, long identityLow) {
+    long hash = hash(identityHigh, identityLow);
+    int[] slots = bucket(hash).slots;
+    int mask = slots.length - 1;
+    for (int at = (int) hash & mask; slots[at] != FREE; at = (at + 1) & mask) {
+      int number = slots[at] & NUMBER;
+      if ((slots[at] & ~NUMBER) == mark(hash)
+          && requests.identityLow(number) == identityLow
+          && requests.identityHigh(number) == identityHigh) {
+        return number;
+      }
+    }
+    return -1;
+  }
+
+  /** Enters a request that is not known yet. */
+  void add(int number) {
+    long hash = hash(number);
+    Bucket bucket = bucket(hash);
+    while (4 * bucket.used >= 3 * bucket.slots.length) {
+      if (bucket.slots.length < MAX_SLOTS || bucket.bits == MAX_BITS) {
+        grow(bucket);
+      } else {
+        split(bucket, hash);
+        bucket = bucket(hash);
+      }
+    }
+    bucket.enter(hash, number);
+  }
+
+  /** Takes a request out and closes the gap, so that every chain stays unbroken. */
+  void remove(int number) {
+    long hash = hash(number);
+    Bucket bucket = bucket(hash);
+    int[] slots = bucket.slots;
+    int mask = slots.length - 1;
+    int gap = (int) hash & mask;
+    while ((slots[gap] & NUMBER) != number || slots[gap] == FREE) {
+      gap = (gap + 1) & mask;
+    }
+    for (int at = (gap + 1) & mask; slots[at] != FREE; at = (at + 1) & mask) {
+      int home = (int) hash(slots[at] & NUMBER) & mask;
+      if (((at - home) & mask) >= ((at - gap) & mask)) {
+        slots[gap] = slots[at];
+        gap = at;
+      }
+    }
+    slots[gap] = FREE;
+    bucket.used--;
+  }
+
+  /** Forgets all, with the room that they took. */
+  void clear() {
+    bits = 0;
+    buckets = new Bucket[] {new Bucket(0, FEWEST_SLOTS)};
+  }
+
+  private Bucket bucket(long hash) {
+    return buckets[bits == 0 ? 0 : (int) (hash >>> (Long.SIZE - bits))];
+  }
+
+  private void grow(Bucket bucket) {
+    int[] before = bucket.slots;
+    bucket.slots = new int[2 * before.length];
+    bucket.used = 0;
+    for (int slot : before) {
+      if (slot != FREE) {
+        bucket.enter(hash(slot & NUMBER), slot & NUMBER);
+      }
+    }
+  }
+
+  /** Tells the requests of a bucket apart by one more bit. */
+  private void split(Bucket bucket, long hashInIt) {
+    if (bucket.bits == bits) {
+      Bucket[] twice = new Bucket[2 * buckets.length];
+      for (int at = 0; at < twice.length; at++) {
+        twice[at] = buckets[at / 2];
+      }
+      buckets = twice;
+      bits++;
+    }
+    Bucket zero = new Bucket(bucket.bits + 1, MAX_SLOTS);
+    Bucket one = new Bucket(bucket.bits + 1, MAX_SLOTS);
+    for (int slot : bucket.slots) {
+      if (slot != FREE) {
+        long hash = hash(slot & NUMBER);
+        boolean set = (hash << bucket.bits) < 0;
+        (set ? one : zero).enter(hash, slot & NUMBER);
+      }
+    }
+    int half = 1 << (bits - bucket.bits - 1);
+    int from = (int) (hashInIt >>> (Long.SIZE - bits)) & -(2 * half);
+    Arrays.fill(buckets, from, from + half, zero);
+    Arrays.fill(buckets, from + half, from + 2 * half, one);
+  }
+
+  private long hash(int number) {
+    return hash(requests.identityHigh(number), requests.identityLow(number));
+  }
+
+  /** Identities are hashes already; mixing keeps a careless caller from lining them up. */
+  private static long hash(long identityHigh, long identityLow) {
+    return StateHash.mix(StateHash.fold(identityHigh, identityLow));
+  }
+
+  /** Five bits of a hash, never all clear, above the number's. */
+  private static int mark(long hash) {
+    return (1 + ((int) (hash >>> 16) & 0xFFFF) % 31) << IdempotencyEntryStore.NUMBER_BITS;
+  }
+}

@@ -1,0 +1,65 @@
+package io.seatkeeper.core.state;
+
+import io.seatkeeper.core.command.OrderCommand.ShopNote;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * An order's metadata other than its tickets and payments.
+ *
+ * @param code the name of the code it was opened with; empty for none
+ * @param codeEvent the event of that code; 0 for none
+ * @param saved how much less it cost because of the code, with fees, in minor units
+ * @param prolonged whether it got more time to be paid
+ * @param receipt the number of its receipt, counted in the first of its events; 0 for none
+ * @param failedRefunds the providers' references of refunds that came back
+ * @param note what the shop said of it
+ */
+public record OrderAnnotations(
+    String code,
+    int codeEvent,
+    long saved,
+    boolean prolonged,
+    int receipt,
+    List<String> failedRefunds,
+    ShopNote note) {
+  /** Nothing of that kind. */
+  public static final OrderAnnotations NONE =
+      new OrderAnnotations("", 0, 0, false, 0, List.of(), ShopNote.NONE);
+
+  public OrderAnnotations {
+    failedRefunds = List.copyOf(failedRefunds);
+  }
+
+  /** Of an order that was opened with a code. */
+  public static OrderAnnotations ofCode(String code, int event, long saved) {
+    return new OrderAnnotations(code, event, saved, false, 0, List.of(), ShopNote.NONE);
+  }
+
+  public boolean isNone() {
+    return equals(NONE);
+  }
+
+  /** The same with what the shop says. */
+  public OrderAnnotations withNote(ShopNote said) {
+    return new OrderAnnotations(code, codeEvent, saved, prolonged, receipt, failedRefunds, said);
+  }
+
+  OrderAnnotations withSaved(long now) {
+    return new OrderAnnotations(code, codeEvent, now, prolonged, receipt, failedRefunds, note);
+  }
+
+  OrderAnnotations withMoreTime() {
+    return new OrderAnnotations(code, codeEvent, saved, true, receipt, failedRefunds, note);
+  }
+
+  OrderAnnotations withReceipt(int number) {
+    return new OrderAnnotations(code, codeEvent, saved, prolonged, number, failedRefunds, note);
+  }
+
+  OrderAnnotations withFailedRefund(String refund) {
+    List<String> more = new ArrayList<>(failedRefunds);
+    more.add(refund);
+    return new OrderAnnotations(code, codeEvent, saved, prolonged, receipt, more, note);
+  }
+}

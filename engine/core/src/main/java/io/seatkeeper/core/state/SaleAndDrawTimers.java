@@ -1,0 +1,55 @@
+package io.seatkeeper.core.state;
+
+import java.util.TreeSet;
+
+/** The times at which sales open and the draws of waiting rooms close. */
+final class SaleAndDrawTimers {
+  private final TreeSet<SaleTime> times = new TreeSet<>();
+
+  /** When time does something to an event's sale next. */
+  private record SaleTime(long wallMillis, int event) implements Comparable<SaleTime> {
+    static SaleTime of(EventState event) {
+      long next = Math.min(event.sale().opensAtWallMillis(), event.drawClosesAtWallMillis());
+      return new SaleTime(next, event.number());
+    }
+
+    @Override
+    public int compareTo(SaleTime other) {
+      int byTime = Long.compare(wallMillis, other.wallMillis);
+      return byTime == 0 ? Integer.compare(event, other.event) : byTime;
+    }
+  }
+
+  boolean isEmpty() {
+    return times.isEmpty();
+  }
+
+  /** When time does something next; {@link Long#MAX_VALUE} when it never does. */
+  long nextWallMillis() {
+    return times.isEmpty() ? Long.MAX_VALUE : times.first().wallMillis();
+  }
+
+  /** The number of the event to whose sale that is; there must be one. */
+  int nextEvent() {
+    return times.first().event();
+  }
+
+  /** Notes when time does something to an event, unless it stands still or is deleted. */
+  void add(EventState event) {
+    SaleTime next = SaleTime.of(event);
+    if (next.wallMillis() < Long.MAX_VALUE && !event.isFrozen() && !event.isDeleted()) {
+      times.add(next);
+    }
+  }
+
+  void remove(EventState event) {
+    times.remove(SaleTime.of(event));
+  }
+
+  /** Makes a change to an event that may move its times. */
+  void change(EventState event, Runnable made) {
+    remove(event);
+    made.run();
+    add(event);
+  }
+}

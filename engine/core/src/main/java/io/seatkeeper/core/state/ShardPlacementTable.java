@@ -1,0 +1,88 @@
+package io.seatkeeper.core.state;
+
+import java.util.List;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The catalogue's record of which shard owns each placement group, and which groups are moving. */
+public final class ShardPlacementTable {
+  private final StateHash hash;
+  private final TreeMap<String, ShardPlacementSnapshot> placements = new TreeMap<>();
+
+  ShardPlacementTable(StateHash hash) {
+    this.hash = hash;
+  }
+
+  public int size() {
+    return placements.size();
+  }
+
+  /** Where a group is, or null. */
+  public @Nullable ShardPlacementView placement(String group) {
+    ShardPlacementSnapshot placement = placements.get(group);
+    return placement == null ? null : placement.view();
+  }
+
+  /** The highest epoch a group was ever given; 0 for one that is not placed. */
+  public long lastEpoch(String group) {
+    ShardPlacementSnapshot placement = placements.get(group);
+    return placement == null ? 0 : placement.lastEpoch();
+  }
+
+  /** Places a group that is not placed yet. */
+  public void place(String group, String shard) {
+    put(new ShardPlacementSnapshot(group, shard, 1, "", 1));
+  }
+
+  /** Begins a move and returns its epoch. */
+  public long begin(String group, String toShard) {
+    ShardPlacementSnapshot now = placed(group);
+    long epoch = now.lastEpoch() + 1;
+    put(new ShardPlacementSnapshot(group, now.shard(), now.epoch(), toShard, epoch));
+    return epoch;
+  }
+
+  /** Ends the move under way: the group is where it was to go. */
+  public void finish(String group) {
+    ShardPlacementSnapshot now = placed(group);
+    put(new ShardPlacementSnapshot(group, now.movingTo(), now.lastEpoch(), "", now.lastEpoch()));
+  }
+
+  /** Ends the move under way: the group is where it was. */
+  public void abandon(String group) {
+    ShardPlacementSnapshot now = placed(group);
+    put(new ShardPlacementSnapshot(group, now.shard(), now.epoch(), "", now.lastEpoch()));
+  }
+
+  /** All placements, by group. */
+  List<ShardPlacementView> all() {
+    return placements.values().stream().map(ShardPlacementSnapshot::view).toList();
+  }
+
+  List<ShardPlacementSnapshot> image() {
+    return List.copyOf(placements.values());
+  }
+
+  void restore(List<ShardPlacementSnapshot> images) {
+    images.forEach(this::put);
+  }
+
+  /** The sum of all terms, from the content. */
+  long terms() {
+    return placements.values().stream().mapToLong(StateHashTerms::placement).sum();
+  }
+
+  private ShardPlacementSnapshot placed(String group) {
+    ShardPlacementSnapshot placement = placements.get(group);
+    if (placement == null) {
+      throw new IllegalArgumentException("no placement of " + group);
+    }
+    return placement;
+  }
+
+  private void put(ShardPlacementSnapshot placement) {
+    ShardPlacementSnapshot before = placements.put(placement.group(), placement);
+    hash.replace(
+        before == null ? 0 : StateHashTerms.placement(before), StateHashTerms.placement(placement));
+  }
+}

@@ -1,0 +1,49 @@
+package io.seatkeeper.core.state;
+
+import io.seatkeeper.core.command.AdmissionPolicy;
+import io.seatkeeper.core.command.WaitingRoomSettings;
+import java.util.List;
+
+/** A copy of a waiting room, for snapshots. */
+public record WaitingRoomSnapshot(
+    WaitingRoomSettings plan,
+    AdmissionPolicy rule,
+    List<QueueDraw> draws,
+    long called,
+    long admitted,
+    List<JoinBatch> batches,
+    List<AdmittedVisitor> entries) {
+  /** An event that never had one. */
+  public static final WaitingRoomSnapshot NONE =
+      new WaitingRoomSnapshot(
+          WaitingRoomSettings.NONE,
+          AdmissionPolicy.MEASURED,
+          List.of(QueueDraw.OPEN),
+          0,
+          0,
+          List.of(),
+          List.of());
+
+  public WaitingRoomSnapshot {
+    draws = List.copyOf(draws);
+    batches = List.copyOf(batches);
+    entries = List.copyOf(entries);
+  }
+
+  /** Whether it has no more than a room had before behaviour version 14. */
+  boolean isPlain() {
+    return plan.beacon().isEmpty() && draws.stream().allMatch(QueueDraw::isPlain);
+  }
+
+  /** The same with every deadline so much later. */
+  WaitingRoomSnapshot delayed(long millis) {
+    return new WaitingRoomSnapshot(
+        plan,
+        rule,
+        draws,
+        called,
+        admitted,
+        batches,
+        entries.stream().map(entry -> entry.until(entry.deadlineLogMillis() + millis)).toList());
+  }
+}

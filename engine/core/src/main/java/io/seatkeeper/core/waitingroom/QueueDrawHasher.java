@@ -1,0 +1,140 @@
+package io.seatkeeper.core.waitingroom;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.nio.ByteBuffer;
+import java.security.DigestException;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The hashes of a waiting room: SHA-256 of a short domain prefix, then the parts. Each visitor who
+ * joins has a secret and is identified by its hash (the slip). Not thread-safe.
+ */
+public final class QueueDrawHasher {
+  /** Bytes of a slip, a root or a seed. */
+  public static final int BYTES = 32;
+
+  /** Bytes of the secret behind a slip. */
+  public static final int SECRET_BYTES = 16;
+
+  private static final byte LEAF = 0;
+  private static final byte PAIR = 1;
+
+  private final MessageDigest sha;
+
+  public QueueDrawHasher() {
+    try {
+      sha = MessageDigest.getInstance("SHA-256");
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every JDK has SHA-256", e);
+    }
+  }
+
+  /** The slip of a secret: of no use at another event. */
+  public byte[] slip(String event, byte[] secret) {
+    return text("seatkeeper slip\n", event).digest(secret);
+  }
+
+  /** What the line's hash begins with, before anybody has joined. */
+  public byte[] line(String event, byte[] puzzle) {
+    return text("seatkeeper line\n", event).digest(puzzle);
+  }
+
+  /** The line's hash once a batch of people has joined. */
+  public byte[] line(byte[] before, byte[] root, int people) {
+    sha.update(before);
+    sha.update(root);
+    return sha.digest(ByteBuffer.allocate(4).putInt(people).array());
+  }
+
+  /**
+   * Where the draw puts a slip: each place from 0 to {@code people - 1} is as likely as any other.
+   */
+  public long position(byte[] seed, byte[] slip, long people) {
+    sha.update(seed);
+    long drawn = ByteBuffer.wrap(sha.digest(slip)).getLong();
+    return Math.unsignedMultiplyHigh(drawn, people);
+  }
+
+  /**
+   * The root of the batch that a slip is in.
+   *
+   * @param leaf the slip's number in the batch, from 0
+   * @param people how many are in the batch
+   * @param path the hashes beside the slip's way up, one after the other
+   * @return null when such a batch has no such leaf, or its path another length
+   */
+  public byte @Nullable [] root(byte[] slip, int leaf, int people, byte[] path) {
+    if (leaf < 0 || leaf >= people) {
+      return null;
+    }
+    byte[] hash = leaf(slip);
+    int at = leaf;
+    int used = 0;
+    for (int width = people; width > 1; width = (width + 1) / 2) {
+      if ((at ^ 1) < width) {
+        if (used + BYTES > path.length) {
+          return null;
+        }
+        pair(hash, path, used, at % 2 == 0);
+        used += BYTES;
+      }
+      at /= 2;
+    }
+    return used == path.length ? hash : null;
+  }
+
+  byte[] both(byte[] first, byte[] second) {
+    sha.update(first);
+    return sha.digest(second);
+  }
+
+  byte[] leaf(byte[] slip) {
+    sha.update(LEAF);
+    return sha.digest(slip);
+  }
+
+  /** Hashes a pair of neighbours into the first of two places. */
+  void pair(byte[] from, int at, byte[] to, int toAt) {
+    sha.update(PAIR);
+    sha.update(from, at, 2 * BYTES);
+    digest(to, toAt);
+  }
+
+  private void pair(byte[] hash, byte[] path, int at, boolean left) {
+    sha.update(PAIR);
+    if (left) {
+      sha.update(hash);
+      sha.update(path, at, BYTES);
+    } else {
+      sha.update(path, at, BYTES);
+      sha.update(hash);
+    }
+    digest(hash, 0);
+  }
+
+  /** Hashes bytes over and over. */
+  void repeat(byte[] hash, long times) {
+    for (long time = 0; time < times; time++) {
+      sha.update(hash, 0, BYTES);
+      digest(hash, 0);
+    }
+  }
+
+  private void digest(byte[] to, int at) {
+    try {
+      sha.digest(to, at, BYTES);
+    } catch (DigestException e) {
+      throw new IllegalStateException("a hash has 32 bytes", e);
+    }
+  }
+
+  private MessageDigest text(String what, String event) {
+    sha.update(what.getBytes(UTF_8));
+    sha.update(event.getBytes(UTF_8));
+    sha.update((byte) '\n');
+    return sha;
+  }
+}

@@ -1,0 +1,51 @@
+package io.seatkeeper.replication;
+
+import io.seatkeeper.core.engine.SeatEngine;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.Properties;
+
+/**
+ * The build that a node runs, as reported to its peers.
+ *
+ * @param version its version; empty for a build that does not say
+ * @param behaviour the newest behaviour version that it knows; 0 for a build that does not say
+ */
+public record NodeBuildInfo(String version, int behaviour) {
+  /** A node whose build is older than such questions. */
+  public static final NodeBuildInfo UNSAID = new NodeBuildInfo("", 0);
+
+  private static final NodeBuildInfo OWN = read("build.properties");
+
+  /**
+   * This program. A file {@code build.properties} that comes before its own on the class path may
+   * name another version and an older behaviour, as tests of upgrades do.
+   */
+  public static NodeBuildInfo own() {
+    return OWN;
+  }
+
+  /** Whether its nodes can be in a shard of a behaviour version, as far as they say. */
+  public boolean knows(int behaviourVersion) {
+    return behaviour >= behaviourVersion;
+  }
+
+  private static NodeBuildInfo read(String resource) {
+    Properties build = new Properties();
+    try (InputStream file = NodeBuildInfo.class.getResourceAsStream(resource)) {
+      if (file != null) {
+        build.load(file);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    String newest = Integer.toString(SeatEngine.NEWEST_BEHAVIOUR);
+    return new NodeBuildInfo(
+        build.getProperty("version", "unknown"),
+        Math.clamp(
+            Integer.parseInt(build.getProperty("behaviour", newest)),
+            SeatEngine.OLDEST_BEHAVIOUR,
+            SeatEngine.NEWEST_BEHAVIOUR));
+  }
+}

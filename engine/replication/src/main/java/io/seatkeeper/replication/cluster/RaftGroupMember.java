@@ -1,0 +1,451 @@
+package io.seatkeeper.replication.cluster;
+
+import io.seatkeeper.replication.batch.CommandBatcher;
+import io.seatkeeper.replication.batch.CommandBatcher.Fate;
+import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.raft.RaftNode;
+import io.seatkeeper.replication.raft.RaftSettings;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.locks.LockSupport;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
+import org.apache.ratis.protocol.LeaderElectionManagementRequest;
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftGroupMemberId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.SetConfigurationRequest;
+import org.apache.ratis.protocol.TransferLeadershipRequest;
+import org.apache.ratis.protocol.exceptions.LeaderNotReadyException;
+import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** This node's membership in one Raft group. */
+public final class RaftGroupMember implements CommandBatcher.EntryLog {
+  private static final Logger LOGGER = LoggerFactory.getLogger(RaftGroupMember.class);
+  private static final long REST_NANOS = 10_000_000;
+  private static final int RESTING_LOOKS = 10;
+
+  private final RaftNode node;
+  private final String group;
+  private final RaftGroupId groupId;
+  private final ConcurrentLinkedQueue<Long> repliedCallIds = new ConcurrentLinkedQueue<>();
+  private volatile boolean othersLead;
+  private volatile boolean voteDecided;
+
+  public RaftGroupMember(RaftNode node, String group) {
+    this.node = node;
+    this.group = group;
+    this.groupId = node.groupId(group);
+  }
+
+  public String group() {
+    return group;
+  }
+
+  /** What the library calls this node's part in the group. */
+  public String libraryName() {
+    return RaftGroupMemberId.valueOf(node.server().getId(), groupId).toString();
+  }
+
+  /** The library's part for the group. */
+  public RaftServer.Division division() throws IOException {
+    return node.server().getDivision(groupId);
+  }
+
+  /** How often this node has asked others for their votes. */
+  long votesAskedFor() {
+    return node.votesAskedFor(group);
+  }
+
+  /** Whether the log has begun here, and is open. */
+  boolean isOpen() {
+    try {
+      division().getRaftLog();
+      return hasBegun(division().getInfo());
+    } catch (IOException | IllegalStateException e) {
+      // There is none, or it is being opened.
+      return false;
+    }
+  }
+
+  /** The library names no role while it opens a log, whatever its signature says. */
+  private static boolean hasBegun(DivisionInfo info) {
+    return info.getCurrentRole() != null;
+  }
+
+  /**
+   * Refuses what only the log's leader can do.
+   *
+   * @throws PeerRefusedException when this node does not lead it
+   */
+  void requireLeading() throws IOException {
+    if (!division().getInfo().isLeaderReady()) {
+      throw new PeerRefusedException(
+          "This node does not lead " + group + ". Send the request to its leader.");
+    }
+  }
+
+  /** The index up to which the log is on this node's disk. */
+  long flushedIndex() throws IOException {
+    return division().getRaftLog().getFlushIndex();
+  }
+
+  /**
+   * Waits until the disk has all that this node's log has taken, and nothing has come for a moment.
+   */
+  void awaitRest() throws IOException {
+    RaftLog log = division().getRaftLog();
+    long next = log.getNextIndex();
+    int restingLooks = 0;
+    while (restingLooks < RESTING_LOOKS) {
+      LockSupport.parkNanos(REST_NANOS);
+      if (!division().getInfo().isAlive()) {
+        throw new IOException("the log is closed");
+      }
+      if (log.getNextIndex() == next && log.getFlushIndex() >= next - 1) {
+        restingLooks++;
+      } else {
+        next = log.getNextIndex();
+        restingLooks = 0;
+      }
+    }
+  }
+
+  /** Offers this node a snapshot in its leader's name, where it follows one. */
+  void offerSnapshot(TermIndex firstInLeadersLog) {
+    try {
+      RaftServer.Division division = division();
+      // The library's own lock keeps the term still: a leader named in another term than its own
+      // would shut out the real one.
+      synchronized (division) {
+        DivisionInfo info = division.getInfo();
+        RaftPeerId leader = info.getLeaderId();
+        if (leader != null && (info.isFollower() || info.isListener())) {
+          node.server()
+              .installSnapshot(
+                  InstallSnapshotRequestProto.newBuilder()
+                      .setServerRequest(toItself(leader))
+                      .setLeaderTerm(info.getCurrentTerm())
+                      .setNotification(
+                          InstallSnapshotRequestProto.NotificationProto.newBuilder()
+                              .setFirstAvailableTermIndex(firstInLeadersLog.toProto()))
+                      .build());
+        }
+      }
+    } catch (IOException e) {
+      LOGGER.debug("{} cannot take a snapshot now", group, e);
+    }
+  }
+
+  /** The members as the log has them now. */
+  public RaftConfiguration members() throws IOException {
+    return division().getRaftConf();
+  }
+
+  /** The same, as nodes tell each other; none where the log is not open. */
+  public List<PeerStatus.Peer> peers() {
+    List<PeerStatus.Peer> known = new ArrayList<>();
+    try {
+      RaftConfiguration members = members();
+      for (RaftPeer voter : members.getCurrentPeers()) {
+        known.add(new PeerStatus.Peer(voter.getId().toString(), voter.getAddress(), true));
+      }
+      for (RaftPeer listener : members.getCurrentPeers(RaftPeerRole.LISTENER)) {
+        known.add(new PeerStatus.Peer(listener.getId().toString(), listener.getAddress(), false));
+      }
+    } catch (IOException e) {
+      LOGGER.debug("{} is not open yet", group, e);
+    }
+    return known;
+  }
+
+  /** The leader, if this node knows one. */
+  @Nullable
+  public RaftPeer leader() {
+    try {
+      RaftServer.Division division = division();
+      RaftPeerId leader = division.getInfo().getLeaderId();
+      // Who misses its leader and may not be elected keeps the name of the one it missed.
+      return leader == null || division.getInfo().isCandidate()
+          ? null
+          : division.getRaftConf().getPeer(leader, RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER);
+    } catch (IOException e) {
+      return null;
+    }
+  }
+
+  /** How long each other member has not answered the log's messages, where this node leads. */
+  Map<RaftPeerId, Long> silentMillis() throws IOException {
+    Map<RaftPeerId, Long> silent = new HashMap<>();
+    DivisionInfo info = division().getInfo();
+    // While a log begins, the library has no role for it yet, and cannot say so.
+    if (info.isLeader()) {
+      for (ServerRpcProto other : info.getRoleInfoProto().getLeaderInfo().getFollowerInfoList()) {
+        silent.put(RaftPeerId.valueOf(other.getId().getId()), other.getLastRpcElapsedTimeMs());
+      }
+    }
+    return silent;
+  }
+
+  /** Whether a node answers the log's messages, where this node leads. */
+  boolean isAnsweredBy(String node) {
+    try {
+      long silent = silentMillis().getOrDefault(RaftPeerId.valueOf(node), Long.MAX_VALUE);
+      return silent < RaftSettings.UNHEARD_MILLIS;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  /** The other voters that have an entry on their disks, where this node leads. */
+  List<RaftPeer> votersWith(long index) throws IOException {
+    DivisionInfo info = division().getInfo();
+    List<ServerRpcProto> followers = info.getRoleInfoProto().getLeaderInfo().getFollowerInfoList();
+    long[] matches = info.getFollowerMatchIndices();
+    List<RaftPeer> having = new ArrayList<>();
+    if (matches == null || matches.length != followers.size()) {
+      // The members change, or it no longer leads: the next look shows more.
+      return having;
+    }
+    RaftConfiguration members = members();
+    for (int at = 0; at < matches.length; at++) {
+      RaftPeer voter = members.getPeer(RaftPeerId.valueOf(followers.get(at).getId().getId()));
+      if (voter != null && matches[at] >= index) {
+        having.add(voter);
+      }
+    }
+    return having;
+  }
+
+  /** Has this node leave the lead to others as long as somebody leads. */
+  void letOthersLead(boolean let) {
+    othersLead = let;
+  }
+
+  /** Whether this node leaves the lead to others as long as somebody leads. */
+  public boolean letsOthersLead() {
+    return othersLead;
+  }
+
+  /** Whether this node has no vote here by the log, but follows as if it had one. */
+  public boolean listensUnawares() {
+    try {
+      RaftServer.Division division = division();
+      return division.getInfo().isFollower()
+          && division.getRaftConf().getPeer(node.server().getId(), RaftPeerRole.LISTENER) != null;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  /** Whether this node has a vote here by the log, after a change that is under way. */
+  boolean votes() throws IOException {
+    return members().getCurrentPeers().stream().anyMatch(this::isSelf);
+  }
+
+  /**
+   * Whether this node's vote has come to stay, as far as it has heard. Until a change of members is
+   * decided the voters before it count, too: whoever loses one more of them may lose the majority.
+   */
+  public boolean votesForGood() {
+    try {
+      RaftServer.Division division = division();
+      RaftConfiguration members = division.getRaftConf();
+      // Each new leader writes the members down again, which decides nothing.
+      voteDecided =
+          votes()
+              && (voteDecided
+                  || (members.getPreviousPeers().isEmpty()
+                      && members.getLogEntryIndex()
+                          <= division.getRaftLog().getLastCommittedIndex()));
+      return voteDecided;
+    } catch (IOException | IllegalStateException e) {
+      // The log has not begun here, or is being opened.
+      return false;
+    }
+  }
+
+  /** Whether this node was let go or is to follow, but would ask to be elected all the same. */
+  boolean standsWithoutVote() throws IOException {
+    RaftServer.Division division = division();
+    return !division.getInfo().isListener()
+        && !division.getRaftConf().getCurrentPeers().isEmpty()
+        && !votes();
+  }
+
+  /** Has this node ask to be elected where it misses a leader, or not. */
+  public void mayBeElected(boolean may) throws IOException {
+    RaftPeerId self = node.server().getId();
+    node.server()
+        .leaderElectionManagement(
+            may
+                ? LeaderElectionManagementRequest.newResume(
+                    node.clientId(), self, groupId, node.nextCallId())
+                : LeaderElectionManagementRequest.newPause(
+                    node.clientId(), self, groupId, node.nextCallId()));
+  }
+
+  /**
+   * Has the library begin the election that it did not begin while this node was not to be elected:
+   * it would wait for another node's for ever. Asked for its vote in a new term, it becomes a
+   * follower again, and soon misses its leader. The asker's log is said to be empty, so it gets no
+   * vote.
+   */
+  void missLeaderAgain() throws IOException {
+    DivisionInfo info = division().getInfo();
+    Optional<RaftPeer> another =
+        members().getCurrentPeers().stream().filter(peer -> !isSelf(peer)).findAny();
+    if (info.isCandidate() && another.isPresent()) {
+      node.server()
+          .requestVote(
+              RequestVoteRequestProto.newBuilder()
+                  .setServerRequest(toItself(another.get().getId()))
+                  .setCandidateTerm(info.getCurrentTerm() + 1)
+                  .setCandidateLastEntry(TermIndex.INITIAL_VALUE.toProto())
+                  .build());
+    }
+  }
+
+  /** The head of a message to this node in another one's name. */
+  public RaftRpcRequestProto toItself(RaftPeerId from) {
+    return RaftRpcRequestProto.newBuilder()
+        .setRequestorId(from.toByteString())
+        .setReplyId(node.server().getId().toByteString())
+        .setRaftGroupId(RaftGroupIdProto.newBuilder().setId(groupId.toByteString()))
+        .build();
+  }
+
+  /** Whether nobody else can have acknowledged anything: this node has the only vote. */
+  boolean isOnlyVoter() {
+    try {
+      Collection<RaftPeer> voters = members().getCurrentPeers();
+      return voters.size() == 1 && isSelf(voters.iterator().next());
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  boolean isSelf(RaftPeer peer) {
+    return peer.getId().equals(node.server().getId());
+  }
+
+  @Override
+  public CompletableFuture<Fate> append(long callId, byte[] entry) {
+    try {
+      if (!division().getInfo().isLeader()) {
+        return CompletableFuture.completedFuture(Fate.NOT_APPENDED);
+      }
+      RaftClientRequest request =
+          RaftClientRequest.newBuilder()
+              .setClientId(node.clientId())
+              .setServerId(node.server().getId())
+              .setGroupId(groupId)
+              .setCallId(callId)
+              .setType(RaftClientRequest.writeRequestType())
+              .setMessage(Message.valueOf(UnsafeByteOperations.unsafeWrap(entry)))
+              .setRepliedCallIds(takeReplied())
+              .build();
+      return submit(request)
+          .handle(
+              (reply, failure) -> {
+                if (reply != null) {
+                  repliedCallIds.add(callId);
+                }
+                return fateOf(reply, failure);
+              });
+    } catch (IOException e) {
+      return CompletableFuture.completedFuture(Fate.UNKNOWN);
+    }
+  }
+
+  /** Tells followers that an entry is committed, where this node leads and no other follows. */
+  void tellCommitted(long index) {
+    node.tellCommitted(groupId, index);
+  }
+
+  /**
+   * Gives the group other members, where this node leads.
+   *
+   * @param decidedFor the members it was decided for: refused when there are others by now
+   */
+  CompletableFuture<RaftClientReply> change(
+      RaftConfiguration decidedFor, Collection<RaftPeer> voters, Collection<RaftPeer> listeners)
+      throws IOException {
+    SetConfigurationRequest.Arguments arguments =
+        SetConfigurationRequest.Arguments.newBuilder()
+            .setServersInNewConf(List.copyOf(voters))
+            .setListenersInNewConf(List.copyOf(listeners))
+            .setServersInCurrentConf(List.copyOf(decidedFor.getCurrentPeers()))
+            .setListenersInCurrentConf(
+                List.copyOf(decidedFor.getCurrentPeers(RaftPeerRole.LISTENER)))
+            .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
+            .build();
+    return node.server()
+        .setConfigurationAsync(
+            new SetConfigurationRequest(
+                node.clientId(), node.server().getId(), groupId, node.nextCallId(), arguments));
+  }
+
+  /** Hands the leadership over, where this node leads; the target needs the highest priority. */
+  CompletableFuture<RaftClientReply> transfer(RaftPeerId target, long timeoutMillis)
+      throws IOException {
+    return node.server()
+        .transferLeadershipAsync(
+            new TransferLeadershipRequest(
+                node.clientId(),
+                node.server().getId(),
+                groupId,
+                node.nextCallId(),
+                target,
+                timeoutMillis));
+  }
+
+  /** Straight to the division where it allows that: the server would hop to another thread. */
+  private CompletableFuture<RaftClientReply> submit(RaftClientRequest request) throws IOException {
+    return division() instanceof RaftClientAsynchronousProtocol division
+        ? division.submitClientRequestAsync(request)
+        : node.server().submitClientRequestAsync(request);
+  }
+
+  private List<Long> takeReplied() {
+    List<Long> taken = new ArrayList<>(4);
+    Long callId;
+    while ((callId = repliedCallIds.poll()) != null) {
+      taken.add(callId);
+    }
+    return taken;
+  }
+
+  /** A leader that loses its office has handed entries on whose fate nobody knows. */
+  private static Fate fateOf(RaftClientReply reply, Throwable failure) {
+    if (failure == null && reply.isSuccess()) {
+      return Fate.APPLIED;
+    }
+    Throwable cause = failure == null ? reply.getException() : failure;
+    return cause instanceof LeaderNotReadyException ? Fate.NOT_APPENDED : Fate.UNKNOWN;
+  }
+}

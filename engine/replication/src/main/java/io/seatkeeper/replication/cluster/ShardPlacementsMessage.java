@@ -1,0 +1,49 @@
+package io.seatkeeper.replication.cluster;
+
+import io.seatkeeper.core.state.ShardPlacementView;
+import io.seatkeeper.replication.peer.PeerReader;
+import io.seatkeeper.replication.peer.PeerWriter;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Encodes the shards of placement groups for another node. */
+final class ShardPlacementsMessage {
+  /** What one message holds: far below the largest answer. */
+  private static final int MOST = 50_000;
+
+  private ShardPlacementsMessage() {}
+
+  static byte[] toBytes(List<ShardPlacementView> placements) {
+    int count = Math.min(placements.size(), MOST);
+    PeerWriter writer = new PeerWriter().number(count);
+    for (ShardPlacementView each : placements.subList(0, count)) {
+      String movingTo = each.movingTo();
+      writer
+          .text(each.group())
+          .text(each.shard())
+          .number(each.epoch())
+          .text(movingTo == null ? "" : movingTo)
+          .number(each.movingEpoch())
+          .number(each.lastEpoch());
+    }
+    return writer.toBytes();
+  }
+
+  static List<ShardPlacementView> of(byte[] bytes) {
+    PeerReader reader = new PeerReader(bytes);
+    long count = reader.number();
+    List<ShardPlacementView> placements = new ArrayList<>();
+    for (long at = 0; at < count; at++) {
+      String group = reader.text();
+      String shard = reader.text();
+      long epoch = reader.number();
+      String movingTo = reader.text();
+      long movingEpoch = reader.number();
+      long lastEpoch = reader.number();
+      placements.add(
+          new ShardPlacementView(
+              group, shard, epoch, movingTo.isEmpty() ? null : movingTo, movingEpoch, lastEpoch));
+    }
+    return placements;
+  }
+}

@@ -1,0 +1,74 @@
+package io.seatkeeper.replication.raft;
+
+import java.io.IOException;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.util.LifeCycle;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Lets a newly joined node vote as soon as a candidate needs its vote.
+ *
+ * <p>The Raft library lets a joining node vote only after the leader's first message following the
+ * membership change. If the leader is lost before that message, the log has a voter that refuses to
+ * vote. With two nodes it would never elect a leader again.
+ *
+ * <p>A candidate that requests a vote counts this node as a voter, which proves as much as that
+ * message. Whether the vote is granted is decided as usual.
+ */
+final class JoiningVoterActivator {
+  private static final Logger LOGGER = LoggerFactory.getLogger(JoiningVoterActivator.class);
+
+  private JoiningVoterActivator() {}
+
+  /** To be called before a question for a vote is answered. */
+  static void begin(RaftServer server, RequestVoteRequestProto question) throws IOException {
+    RaftRpcRequestProto head = question.getServerRequest();
+    RaftPeerId asker = RaftPeerId.valueOf(head.getRequestorId());
+    RaftServer.Division log =
+        server.getDivision(RaftGroupId.valueOf(head.getRaftGroupId().getId()));
+    DivisionInfo info = log.getInfo();
+    RaftPeerId leader;
+    long term;
+    // The library's own lock keeps term and leader still.
+    synchronized (log) {
+      if (info.getLifeCycleState() != LifeCycle.State.STARTING
+          || log.getRaftConf().getPeer(asker) == null) {
+        return;
+      }
+      leader = info.getLeaderId();
+      term = info.getCurrentTerm();
+      var _ = server.appendEntriesAsync(firstWord(head, leader == null ? asker : leader, term));
+    }
+    LOGGER.info("{} votes from now on: {} needs its vote", log.getMemberId(), asker);
+    if (leader == null) {
+      // The asker need not have led that term, and who did would not be heard in it again. In the
+      // next term nobody is known to lead. The asker's log is said to be empty: it gets no vote.
+      server.requestVote(
+          question.toBuilder()
+              .setPreVote(false)
+              .setCandidateTerm(term + 1)
+              .setCandidateLastEntry(TermIndex.INITIAL_VALUE.toProto())
+              .build());
+    }
+  }
+
+  /** What a leader says first to whom it has taken in, without entries. */
+  private static AppendEntriesRequestProto firstWord(
+      RaftRpcRequestProto head, RaftPeerId leader, long term) {
+    return AppendEntriesRequestProto.newBuilder()
+        .setServerRequest(head.toBuilder().setRequestorId(leader.toByteString()))
+        .setLeaderTerm(term)
+        .setLeaderCommit(RaftLog.INVALID_LOG_INDEX)
+        .setInitializing(false)
+        .build();
+  }
+}

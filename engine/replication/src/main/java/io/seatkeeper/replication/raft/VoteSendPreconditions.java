@@ -1,0 +1,84 @@
+package io.seatkeeper.replication.raft;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.apache.ratis.protocol.RaftGroupId;
+
+/**
+ * The steps that must complete before this node sends a vote: a response to a candidate, or its own
+ * vote request, which is a vote for itself. The same applies to a term that it has not yet sent to
+ * its peers. While a step fails, the message is held back.
+ */
+public final class VoteSendPreconditions {
+  private final List<Step> steps;
+  private final Map<RaftGroupId, Long> toldTerms = new ConcurrentHashMap<>();
+  private final Map<RaftGroupId, Long> questions = new ConcurrentHashMap<>();
+
+  /** One of them. */
+  @FunctionalInterface
+  public interface Step {
+    /**
+     * Runs on a thread of its own, for questions before an election too. The vote waits for it, and
+     * so may the log: it must not wait for the log.
+     *
+     * @param log whose vote it is
+     * @throws IOException when the vote must not leave
+     */
+    void beforeVote(RaftGroupId log) throws IOException;
+  }
+
+  /** Steps in their order; the first that fails is the last one done. */
+  VoteSendPreconditions(Step first, Step... further) {
+    this.steps = Stream.concat(Stream.of(first), Stream.of(further)).toList();
+  }
+
+  /**
+   * To be called before a vote leaves. The Raft library interrupts threads that send; a file that
+   * an interrupted thread writes is closed under it.
+   */
+  void beforeVote(RaftGroupId log, long term) throws IOException {
+    CompletableFuture<Void> done = new CompletableFuture<>();
+    Thread.ofPlatform().name("vote-steps").daemon().start(() -> carryOut(log, done));
+    try {
+      done.join();
+    } catch (CompletionException e) {
+      throw new IOException("A step required before voting failed", e.getCause());
+    }
+    toldTerms.merge(log, term, Math::max);
+  }
+
+  /** The same before this node asks another one for its vote. */
+  void beforeQuestion(RaftGroupId log, long term) throws IOException {
+    questions.merge(log, 1L, Long::sum);
+    beforeVote(log, term);
+  }
+
+  /** How often this node has asked for votes: a candidate goes on asking. */
+  long questions(RaftGroupId log) {
+    return questions.getOrDefault(log, 0L);
+  }
+
+  private void carryOut(RaftGroupId log, CompletableFuture<Void> done) {
+    try {
+      for (Step step : steps) {
+        step.beforeVote(log);
+      }
+      done.complete(null);
+    } catch (IOException | RuntimeException e) {
+      done.completeExceptionally(e);
+    }
+  }
+
+  /** To be called before a message leaves that names the node's term; cheap when it is known. */
+  void beforeTerm(RaftGroupId log, long term) throws IOException {
+    Long told = toldTerms.get(log);
+    if (told == null || told < term) {
+      beforeVote(log, term);
+    }
+  }
+}

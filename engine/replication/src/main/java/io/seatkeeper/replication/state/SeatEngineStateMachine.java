@@ -1,0 +1,91 @@
+package io.seatkeeper.replication.state;
+
+import io.seatkeeper.core.codec.CommandCodec;
+import io.seatkeeper.core.codec.Snapshot;
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.engine.SeatEngine;
+import io.seatkeeper.core.outcome.ApplyResult;
+import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.snapshot.PlacementGroupExport;
+import io.seatkeeper.core.snapshot.SnapshotCodec;
+import io.seatkeeper.core.state.DeletedEvent;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.snapshot.FrameWriter;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The production state machine: a seat engine. */
+public final class SeatEngineStateMachine implements ReplicatedState {
+  public static final Factory FACTORY =
+      new Factory() {
+        @Override
+        public byte[] encode(Request request) {
+          return CommandCodec.encode(request);
+        }
+
+        @Override
+        public ReplicatedState empty() {
+          return new SeatEngineStateMachine(new SeatEngine());
+        }
+
+        @Override
+        public ReplicatedState restore(Frames frames) throws IOException {
+          return new SeatEngineStateMachine(SnapshotCodec.restore(frames::next));
+        }
+      };
+
+  private final SeatEngine engine;
+  private final List<DeletedEvent> deleted = new ArrayList<>();
+
+  private SeatEngineStateMachine(SeatEngine engine) {
+    this.engine = engine;
+  }
+
+  @Override
+  public ApplyResult apply(
+      long index, long logMillis, long wallMillis, byte[] bytes, int offset, int length) {
+    Request request = CommandCodec.decode(bytes, offset, length);
+    ApplyResult applied = engine.apply(index, logMillis, wallMillis, request);
+    deleted.addAll(engine.leftBehind());
+    return applied;
+  }
+
+  @Override
+  public @Nullable Refused whyTaken(long logMillis, Request request) {
+    return engine.whyTaken(logMillis, request);
+  }
+
+  @Override
+  public List<DeletedEvent> takeDeleted() {
+    if (deleted.isEmpty()) {
+      return List.of();
+    }
+    List<DeletedEvent> taken = List.copyOf(deleted);
+    deleted.clear();
+    return taken;
+  }
+
+  @Override
+  public ShardView view() {
+    return engine.view();
+  }
+
+  @Override
+  public @Nullable PlacementGroupExport export(String group, long epoch) {
+    return PlacementGroupExport.capture(engine, group, epoch);
+  }
+
+  @Override
+  public FrameWriter capture() {
+    Snapshot snapshot = SnapshotCodec.capture(engine);
+    return sink -> snapshot.frames(sink::frame);
+  }
+
+  @Override
+  public @Nullable Refused whyRefused(Command command) {
+    return engine.whyRefused(command);
+  }
+}

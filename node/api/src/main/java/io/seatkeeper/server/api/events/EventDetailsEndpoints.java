@@ -1,0 +1,158 @@
+package io.seatkeeper.server.api.events;
+
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.context.DocumentEndpoint;
+import io.seatkeeper.server.api.context.DocumentStore.Kept;
+import io.seatkeeper.server.api.context.EventDirectory;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.shows.EventCancellationBodies.CalledOff;
+import io.seatkeeper.server.api.shows.EventCancellationStore;
+import io.seatkeeper.server.api.shows.EventDetailsBodies.Copied;
+import io.seatkeeper.server.api.shows.EventDetailsBodies.Copies;
+import io.seatkeeper.server.api.shows.EventDetailsBodies.FurtherDate;
+import io.seatkeeper.server.api.shows.EventDetailsBodies.KeptShow;
+import io.seatkeeper.server.api.shows.EventDetailsBodies.Show;
+import io.seatkeeper.server.api.shows.EventDetailsFeature;
+import io.seatkeeper.server.api.shows.EventDetailsStore;
+import io.seatkeeper.server.api.shows.EventListingCache;
+import io.seatkeeper.server.api.shows.OffsetTimeZone;
+import io.seatkeeper.server.api.shows.OrganiserProfileStore;
+import io.seatkeeper.server.api.shows.PictureStore;
+import io.seatkeeper.server.api.shows.ShowTimeParser;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Endpoint;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
+import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.json.JsonBody;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.text.Letterhead;
+import io.seatkeeper.server.text.UrlInput;
+import io.vertx.core.http.HttpMethod;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Endpoints for an event's public details and for adding dates. */
+public final class EventDetailsEndpoints {
+  private static final JsonBody<Copies> COPIES = JsonBody.of(Copies.class);
+
+  private final TimeSource time;
+  private final EventDirectory events;
+  private final EventDetailsStore book;
+  private final EventCancellationStore calledOff;
+  private final PictureStore pictures;
+  private final OrganiserProfileStore profiles;
+  private final EventListingCache board;
+  private final EventCopier copier;
+
+  EventDetailsEndpoints(
+      EventDirectory events, EventDetailsFeature shows, EventCopier copier, TimeSource time) {
+    this.time = time;
+    this.events = events;
+    this.book = shows.book;
+    this.calledOff = shows.calledOff;
+    this.pictures = shows.pictures;
+    this.profiles = shows.profiles;
+    this.board = shows.board;
+    this.copier = copier;
+  }
+
+  public List<Route> routes() {
+    List<Route> routes =
+        new ArrayList<>(
+            new DocumentEndpoint<>(
+                    events, book.papers(), Show.class, this::checked, this::shown, time)
+                .routes("/v1/events/{event}/show", RouteAccess.OPEN));
+    routes.add(
+        Route.change(
+            HttpMethod.POST,
+            "/v1/events/{event}/copies",
+            RouteAccess.SECRET,
+            Endpoint.blocking(this::copy)));
+    return routes;
+  }
+
+  private Show checked(EventMetadata metadata, Show typed) {
+    ShowTimeParser.of(typed);
+    check(typed);
+    Show show = OffsetTimeZone.told(typed, zoneOfSale(metadata));
+    if (show.picture() != null && !pictures.has(metadata.workspace(), show.picture())) {
+      throw Problem.of(
+              ProblemCode.VALUE_INVALID,
+              "There is no such picture. Upload it with POST /v1/pictures first.")
+          .at("/picture")
+          .thrown();
+    }
+    return show;
+  }
+
+  private static String zoneOfSale(EventMetadata metadata) {
+    return metadata
+        .shard()
+        .read(
+            view -> {
+              EventView seen = view.event(metadata.number());
+              return seen == null ? "" : seen.sale().schedule().timeZone();
+            });
+  }
+
+  private static void check(Show show) {
+    String website = show.website();
+    if (website != null && !website.isEmpty() && !UrlInput.isPage(website)) {
+      throw Problem.of(ProblemCode.VALUE_INVALID, "Enter the full URL, starting with https://.")
+          .at("/website")
+          .thrown();
+    }
+    OrganiserProfileStore.checkCountry(
+        show.place() == null ? null : show.place().country(), "/place/country");
+  }
+
+  private ApiResponse shown(Exchange exchange, EventMetadata metadata, Kept<Show> kept) {
+    String name =
+        metadata
+            .shard()
+            .read(
+                view -> {
+                  EventView seen = view.event(metadata.number());
+                  return seen == null ? null : seen.name();
+                });
+    Letterhead house = profiles.letterhead(metadata.workspace());
+    List<FurtherDate> others = board.otherDates(metadata.key(), nameOf(metadata, name));
+    return ApiResponse.json(
+        200,
+        Json.type(KeptShow.class),
+        new KeptShow(
+            metadata.key(),
+            nameOf(metadata, name),
+            kept.revision(),
+            kept.record(),
+            note(metadata),
+            house.name().isEmpty() ? null : house.name(),
+            house.logo().isEmpty() ? null : house.logo(),
+            others.isEmpty() ? null : others));
+  }
+
+  /** The organiser's word to buyers where the show was called off; null where it takes place. */
+  private @Nullable String note(EventMetadata metadata) {
+    CalledOff said = calledOff.of(metadata.workspace(), metadata.key());
+    return said == null ? null : said.note();
+  }
+
+  private static String nameOf(EventMetadata metadata, @Nullable String name) {
+    if (name == null) {
+      throw Problems.eventUnknown(metadata.key()).thrown();
+    }
+    return name;
+  }
+
+  private ApiResponse copy(Exchange exchange) throws InterruptedException {
+    Copies body = exchange.body(COPIES);
+    EventMetadata metadata = events.find(exchange);
+    return ApiResponse.json(201, Json.type(Copied.class), copier.copy(exchange, metadata, body));
+  }
+}

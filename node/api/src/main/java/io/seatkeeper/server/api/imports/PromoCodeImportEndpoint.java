@@ -1,0 +1,155 @@
+package io.seatkeeper.server.api.imports;
+
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.charts.ImportLimiter;
+import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.context.EventDirectory;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.export.SeatListQuery;
+import io.seatkeeper.server.api.imports.ListImportBodies.BroughtCodes;
+import io.seatkeeper.server.api.orders.BuyerRetentionPolicy;
+import io.seatkeeper.server.api.prices.PromoCodeExport;
+import io.seatkeeper.server.api.salesrules.EventPromoCodes;
+import io.seatkeeper.server.api.salesrules.EventPromoCodes.KeptList;
+import io.seatkeeper.server.api.salesrules.ImportedCodes;
+import io.seatkeeper.server.api.salesrules.PromoCodeStore;
+import io.seatkeeper.server.api.shows.EventDetailsStore;
+import io.seatkeeper.server.charts.ImportError;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Endpoint;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
+import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.sheets.TableFile;
+import io.seatkeeper.server.ticketing.personaldata.PromoCodeHolderStore;
+import java.time.ZoneId;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+
+/** Imports the codes of a promo code list from a spreadsheet, replacing its existing codes. */
+final class PromoCodeImportEndpoint {
+  /** What fits into one entry of the log, as nodes are usually set. */
+  private static final int MAX_KEPT_BYTES = 1_000_000;
+
+  private final TimeSource time;
+  private final EventDirectory events;
+  private final PromoCodeStore store;
+  private final PromoCodeHolderStore codeHolderStore;
+  private final EventDetailsStore shows;
+  private final BuyerRetentionPolicy policy;
+  private final ImportLimiter importLimiter;
+
+  PromoCodeImportEndpoint(
+      ApiContext context,
+      PromoCodeStore store,
+      EventDetailsStore shows,
+      BuyerRetentionPolicy policy,
+      ImportLimiter importLimiter) {
+    this.time = context.time();
+    this.events = context.events();
+    this.codeHolderStore = new PromoCodeHolderStore(context.personalData());
+    this.store = store;
+    this.shows = shows;
+    this.policy = policy;
+    this.importLimiter = importLimiter;
+  }
+
+  Route route() {
+    return Route.put(
+            "/v1/events/{event}/code-lists/{list}/codes",
+            RouteAccess.SECRET,
+            Endpoint.blocking(this::set))
+        .withLongBody(TableFile.MAX_BYTES)
+        .taking(
+            UploadedSpreadsheetRows.CHECK,
+            UploadedSpreadsheetRows.SHEET,
+            UploadedSpreadsheetRows.ENCODING);
+  }
+
+  private ApiResponse set(Exchange exchange) throws InterruptedException, ExecutionException {
+    EventMetadata metadata = events.find(exchange);
+    // A list can be checked before it is made.
+    KeptList list =
+        SeatListQuery.flag(exchange, UploadedSpreadsheetRows.CHECK, false)
+            ? null
+            : ownList(metadata, exchange);
+    ListImportReport report = new ListImportReport();
+    MemberCodeReader.Read read =
+        importLimiter.readTable(exchange.body().bytes(), () -> read(exchange, metadata, report));
+    ApiResponse response =
+        ApiResponse.json(
+            200,
+            Json.type(BroughtCodes.class),
+            new BroughtCodes(read.codes().codes().size(), read.names().size(), report.notes()));
+    if (list == null) {
+      return response;
+    }
+    Reply reply = store.setOwn(metadata, list, read.codes());
+    codeHolderStore.keep(
+        metadata.workspace(),
+        list.key(),
+        read.names(),
+        policy.endWallMillis(metadata.workspace(), metadata.key(), true));
+    return CommandDispatcher.stamped(response, reply);
+  }
+
+  private KeptList ownList(EventMetadata metadata, Exchange exchange) {
+    KeptList list = PromoCodeExport.list(store.of(metadata), exchange);
+    if (!list.isOwn()) {
+      throw Problem.of(
+              ProblemCode.VALUE_INVALID,
+              "The codes of this list were generated and cannot be replaced. To import your own,"
+                  + " create a list with 0 codes.")
+          .about("list")
+          .thrown();
+    }
+    return list;
+  }
+
+  private MemberCodeReader.Read read(
+      Exchange exchange, EventMetadata metadata, ListImportReport report) {
+    UploadedSpreadsheetRows lines =
+        UploadedSpreadsheetRows.of(exchange, MemberCodeReader.FORM, report);
+    Map<String, String> others = others(metadata, exchange.param("list"));
+    MemberCodeReader.Read read =
+        new MemberCodeReader(
+                lines, zone(metadata), PromoCodeExport.usedSpellings(metadata), report, time)
+            .read(code -> others.get(EventPromoCodes.plain(code)));
+    if (Json.type(ImportedCodes.class).toJsonBytes(read.codes()).length > MAX_KEPT_BYTES) {
+      throw ListImportReport.refusal(
+          "",
+          ImportError.Code.TOO_LARGE,
+          "The codes and their dates exceed 1 MB in total. Split them into two lists.",
+          null);
+    }
+    return read;
+  }
+
+  /** Where the event has codes besides a list, by how they are compared. */
+  private Map<String, String> others(EventMetadata metadata, String key) {
+    EventPromoCodes kept = store.of(metadata);
+    Map<String, String> others = new HashMap<>();
+    for (KeptList list : kept.lists()) {
+      if (list.isOwn() && !list.ended() && !list.list().equals(key)) {
+        String where = "in the list " + list.name();
+        store
+            .own(metadata, list)
+            .codes()
+            .forEach(code -> others.put(EventPromoCodes.plain(code), where));
+      }
+    }
+    kept.codes().forEach(code -> others.put(code.plain(), "as " + code.code()));
+    return others;
+  }
+
+  private ZoneId zone(EventMetadata metadata) {
+    String zone = shows.of(metadata.workspace(), metadata.key()).record().timeZone();
+    return ZoneId.of(zone == null ? "UTC" : zone);
+  }
+}

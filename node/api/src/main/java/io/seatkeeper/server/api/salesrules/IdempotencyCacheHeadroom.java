@@ -1,0 +1,52 @@
+package io.seatkeeper.server.api.salesrules;
+
+import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.exchange.ConcurrencyBudget;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.Problems;
+
+/**
+ * Reserves the last tenth of a shard's idempotency cache for purchases in progress, so buyers with
+ * holds can still pay when new holds are rejected.
+ */
+public final class IdempotencyCacheHeadroom {
+  private static final double OPEN_TO_ALL = 0.9;
+
+  /** So few that a storm of refused holds leaves payments the places for work that may block. */
+  private static final int MAX_LOOKS = 16;
+
+  private final ConcurrencyBudget looks = new ConcurrencyBudget(MAX_LOOKS);
+
+  /**
+   * Goes on with a request that begins a purchase; where only the reserve is left, it is refused
+   * unless its answer is remembered. Call on the loop.
+   */
+  public void admit(Exchange exchange, Shard shard, RequestKey key, Runnable then) {
+    if (shard.status().retryMemoryUse() < OPEN_TO_ALL) {
+      then.run();
+      return;
+    }
+    exchange.offload(
+        () -> {
+          requireRemembered(shard, key);
+          return then;
+        },
+        Runnable::run);
+  }
+
+  private void requireRemembered(Shard shard, RequestKey key) {
+    if (!looks.take(1)) {
+      throw Problems.overloaded(1).thrown();
+    }
+    try {
+      if (shard.read(view -> view.outcomeOf(key) == null)) {
+        throw Problem.of(Rejection.REQUEST_LOG_FULL, "").thrown();
+      }
+    } finally {
+      looks.giveBack(1);
+    }
+  }
+}

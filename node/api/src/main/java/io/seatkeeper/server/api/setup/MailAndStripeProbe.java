@@ -1,0 +1,177 @@
+package io.seatkeeper.server.api.setup;
+
+import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.salesrules.PriceBodies;
+import io.seatkeeper.server.api.setup.SetupBodies.TestMail;
+import io.seatkeeper.server.api.setup.SetupBodies.TestPayment;
+import io.seatkeeper.server.api.setup.SetupBodies.Tried;
+import io.seatkeeper.server.api.shows.OrganiserProfileStore;
+import io.seatkeeper.server.auth.ApiKeyCache;
+import io.seatkeeper.server.auth.WorkspaceKeys;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Endpoint;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
+import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.json.JsonBody;
+import io.seatkeeper.server.mail.EmailBody;
+import io.seatkeeper.server.mail.EmailMessage;
+import io.seatkeeper.server.mail.MailSettings;
+import io.seatkeeper.server.mail.SmtpClient;
+import io.seatkeeper.server.payment.Card;
+import io.seatkeeper.server.payment.Charge;
+import io.seatkeeper.server.payment.NotDoneException;
+import io.seatkeeper.server.payment.OrderName;
+import io.seatkeeper.server.payment.PaymentProvider;
+import io.seatkeeper.server.payment.Standing;
+import io.seatkeeper.server.payment.UnansweredException;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.ticketing.page.EmailTexts;
+import io.seatkeeper.server.ticketing.page.PageTexts;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Tests the mail server and the card keys before buyers depend on them. */
+final class MailAndStripeProbe {
+  private static final JsonBody<TestMail> MAIL = JsonBody.of(TestMail.class);
+  private static final JsonBody<TestPayment> PAYMENT = JsonBody.of(TestPayment.class);
+
+  /** Less than a browser waits for the answer. */
+  private static final Duration MAIL_PATIENCE = Duration.ofSeconds(15);
+
+  private static final long PAY_MILLIS = 600_000;
+
+  private final ApiContext context;
+  private final PageTexts texts;
+  private final OrganiserProfileStore profiles;
+
+  MailAndStripeProbe(ApiContext context, PageTexts texts, OrganiserProfileStore profiles) {
+    this.context = context;
+    this.texts = texts;
+    this.profiles = profiles;
+  }
+
+  List<Route> routes(ApiKeyCache keys) {
+    String path = IntegrationSettingsEndpoints.PATH;
+    return List.of(
+        Route.ask(
+                path + "/mail/tests",
+                RouteAccess.SECRET,
+                Endpoint.blocking(each -> told(mail(each))))
+            .forAllNodes(keys),
+        Route.ask(
+            path + "/cards/tests", RouteAccess.SECRET, Endpoint.blocking(each -> told(pay(each)))));
+  }
+
+  private static ApiResponse told(Tried tried) {
+    return ApiResponse.json(200, Json.type(Tried.class), tried);
+  }
+
+  private Tried mail(Exchange exchange) throws InterruptedException {
+    TestMail wanted = exchange.body(MAIL);
+    MailSettings settings = context.mail().settings();
+    if (settings == null) {
+      throw Problem.of(
+              ProblemCode.MAIL_NOT_POSSIBLE, "No mail server is configured. Set one up first.")
+          .thrown();
+    }
+    EmailTexts emailTexts = new EmailTexts(texts, IntegrationSettingsStore.text(wanted.language()));
+    EmailBody body =
+        new EmailBody()
+            .from(profiles.letterhead(exchange.credential().workspace()))
+            .link(emailTexts.test(), settings.pages());
+    String id = UUID.randomUUID() + settings.from().substring(settings.from().lastIndexOf('@'));
+    EmailMessage email =
+        new EmailMessage(
+            id,
+            wanted.to().strip(),
+            emailTexts.testSubject(),
+            body,
+            emailTexts.language(),
+            null,
+            "",
+            null,
+            List.of());
+    try (SmtpClient client = new SmtpClient(settings)) {
+      SmtpClient.Answer response = client.send(email, MAIL_PATIENCE);
+      return new Tried(
+          switch (response.delivery()) {
+            case SENT -> "works";
+            case AWAY -> "unreachable";
+            case LATER, REFUSED -> "refused";
+          },
+          response.reason(),
+          null);
+    }
+  }
+
+  private Tried pay(Exchange exchange) throws InterruptedException {
+    TestPayment wanted = exchange.body(PAYMENT);
+    Mode mode = exchange.credential().mode();
+    PaymentProvider provider = context.payments().providers().of(mode);
+    if (provider == null) {
+      throw Problem.of(
+              ProblemCode.NO_PAYMENT_PROVIDER, "No card keys are configured. Add them first.")
+          .thrown();
+    }
+    if (PriceBodies.digits(wanted.currency()) < 0) {
+      throw Problem.of(
+              ProblemCode.VALUE_INVALID, "The currency must be an ISO 4217 code, such as EUR.")
+          .at("/currency")
+          .thrown();
+    }
+    Card card = new Card(wanted.card());
+    String fault = provider.fault(card);
+    if (fault != null) {
+      throw Problem.of(ProblemCode.VALUE_INVALID, fault).at("/card").thrown();
+    }
+    // A token works once, so it names its payment, on whichever node the approval comes.
+    String id =
+        "test-"
+            + WorkspaceKeys.hash(wanted.card() + wanted.currency() + wanted.amount())
+                .substring(0, 24);
+    Charge charge =
+        new Charge(
+            new OrderName("test-payment", id),
+            mode,
+            id,
+            wanted.currency(),
+            wanted.amount(),
+            "",
+            PAY_MILLIS);
+    try {
+      return reserve(provider, charge, card, wanted.approval());
+    } catch (NotDoneException e) {
+      return new Tried("refused", String.valueOf(e.getMessage()), null);
+    } catch (UnansweredException e) {
+      return new Tried("unreachable", String.valueOf(e.getMessage()), null);
+    }
+  }
+
+  private static Tried reserve(
+      PaymentProvider provider, Charge charge, Card card, @Nullable String approval)
+      throws InterruptedException {
+    if (approval != null) {
+      provider.hearOfApproval(charge, approval);
+    }
+    Standing standing = provider.authorise(charge, card);
+    if (standing instanceof Standing.AwaitsBuyer(String secret) && approval == null) {
+      return new Tried("approve", "", secret);
+    }
+    String payment = standing instanceof Standing.Authorised(String its) ? its : "";
+    provider.giveUp(charge.reserved(payment));
+    return new Tried(
+        switch (standing) {
+          case Standing.Authorised _, Standing.GivenUp _ -> "works";
+          case Standing.Declined _, Standing.AwaitsBuyer _ -> "declined";
+          default -> "unreachable";
+        },
+        "",
+        null);
+  }
+}

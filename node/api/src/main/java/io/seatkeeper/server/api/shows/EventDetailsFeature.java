@@ -1,0 +1,33 @@
+package io.seatkeeper.server.api.shows;
+
+import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.context.ApiFeature;
+import io.seatkeeper.server.api.salesrules.SalesRulesFeature;
+import io.seatkeeper.server.api.shows.EventDetailsBodies.Profile;
+import io.seatkeeper.server.api.shows.EventDetailsBodies.Show;
+
+/** Events' public details: time, venue and cancellation. */
+public final class EventDetailsFeature extends ApiFeature {
+  public final EventDetailsStore book;
+  public final EventCancellationStore calledOff;
+  public final PictureStore pictures;
+  public final OrganiserProfileStore profiles;
+  public final EventListingCache board;
+
+  public EventDetailsFeature(ApiContext context, SalesRulesFeature terms) {
+    book =
+        new EventDetailsStore(
+            context.documentStore(EventDetailsStore.FOLDER, Show.class, Show.NONE));
+    calledOff = new EventCancellationStore(context);
+    pictures = new PictureStore(context.shards(), context.dispatcher());
+    profiles =
+        new OrganiserProfileStore(
+            context.documentStore("profile/", Profile.class, Profile.NONE), pictures);
+    board = new EventListingCache(context, book, calledOff, terms.codes, profiles);
+    attach(book);
+    attach(calledOff);
+    addRoutes(new PictureEndpoints(pictures).routes());
+    addRoutes(profiles.routes());
+    schedule(new SaleClosingTask(context.shards(), book, context.time())::start);
+  }
+}

@@ -1,0 +1,194 @@
+package io.seatkeeper.server.rebalance;
+
+import io.seatkeeper.core.codec.PlacementGroupExportDecoder.ChartReference;
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.Command.AbandonMove;
+import io.seatkeeper.core.command.Command.ActivateGroupChunk;
+import io.seatkeeper.core.command.Command.FinishMove;
+import io.seatkeeper.core.command.Command.ForgetGroup;
+import io.seatkeeper.core.command.Command.FreezeGroup;
+import io.seatkeeper.core.command.Command.UnfreezeGroup;
+import io.seatkeeper.core.command.GroupState;
+import io.seatkeeper.core.snapshot.PlacementGroupExport;
+import io.seatkeeper.core.state.ChartView;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.PlacementGroupView;
+import io.seatkeeper.core.state.ShardPlacementView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.WorkspaceView;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardUnavailableException;
+import io.seatkeeper.replication.time.TimeSource;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.LongConsumer;
+
+/**
+ * One move of a placement group. It has no state of its own: it resumes from the state that the
+ * shards report, and every step is idempotent.
+ *
+ * @param from where the group is
+ * @param to where it goes
+ * @param epoch of the move
+ * @param frozenMillis told for how long nobody could buy
+ */
+record PlacementGroupMove(
+    Shard catalogue,
+    Shard from,
+    Shard to,
+    String group,
+    long epoch,
+    IdempotentCommandSender asker,
+    PlacementGroupMoveStep.Listener steps,
+    LongConsumer frozenMillis,
+    TimeSource time) {
+  private static final Duration LATEST = Duration.ofSeconds(5);
+
+  /**
+   * Takes the group to its destination.
+   *
+   * @throws ShardMoveRejectedException when a shard refused it and the group stays where it was
+   * @throws io.seatkeeper.replication.ShardException when a shard did not answer: drive on later
+   */
+  void drive() throws InterruptedException {
+    steps.done(PlacementGroupMoveStep.BEGUN);
+    latest(from);
+    latest(to);
+    if (!isActiveThere()) {
+      try {
+        takeOver();
+      } catch (ShardMoveRejectedException refused) {
+        if (refused.passes()) {
+          throw new ShardUnavailableException(
+              "Conflict with another move driver: " + refused.getMessage());
+        }
+        if (giveUp()) {
+          throw refused;
+        }
+      }
+    }
+    asker.ask(catalogue, new FinishMove(group, epoch));
+    steps.done(PlacementGroupMoveStep.FINISHED);
+  }
+
+  private void takeOver() throws InterruptedException {
+    PlacementGroupView there = to.read(view -> view.group(group));
+    if (there.state() == GroupState.FROZEN && there.epoch() < epoch) {
+      // It left from there before, which was not tidied up yet.
+      asker.ask(to, new ForgetGroup(group, there.epoch()));
+    }
+    ShardProvisioner provisioner = new ShardProvisioner(asker);
+    copyAhead(provisioner);
+    asker.ask(from, new FreezeGroup(group, epoch, to.name()));
+    long frozenNanos = time.nanos();
+    steps.done(PlacementGroupMoveStep.FROZEN);
+    PlacementGroupExport export = from.export(group, epoch);
+    if (export == null) {
+      throw new ShardUnavailableException("Group " + group + " is no longer frozen.");
+    }
+    for (ChartReference chart : export.charts()) {
+      provisioner.workspace(from, to, chart.workspace());
+      provisioner.chart(to, chart(chart));
+    }
+    steps.done(PlacementGroupMoveStep.COPIED);
+    List<Bytes> pieces = export.pieces();
+    long upload = ThreadLocalRandom.current().nextLong();
+    for (int piece = 0; piece < pieces.size(); piece++) {
+      asker.ask(
+          to,
+          new ActivateGroupChunk(
+              group, epoch, from.name(), upload, piece, pieces.size(), pieces.get(piece)));
+    }
+    frozenMillis.accept((time.nanos() - frozenNanos) / 1_000_000);
+    steps.done(PlacementGroupMoveStep.ACTIVATED);
+  }
+
+  /** What can be copied while the group still sells need not be copied while it does not. */
+  private void copyAhead(ShardProvisioner provisioner) throws InterruptedException {
+    for (ChartView chart : from.read(this::charts)) {
+      provisioner.workspace(from, to, chart.workspace());
+      provisioner.chart(to, chart);
+    }
+  }
+
+  private List<ChartView> charts(ShardView view) {
+    List<ChartView> charts = new ArrayList<>();
+    for (WorkspaceView workspace : view.workspaces()) {
+      for (EventView event : view.events(workspace.workspace())) {
+        if (event.group().equals(group)) {
+          charts.add(
+              Objects.requireNonNull(
+                  view.chart(event.workspace(), event.chart(), event.chartVersion())));
+        }
+      }
+    }
+    return charts;
+  }
+
+  private ChartView chart(ChartReference chart) {
+    return Objects.requireNonNull(
+        from.read(view -> view.chart(chart.workspace(), chart.chart(), chart.version())),
+        "a group's charts must be on its shard");
+  }
+
+  /**
+   * Gives the move up, in the order that never lets the group sell on two shards: first it is made
+   * sure that it cannot become active at the destination, whatever another driver has under way.
+   * Where the destination has heard of a later move, this one was ended by another driver: what the
+   * source still has may be long out of date, and is left as it is.
+   *
+   * @return false when it turns out to be active there already
+   */
+  private boolean giveUp() throws InterruptedException {
+    try {
+      asker.ask(to, new UnfreezeGroup(group, epoch));
+    } catch (ShardMoveRejectedException refused) {
+      latest(to);
+      if (isActiveThere()) {
+        return false;
+      }
+      long latest = to.read(view -> view.group(group)).epoch();
+      if (latest != epoch) {
+        throw new ShardUnavailableException(
+            latest > epoch
+                ? "Move " + epoch + " of group " + group + " was ended by another driver."
+                : "Could not fence group %s out of %s: %s"
+                    .formatted(group, to.name(), refused.getMessage()));
+      }
+    }
+    steps.done(PlacementGroupMoveStep.KEPT_OUT);
+    asker.ask(from, new UnfreezeGroup(group, epoch));
+    steps.done(PlacementGroupMoveStep.UNFROZEN);
+    asker.ask(catalogue, new AbandonMove(group, epoch));
+    return true;
+  }
+
+  private boolean isActiveThere() {
+    PlacementGroupView there = to.read(view -> view.group(group));
+    return there.state() == GroupState.ACTIVE && there.epoch() == epoch;
+  }
+
+  private static void latest(Shard shard) throws InterruptedException {
+    try {
+      shard.awaitLatest(LATEST).get();
+    } catch (ExecutionException e) {
+      throw new ShardUnavailableException(
+          "Shard " + shard.name() + " did not report its progress: " + e.getCause());
+    }
+  }
+
+  /**
+   * Whether a placement names another shard than one that is still frozen for a move, and does not
+   * bring the group back to it.
+   */
+  static boolean isLeftover(PlacementGroupView frozen, Shard shard, ShardPlacementView placed) {
+    return frozen.state() == GroupState.FROZEN
+        && placed.epoch() >= frozen.epoch()
+        && !placed.shard().equals(shard.name())
+        && !shard.name().equals(placed.movingTo());
+  }
+}

@@ -1,0 +1,255 @@
+package io.seatkeeper.server.rebalance;
+
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.BeginMove;
+import io.seatkeeper.core.command.Command.ForgetGroup;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.VersionedFeature;
+import io.seatkeeper.core.outcome.Outcome.MoveBegun;
+import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.state.PlacementGroupView;
+import io.seatkeeper.core.state.ShardPlacementView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardException;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.replication.ShardUnavailableException;
+import io.seatkeeper.replication.cluster.ClusterParticipant;
+import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.scheduling.PeriodicTask;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Drives the group moves in progress while this node leads the catalogue, and cleans up after
+ * finished ones. Polls every second, so a move survives the loss of the node that started it.
+ */
+public final class PlacementGroupMover implements ClusterParticipant.Mover, AutoCloseable {
+  /** How often it looks. */
+  public static final long EVERY_MILLIS = 1_000;
+
+  private static final Logger LOG = LoggerFactory.getLogger(PlacementGroupMover.class);
+  private static final Duration CATCH_UP = Duration.ofSeconds(5);
+  private static final long ORDER_NANOS = Duration.ofSeconds(60).toNanos();
+  private static final long LOOK_MILLIS = 20;
+
+  private final TimeSource time;
+  private final ShardRouter shards;
+  private final PlacementGroupMoveStep.Listener steps;
+  private final long everyMillis;
+  private final Semaphore wake = new Semaphore(0);
+  private final Map<String, String> refusals = new ConcurrentHashMap<>();
+  private final AtomicLong lastFrozenMillis = new AtomicLong();
+  private final AtomicLong finished = new AtomicLong();
+  private final AtomicLong givenUp = new AtomicLong();
+  private @Nullable ScheduledTask upkeep;
+  private volatile boolean closed;
+
+  /**
+   * A mover over a node's shards.
+   *
+   * @param steps hears of every step
+   */
+  public PlacementGroupMover(
+      ShardRouter shards,
+      PlacementGroupMoveStep.Listener steps,
+      long everyMillis,
+      TimeSource time) {
+    this.time = time;
+    this.shards = shards;
+    this.steps = steps;
+    this.everyMillis = everyMillis;
+  }
+
+  public void start(Scheduler scheduler) {
+    upkeep = PeriodicTask.every(scheduler, 0, "group-mover", this::look);
+  }
+
+  /** How long the group that this node moved last could not be bought, milliseconds. */
+  public long lastFrozenMillis() {
+    return lastFrozenMillis.get();
+  }
+
+  /** Moves that this node has finished. */
+  public long finished() {
+    return finished.get();
+  }
+
+  /** Moves that this node has given up. */
+  public long givenUp() {
+    return givenUp.get();
+  }
+
+  @Override
+  public void move(String group, String toShard) throws InterruptedException {
+    long epoch = begin(group, toShard);
+    wake.release();
+    long deadline = time.nanos() + ORDER_NANOS;
+    while (time.nanos() - deadline < 0 && !closed) {
+      ShardPlacementView placed = placement(group);
+      if (placed != null && (placed.movingTo() == null || placed.movingEpoch() > epoch)) {
+        if (placed.epoch() >= epoch) {
+          return;
+        }
+        String reason = refusals.remove(group);
+        throw new PeerRefusedException(
+            "Group "
+                + group
+                + " was not moved: "
+                + (reason == null ? "the move was aborted." : reason));
+      }
+      time.sleep(Duration.ofMillis(LOOK_MILLIS));
+    }
+    throw new PeerRefusedException(
+        "The move of group "
+            + group
+            + " is taking a long time and is still running. See admin groups.");
+  }
+
+  private long begin(String group, String toShard) throws InterruptedException {
+    Shard to = shards.named(toShard);
+    if (to == null || !shards.ofEvents().contains(to)) {
+      throw new PeerRefusedException("There is no shard " + toShard + ". See admin shards.");
+    }
+    ShardPlacementView placed = placement(group);
+    Shard from = placed == null ? null : shards.named(placed.shard());
+    for (Shard shard : from == null ? List.of(to) : List.of(from, to)) {
+      if (!VersionedFeature.MOVING.isIn(shard.read(ShardView::behaviourVersion))) {
+        throw new PeerRefusedException(
+            "Shard " + shard.name() + " has an older feature version that cannot move groups.");
+      }
+    }
+    refusals.remove(group);
+    try {
+      Reply reply = ask(shards.catalogue(), new BeginMove(group, toShard));
+      return ((MoveBegun) reply.outcome()).epoch();
+    } catch (ShardMoveRejectedException | ShardException e) {
+      throw new PeerRefusedException(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private @Nullable ShardPlacementView placement(String group) {
+    return shards.catalogue().read(view -> view.placement(group));
+  }
+
+  private void look() throws InterruptedException {
+    boolean _ = wake.tryAcquire(everyMillis, TimeUnit.MILLISECONDS);
+    if (!closed && shards.catalogue().status().leader()) {
+      attend();
+    }
+  }
+
+  private void attend() throws InterruptedException {
+    try {
+      shards.catalogue().awaitLatest(CATCH_UP).get();
+      tidyUp();
+      List<ShardPlacementView> moving =
+          shards
+              .catalogue()
+              .read(
+                  view ->
+                      view.placements().stream().filter(each -> each.movingTo() != null).toList());
+      for (ShardPlacementView each : moving) {
+        drive(each);
+      }
+    } catch (ShardException e) {
+      LOG.info("Could not advance group moves; will retry: {}", e.getMessage());
+    } catch (ExecutionException e) {
+      LOG.info("Could not advance group moves; will retry: {}", String.valueOf(e.getCause()));
+    }
+  }
+
+  private void drive(ShardPlacementView moving) throws InterruptedException {
+    String group = moving.group();
+    Shard from = shards.named(moving.shard());
+    Shard to = shards.named(String.valueOf(moving.movingTo()));
+    if (from == null || to == null) {
+      LOG.error(
+          "Group {} is moving from or to a shard that this node does not have: {}", group, moving);
+      return;
+    }
+    try {
+      new PlacementGroupMove(
+              shards.catalogue(),
+              from,
+              to,
+              group,
+              moving.movingEpoch(),
+              this::ask,
+              steps,
+              lastFrozenMillis::set,
+              time)
+          .drive();
+      finished.incrementAndGet();
+      LOG.info(
+          "Group {} moved from {} to {}; it was frozen for {} ms",
+          group,
+          from.name(),
+          to.name(),
+          lastFrozenMillis.get());
+    } catch (ShardMoveRejectedException refused) {
+      givenUp.incrementAndGet();
+      refusals.put(group, String.valueOf(refused.getMessage()));
+      LOG.warn("Group {} stays on {}: {}", group, from.name(), refused.getMessage());
+    } catch (ShardException e) {
+      LOG.info("Could not advance the move of group {}; will retry: {}", group, e.getMessage());
+    }
+  }
+
+  /**
+   * Has sources forget the groups that have left: a round later than they have left, so that every
+   * node has heard that they are elsewhere before.
+   */
+  private void tidyUp() throws InterruptedException {
+    for (Shard shard : shards.ofEvents()) {
+      for (PlacementGroupView known : shard.read(ShardView::groups)) {
+        ShardPlacementView placed = placement(known.group());
+        if (placed != null && PlacementGroupMove.isLeftover(known, shard, placed)) {
+          ask(shard, new ForgetGroup(known.group(), known.epoch()));
+          steps.done(PlacementGroupMoveStep.FORGOTTEN);
+        }
+      }
+    }
+  }
+
+  private Reply ask(Shard shard, Command command) throws InterruptedException {
+    if (closed) {
+      throw new ShardUnavailableException("This node is stopping.");
+    }
+    try {
+      Reply reply = shard.submit(Request.unkeyed(command)).get();
+      if (reply.outcome() instanceof Refused refused) {
+        throw new ShardMoveRejectedException(refused);
+      }
+      shard.await(reply.token(), CATCH_UP).get();
+      return reply;
+    } catch (ExecutionException e) {
+      throw e.getCause() instanceof ShardException known
+          ? known
+          : new IllegalStateException("a move step failed", e.getCause());
+    }
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    wake.release();
+    // A node of one shard has nothing to move.
+    if (upkeep != null) {
+      upkeep.close();
+    }
+  }
+}

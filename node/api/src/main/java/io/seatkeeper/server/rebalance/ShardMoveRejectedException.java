@@ -1,0 +1,21 @@
+package io.seatkeeper.server.rebalance;
+
+import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Rejection;
+
+/** Thrown when a shard rejects a step of a move. */
+final class ShardMoveRejectedException extends RuntimeException {
+  private static final long serialVersionUID = 1;
+
+  private final Rejection rejection;
+
+  ShardMoveRejectedException(Refused refused) {
+    super(refused.rejection().explain(refused.subject()));
+    this.rejection = refused.rejection();
+  }
+
+  /** Whether the same step may be taken a moment later: another driver was in the way. */
+  boolean passes() {
+    return rejection == Rejection.GROUP_CHUNK_UNEXPECTED;
+  }
+}

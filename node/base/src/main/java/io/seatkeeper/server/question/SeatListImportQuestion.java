@@ -1,0 +1,65 @@
+package io.seatkeeper.server.question;
+
+import io.avaje.jsonb.Json;
+import java.util.List;
+
+/**
+ * A question about a seat list that only a person can answer, by sending the list again with the
+ * option set.
+ *
+ * @param code what is unclear, for programs
+ * @param option the query parameter that answers
+ * @param proposal the most likely value for it
+ * @param about the columns that are unclear, counted from 1; none when it is about the whole list
+ * @param choices the values to choose from; for columns, what each one of {@code about} can have
+ * @param list the list's beginning, read as proposed
+ */
+@Json
+public record SeatListImportQuestion(
+    Code code,
+    String option,
+    String proposal,
+    List<Integer> about,
+    List<Choice> choices,
+    ListSample list) {
+  /** What can be unclear. The names are on the wire and never change. */
+  public enum Code {
+    /** Its letters read differently in several code pages. */
+    ENCODING,
+    /** Several sheets of the workbook have seats. */
+    SHEET,
+    /** No line says what the columns are. */
+    NO_HEADERS,
+    /** A column may have the row or the section. */
+    ROW_OR_SECTION,
+    /** Two columns are called the same thing. */
+    TWO_COLUMNS,
+    /** Seats are there twice, unless a column that nobody knows has their section. */
+    MISSING_SECTION,
+    /** A number may be the name of one seat, or how many there are. */
+    NAME_OR_COUNT,
+    /** Numbers may be prices or the names of categories. */
+    PRICE_OR_CATEGORY,
+    /** The seats of a row may stand in several orders. */
+    ORDER,
+    /** The list has several venues. */
+    VENUE,
+    /** A list of buyers has several shows: which one is this event? */
+    SHOW
+  }
+
+  /**
+   * One of the values.
+   *
+   * @param value what the option takes
+   * @param example how the list reads with it; empty when the value says it
+   */
+  @Json
+  public record Choice(String value, String example) {}
+
+  /** Keeps its own lists. */
+  public SeatListImportQuestion {
+    about = List.copyOf(about);
+    choices = List.copyOf(choices);
+  }
+}

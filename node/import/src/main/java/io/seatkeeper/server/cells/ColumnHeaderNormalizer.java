@@ -1,0 +1,76 @@
+package io.seatkeeper.server.cells;
+
+import java.text.Normalizer;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Normalises a column header, however people and databases write it. */
+public final class ColumnHeaderNormalizer {
+  /** No header is longer. */
+  private static final int LONGEST_HEADER = 40;
+
+  private static final Pattern ACCENTS = Pattern.compile("\\p{M}+");
+  private static final Pattern BETWEEN = Pattern.compile("[^\\p{L}\\p{N}]+");
+
+  /** Where a word ends in {@code SectionName}. */
+  private static final Pattern HUMP = Pattern.compile("(?<=\\p{Ll})(?=\\p{Lu}\\p{Ll})");
+
+  /** Words that say nothing beside another one, as in "No. of the seat" or "Preis in EUR". */
+  private static final Set<String> BESIDE =
+      Set.of(
+          ("nr no n num numero number nummer name nom nombre nome label bezeichnung is of the de du"
+                  + " la le des del di della in en eur euro chf usd gbp")
+              .split(" ", -1));
+
+  /** With many seats, "number" says how many. */
+  private static final Pattern HOW_MANY =
+      Pattern.compile(
+          "(number|no|nr|num|nombre|numero|n) (of|de|di)"
+              + " (seats|chairs|places|sieges|asientos|butacas|posti)");
+
+  private ColumnHeaderNormalizer() {}
+
+  /** A header without accents, signs, and words that say nothing; empty for what is no header. */
+  public static String plain(String header) {
+    List<String> words = words(header);
+    if (words.isEmpty()) {
+      return "";
+    }
+    if (HOW_MANY.matcher(String.join(" ", words)).matches()) {
+      return "seatcount";
+    }
+    String telling =
+        words.stream().filter(word -> !BESIDE.contains(word)).collect(Collectors.joining());
+    return telling.isEmpty() ? String.join("", words) : telling;
+  }
+
+  /** The same with all its words. */
+  public static String joined(String header) {
+    return String.join("", words(header));
+  }
+
+  private static List<String> words(String header) {
+    if (header.length() > LONGEST_HEADER || hasDigit(header)) {
+      return List.of();
+    }
+    String apart = HUMP.matcher(header).replaceAll(" ");
+    String split = Normalizer.normalize(apart, Normalizer.Form.NFKD).toLowerCase(Locale.ROOT);
+    return BETWEEN
+        .splitAsStream(ACCENTS.matcher(split).replaceAll(""))
+        .filter(word -> !word.isEmpty())
+        .toList();
+  }
+
+  /** None of the words has one, and most seats do. */
+  private static boolean hasDigit(String header) {
+    for (int at = 0; at < header.length(); at++) {
+      if (header.charAt(at) >= '0' && header.charAt(at) <= '9') {
+        return true;
+      }
+    }
+    return false;
+  }
+}

@@ -1,0 +1,270 @@
+package io.seatkeeper.server.cells;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Maps the columns of a seat list to their meanings, using headers in English, German, French and
+ * other languages.
+ */
+public final class SeatListColumnMapping {
+  /**
+   * What headers mean that may mean something else, as far as no other column has that: a running
+   * number is no seat, and Rang is a row in French, but a part of the house in German.
+   */
+  private static final Map<String, List<Column>> UNSURE =
+      Map.ofEntries(
+          Map.entry("rang", List.of(Column.ROW, Column.SECTION)),
+          Map.entry("tisch", List.of(Column.ROW)),
+          Map.entry("table", List.of(Column.ROW)),
+          Map.entry("mesa", List.of(Column.ROW)),
+          Map.entry("tavolo", List.of(Column.ROW)),
+          Map.entry("platze", List.of(Column.SEAT)),
+          Map.entry("sitze", List.of(Column.SEAT)),
+          Map.entry("sitzplatze", List.of(Column.SEAT)),
+          Map.entry("stuhle", List.of(Column.SEAT)),
+          Map.entry("chairs", List.of(Column.SEAT)),
+          Map.entry("chaises", List.of(Column.SEAT)),
+          Map.entry("sedie", List.of(Column.SEAT)),
+          Map.entry("places", List.of(Column.SEAT)),
+          Map.entry("sieges", List.of(Column.SEAT)),
+          Map.entry("number", List.of(Column.SEAT)),
+          Map.entry("no", List.of(Column.SEAT)),
+          Map.entry("n", List.of(Column.SEAT)),
+          Map.entry("num", List.of(Column.SEAT)),
+          Map.entry("nummer", List.of(Column.SEAT)),
+          Map.entry("nr", List.of(Column.SEAT)),
+          Map.entry("numero", List.of(Column.SEAT)));
+
+  /** By column, where it stands; a section may have its name in several columns. */
+  private final Map<Column, List<Integer>> columns;
+
+  private final List<Column> all;
+
+  /** What a column can have. */
+  public enum Column {
+    SECTION(
+        "section sections sec sect seatsection seatingsection seatblock parthouse block area"
+            + " sector stand stands level tier part zone"
+            + " bereich sektor tribune rangbereich saalbereich platzgruppe ebene"
+            + " bloc secteur espace niveau sector zona seccion grada bloque"
+            + " settore sezione zone blocco tribuna emplacement setor vak sekcja sekce strefa"),
+    ROW(
+        "row rows rowname rownumber seatrow rowletter"
+            + " reihe reihen reihennummer sitzreihe rangee fila filas file"
+            + " fileira rij rzad rada rad rekke række"),
+    SEAT(
+        "seat seats seatnumber seatno sitz sitzplatz sitznummer sitznr stuhl platz platznr"
+            + " platznummer place siege fauteuil asiento asientos butaca silla"
+            + " posto posti poltrona lugar assento cadeira stoel plaats miejsce misto sedadlo"
+            + " plats plass plads sæde"),
+    CATEGORY(
+        "category pricecategory pricelevel class kategorie preiskategorie platzkategorie"
+            + " preisgruppe preisklasse preiszone pk categorie categoria categoriadeprecio"
+            + " categoriadiprezzo categorieprix categorieprezzo categoriaprecio categoriaprezzo"),
+    PRICE("price preis eur euro prix tarif precio prezzo tariffa preco prijs cena pris"),
+    /** How many seats a row has, where it has one line. */
+    COUNT(
+        "seatcount seatsperrow seatsrow"
+            + " anzahlsitze anzahlplatze anzahlsitzplatze sitzanzahl platzanzahl"),
+    /** The first and the last seat of a row, where it has one line. */
+    FROM(
+        "from von vonplatz platzvon vonsitz sitzvon fromseat seatfrom firstseat ersterplatz"
+            + " startseat seatstart premiereplace desde primerasiento dalposto primoposto"),
+    TO(
+        "to bis bisplatz platzbis bissitz sitzbis toseat seatto lastseat letzterplatz"
+            + " endseat seatend derniereplace hasta ultimoasiento alposto ultimoposto"),
+    CAPACITY("capacity places standing kapazitat stehplatze capacite aforo capienza"),
+    ACCESSIBLE(
+        "accessible wheelchair rollstuhl rollstuhlplatz barrierefrei pmr fauteuilroulant"
+            + " accesible sillaruedas sillas silladeruedas accessibile sediaarotelle"),
+    X("x xpos posx xposition left"),
+    Y("y ypos posy yposition top"),
+    COMPANION(
+        "companion companionseat begleitung begleitplatz begleiter begleitperson"
+            + " accompagnateur accompagnant acompanante accompagnatore"),
+    RESTRICTED(
+        "restricted restrictedview obstructed obstructedview limitedview sichteinschrankung"
+            + " eingeschranktesicht sichtbehinderung visibilitereduite visibilidadreducida"
+            + " visibilitaridotta"),
+    /** Whether an aisle comes after a seat, or after which seats of a row. */
+    AISLE(
+        "aisleafter aisleafterseat gapafter gangnach gangnachplatz alleeapres couloirapres"
+            + " pasillodespues pasillotras corridoiodopo");
+
+    private final String words;
+    private final String word = name().toLowerCase(Locale.ROOT);
+
+    Column(String words) {
+      this.words = " " + words + " ";
+    }
+
+    /** What the option {@code columns} calls it. */
+    public String word() {
+      return word;
+    }
+  }
+
+  private SeatListColumnMapping(Map<Column, List<Integer>> columns) {
+    this.columns = columns;
+    this.all = List.copyOf(columns.keySet());
+  }
+
+  /** The columns that a line names; null when it is no header of a seat list. */
+  public static @Nullable SeatListColumnMapping of(SheetRow row) {
+    if (hasNumber(row)) {
+      return null;
+    }
+    SeatListColumnMapping named = named(row);
+    boolean hasAreas = named.has(Column.SECTION) && named.has(Column.CAPACITY);
+    return hasAreas || (named.hasSeats() && named.columns.size() > 1) ? named : null;
+  }
+
+  /** No header is a number: that tells it from nearly all seats. */
+  private static boolean hasNumber(SheetRow row) {
+    for (String cell : row.cells()) {
+      if (!cell.isEmpty() && isDigit(cell.charAt(0))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** The columns that a line names, whether it is a header or not. */
+  public static SeatListColumnMapping named(SheetRow row) {
+    Map<Column, List<Integer>> found = new EnumMap<>(Column.class);
+    for (int column = 0; column < row.cells().size(); column++) {
+      Column called = called(row.cell(column));
+      if (called != null) {
+        found.putIfAbsent(called, List.of(column));
+      }
+    }
+    for (int column = 0; column < row.cells().size(); column++) {
+      for (Column each : maybe(row.cell(column))) {
+        if (found.putIfAbsent(each, List.of(column)) == null) {
+          break;
+        }
+      }
+    }
+    return new SeatListColumnMapping(found);
+  }
+
+  /** The columns by the words of the option {@code columns}. */
+  public static SeatListColumnMapping chosen(List<String> words) {
+    Map<Column, List<Integer>> found = new EnumMap<>(Column.class);
+    for (int column = 0; column < words.size(); column++) {
+      if (!words.get(column).isEmpty()) {
+        found
+            .computeIfAbsent(
+                Column.valueOf(words.get(column).toUpperCase(Locale.ROOT)), _ -> new ArrayList<>())
+            .add(column);
+      }
+    }
+    return new SeatListColumnMapping(found);
+  }
+
+  /** What a header certainly means; null for nothing. */
+  public static @Nullable Column called(String header) {
+    String word = ColumnHeaderNormalizer.plain(header);
+    for (Column each : Column.values()) {
+      if (!word.isEmpty() && each.words.contains(" " + word + " ")) {
+        return each;
+      }
+    }
+    return null;
+  }
+
+  /** What a header may mean where no other does, the most likely first. */
+  public static List<Column> maybe(String header) {
+    return UNSURE.getOrDefault(ColumnHeaderNormalizer.plain(header), List.of());
+  }
+
+  private static boolean isDigit(char letter) {
+    return letter >= '0' && letter <= '9';
+  }
+
+  public boolean has(Column column) {
+    return columns.containsKey(column);
+  }
+
+  /** Whether something says which seats there are. */
+  public boolean hasSeats() {
+    return has(Column.SEAT) || has(Column.COUNT) || (has(Column.FROM) && has(Column.TO));
+  }
+
+  /** Where a column stands first; -1 for nowhere. */
+  public int at(Column column) {
+    List<Integer> at = columns.get(column);
+    return at == null ? -1 : at.getFirst();
+  }
+
+  /** What a line has there; empty for nothing. */
+  public String cell(SheetRow row, Column column) {
+    List<Integer> at = columns.getOrDefault(column, List.of());
+    if (at.isEmpty()) {
+      return "";
+    }
+    return at.size() == 1
+        ? row.cell(at.getFirst())
+        : at.stream()
+            .map(row::cell)
+            .filter(cell -> !cell.isEmpty())
+            .collect(Collectors.joining(" "));
+  }
+
+  /** A line with the text of the one above where it has none; most are not copied for that. */
+  public SheetRow inherit(SheetRow row, SheetRow above, Column column) {
+    SheetRow whole = row;
+    for (int at : columns.getOrDefault(column, List.of())) {
+      if (row.cell(at).isEmpty() && !above.cell(at).isEmpty()) {
+        whole = whole.with(at, above.cell(at));
+      }
+    }
+    return whole;
+  }
+
+  public List<Column> all() {
+    return all;
+  }
+
+  /** What each column has, in the words of the option {@code columns}. */
+  public List<String> words(int width) {
+    List<String> words = new ArrayList<>(Collections.nCopies(width, ""));
+    columns.forEach(
+        (column, places) -> {
+          for (int at : places) {
+            while (words.size() <= at) {
+              words.add("");
+            }
+            words.set(at, column.word());
+          }
+        });
+    return words;
+  }
+
+  /** The same with another meaning of some columns; null for none. */
+  public SeatListColumnMapping with(@Nullable Column column, List<Integer> places) {
+    Map<Column, List<Integer>> changed = new EnumMap<>(Column.class);
+    columns.forEach(
+        (each, at) -> {
+          List<Integer> left = at.stream().filter(place -> !places.contains(place)).toList();
+          if (!left.isEmpty()) {
+            changed.put(each, left);
+          }
+        });
+    if (column != null) {
+      Set<Integer> its = new TreeSet<>(changed.getOrDefault(column, List.of()));
+      its.addAll(places);
+      changed.put(column, List.copyOf(its));
+    }
+    return new SeatListColumnMapping(changed);
+  }
+}

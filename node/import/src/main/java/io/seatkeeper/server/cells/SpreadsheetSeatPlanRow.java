@@ -1,0 +1,101 @@
+package io.seatkeeper.server.cells;
+
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/**
+ * One row of a spreadsheet seating plan, with the kind of each cell.
+ *
+ * @param filled its cells with a text, from the left
+ */
+record SpreadsheetSeatPlanRow(int number, List<SpreadsheetSeatPlanRow.Cell> filled) {
+  private static final Pattern SEAT =
+      Pattern.compile("(\\p{L}{0,2})[ -]?(\\d{1,4})(\\p{L}?) ?(♿\\x{FE0F}?)?");
+
+  /**
+   * A cell with a text.
+   *
+   * @param letters what stands before the number
+   * @param number -1 where it is no seat's
+   * @param name a seat's, without these letters
+   */
+  record Cell(
+      int column, String text, String letters, int number, String name, boolean accessible) {
+    static Cell of(int column, String text) {
+      Matcher seat = SEAT.matcher(text);
+      return seat.matches()
+          ? new Cell(
+              column,
+              text,
+              seat.group(1),
+              Integer.parseInt(seat.group(2)),
+              seat.group(2) + seat.group(3),
+              seat.group(4) != null)
+          : new Cell(column, text, "", -1, "", false);
+    }
+
+    boolean isNumbered() {
+      return number >= 0;
+    }
+  }
+
+  static SpreadsheetSeatPlanRow of(SheetRow sheetRow) {
+    return new SpreadsheetSeatPlanRow(
+        sheetRow.number(),
+        IntStream.range(0, sheetRow.width())
+            .filter(column -> !sheetRow.cell(column).isEmpty())
+            .mapToObj(column -> Cell.of(column, sheetRow.cell(column)))
+            .toList());
+  }
+
+  List<Cell> numbered() {
+    return filled.stream().filter(Cell::isNumbered).toList();
+  }
+
+  /** How often a number follows the one before it, as the seats of a row do. */
+  int steps() {
+    List<Cell> cells = numbered();
+    return (int)
+        IntStream.range(1, cells.size())
+            .map(at -> Math.abs(cells.get(at).number() - cells.get(at - 1).number()))
+            .filter(step -> step == 1 || step == 2)
+            .count();
+  }
+
+  /**
+   * The column at one side in which rows have their numbers; -1 for none. They count down the
+   * sheet, and mostly do not fit the seats beside them.
+   */
+  static int numbersOfRows(List<SpreadsheetSeatPlanRow> rows, boolean atTheLeft) {
+    List<List<Cell>> lines =
+        rows.stream()
+            .map(row -> atTheLeft ? row.numbered() : row.numbered().reversed())
+            .filter(cells -> cells.size() > 2)
+            .toList();
+    if (lines.size() < 2) {
+      return -1;
+    }
+    int column = lines.getLast().getFirst().column();
+    int counting = 0;
+    int fitting = 0;
+    int above = -1;
+    for (List<Cell> cells : lines) {
+      Cell outer = cells.getFirst();
+      if (outer.column() == column) {
+        int step = cells.get(1).number() - outer.number();
+        boolean isBeside = Math.abs(cells.get(1).column() - column) == 1;
+        fitting += isBeside && step == cells.get(2).number() - cells.get(1).number() ? 1 : 0;
+        // Rows count from 1 again in each section.
+        counting +=
+            above >= 0
+                    && (Math.abs(outer.number() - above) == 1 || (outer.number() == 1 && above > 1))
+                ? 1
+                : 0;
+        above = outer.number();
+      }
+    }
+    return 4 * counting >= 3 * (lines.size() - 1) && 2 * fitting <= lines.size() ? column : -1;
+  }
+}

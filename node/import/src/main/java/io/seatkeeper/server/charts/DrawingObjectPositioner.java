@@ -1,0 +1,426 @@
+package io.seatkeeper.server.charts;
+
+import io.seatkeeper.core.chart.ObjectKind;
+import io.seatkeeper.core.chart.Outline;
+import io.seatkeeper.server.charts.Drawing.Area;
+import io.seatkeeper.server.charts.Drawing.Booth;
+import io.seatkeeper.server.charts.Drawing.Labelled;
+import io.seatkeeper.server.charts.Drawing.Part;
+import io.seatkeeper.server.charts.Drawing.Position;
+import io.seatkeeper.server.charts.Drawing.Row;
+import io.seatkeeper.server.charts.Drawing.Seat;
+import io.seatkeeper.server.charts.Drawing.Shape;
+import io.seatkeeper.server.charts.Drawing.Table;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Validates, labels and positions the objects of a drawing one by one. An invalid object is
+ * reported and skipped.
+ */
+final class DrawingObjectPositioner {
+  /** What Seats.io calls a thing that nobody has labelled. */
+  private static final String UNLABELLED = "?";
+
+  private static final int CATEGORIES_TOLD = 5;
+
+  private final ImportErrors errors;
+  private final Map<String, Integer> categories;
+  private final Map<String, Labelled> named = new HashMap<>();
+  private final Map<String, Integer> repeated = new HashMap<>();
+
+  /**
+   * @param categories the index of every category's key
+   */
+  DrawingObjectPositioner(Map<String, Integer> categories, ImportErrors errors) {
+    this.categories = categories;
+    this.errors = errors;
+  }
+
+  /** How many objects have been named, placed or not. */
+  int named() {
+    return named.size();
+  }
+
+  /** Says how many seats are called otherwise than in the drawing. */
+  void noteRepeated() {
+    if (!repeated.isEmpty()) {
+      errors.note(
+          "Seats with the same name as another: "
+              + repeated.values().stream().mapToInt(count -> count - 1).sum()
+              + ". They are told apart by a number, such as "
+              + repeated.keySet().iterator().next()
+              + " (2). Give zones or rows names of their own, and import the drawing again.");
+    }
+  }
+
+  /** The seats of a row, in order. A row without a name in a section is called like the section. */
+  List<PositionedDrawingObject> row(Part part, Row row) {
+    boolean nameless = !part.section().isEmpty() && row.label().equals(UNLABELLED);
+    String name = nameless ? "" : row.label();
+    if (unlabelled(row.place(), "row", name)) {
+      return List.of();
+    }
+    Position offset = part.offset().plus(row.offset());
+    List<PositionedDrawingObject> placed = new ArrayList<>(row.seats().size());
+    for (Seat seat : row.seats()) {
+      addSeat(placed, part, new Group(name, row.displayed()), offset, seat);
+    }
+    return placed;
+  }
+
+  /** The chairs of a table that is sold by the chair, or the whole table. */
+  List<PositionedDrawingObject> table(Part part, Table table) {
+    boolean labelled = !table.label().isEmpty() && !table.label().equals(UNLABELLED);
+    if (!labelled && table.given().label().isEmpty()) {
+      missingLabel(table.place(), "table");
+      return List.of();
+    }
+    List<PositionedDrawingObject> placed = new ArrayList<>();
+    if (table.whole()) {
+      PositionedDrawingObject whole = wholeTable(part, table);
+      if (whole != null) {
+        placed.add(whole);
+      }
+    } else {
+      for (Seat chair : table.chairs()) {
+        Seat owned = chair.categoryKey().isEmpty() ? chair.in(table.categoryKey()) : chair;
+        Group chairs = new Group(table.label(), table.displayed());
+        addSeat(placed, part, chairs, part.offset(), owned);
+      }
+    }
+    return placed;
+  }
+
+  /** The row of a seat, or the table of a chair; without a name for what stands alone. */
+  private record Group(String label, String displayed) {
+    private static final Group NONE = new Group("", "");
+  }
+
+  private void addSeat(
+      List<PositionedDrawingObject> placed, Part part, Group row, Position offset, Seat seat) {
+    String label = label(seat, "seat", part.prefix(), row.label());
+    String displayed = displayed(seat, "seat", part, row);
+    int category = category(part, seat::place, label, seat.categoryKey());
+    Position at = drawable(offset.plus(seat.at()), seat::place, label);
+    if (!label.isEmpty() && category >= 0 && at != null) {
+      placed.add(
+          new PositionedDrawingObject(
+              label,
+              displayed,
+              ObjectKind.SEAT,
+              category,
+              tenths(at.x()),
+              tenths(at.y()),
+              seat.accessible(),
+              seat.companion(),
+              seat.restrictedView(),
+              1,
+              List.of()));
+    }
+  }
+
+  private @Nullable PositionedDrawingObject wholeTable(Part part, Table table) {
+    String label = label(table, "table", part.prefix(), "");
+    if (table.chairs().isEmpty()) {
+      errors.add(
+          table.place(),
+          label,
+          ImportError.Code.EMPTY_TABLE,
+          "Table " + label + " is sold whole and has no chairs: draw its chairs.");
+      return null;
+    }
+    String own = table.categoryKey().isEmpty() ? part.categoryKey() : table.categoryKey();
+    List<String> keys =
+        table.chairs().stream()
+            .map(chair -> chair.categoryKey().isEmpty() ? own : chair.categoryKey())
+            .distinct()
+            .toList();
+    if (keys.size() > 1) {
+      errors.add(
+          table.place(),
+          label,
+          ImportError.Code.MIXED_CATEGORIES,
+          "Table "
+              + label
+              + " is sold whole but its chairs are in the categories "
+              + keys.stream()
+                  .limit(CATEGORIES_TOLD)
+                  .map(key -> key.isEmpty() ? "(none)" : key)
+                  .collect(Collectors.joining(", "))
+              + ": give all chairs one category, or sell the table by the chair.");
+      return null;
+    }
+    Position center = table.shape().center();
+    if (Double.isNaN(center.x())) {
+      center = ShapeReader.middle(table.chairs().stream().map(Seat::at).toList());
+    }
+    boolean accessible = table.chairs().stream().anyMatch(Seat::accessible);
+    return shaped(
+        part,
+        new Thing(
+            table.place(),
+            label,
+            displayed(table, "table", part, Group.NONE),
+            ObjectKind.TABLE,
+            keys.getFirst(),
+            accessible,
+            table.chairs().stream().anyMatch(Seat::restrictedView),
+            table.chairs().size(),
+            new Shape(center, table.shape().corners())));
+  }
+
+  /** A booth, or null when it has a fault. */
+  @Nullable PositionedDrawingObject booth(Part part, Booth booth) {
+    String label = label(booth, "booth", part.prefix(), "");
+    return shaped(
+        part,
+        new Thing(
+            booth.place(),
+            label,
+            displayed(booth, "booth", part, Group.NONE),
+            ObjectKind.BOOTH,
+            booth.categoryKey(),
+            booth.accessible(),
+            booth.restrictedView(),
+            1,
+            booth.shape()));
+  }
+
+  /**
+   * An area, or null when it has a fault. One that is sold whole has one buyer: it is sold like a
+   * table.
+   */
+  @Nullable PositionedDrawingObject area(Part part, Area area) {
+    String label = label(area, "area", part.prefix(), "");
+    boolean sound =
+        area.capacity() >= 1
+            && area.capacity() <= DrawingImporter.LARGEST_AREA
+            && area.capacity() == Math.rint(area.capacity());
+    if (!sound) {
+      errors.add(
+          area.place(),
+          label,
+          ImportError.Code.NO_CAPACITY,
+          "Area "
+              + label
+              + " has no usable capacity: give it a whole number from 1 to "
+              + DrawingImporter.LARGEST_AREA
+              + ".");
+    }
+    PositionedDrawingObject placed =
+        shaped(
+            part,
+            new Thing(
+                area.place(),
+                label,
+                displayed(area, "area", part, Group.NONE),
+                area.whole() ? ObjectKind.TABLE : ObjectKind.AREA,
+                area.categoryKey(),
+                false,
+                area.restrictedView(),
+                sound ? (int) area.capacity() : 1,
+                area.shape()));
+    return sound ? placed : null;
+  }
+
+  /** What tables, booths and areas have in common. */
+  private record Thing(
+      String place,
+      String label,
+      String displayed,
+      ObjectKind kind,
+      String categoryKey,
+      boolean accessible,
+      boolean restrictedView,
+      int capacity,
+      Shape shape) {}
+
+  private @Nullable PositionedDrawingObject shaped(Part part, Thing thing) {
+    int category = category(part, thing::place, thing.label(), thing.categoryKey());
+    Position at = part.offset().plus(thing.shape().center());
+    if (drawable(at, thing::place, thing.label()) == null
+        || thing.label().isEmpty()
+        || category < 0) {
+      return null;
+    }
+    return new PositionedDrawingObject(
+        thing.label(),
+        thing.displayed(),
+        thing.kind(),
+        category,
+        tenths(at.x()),
+        tenths(at.y()),
+        thing.accessible(),
+        false,
+        thing.restrictedView(),
+        thing.capacity(),
+        corners(part.offset(), thing.shape().corners()));
+  }
+
+  /** The whole label of an object, or empty when it can have none. */
+  private String label(Labelled thing, String what, String prefix, String group) {
+    if (!thing.given().label().isEmpty()) {
+      String given = thing.given().label();
+      return isSound(thing, what, given) ? unique(thing, given) : "";
+    }
+    String own = thing.label();
+    if (own.isEmpty() || own.equals(UNLABELLED)) {
+      missingLabel(thing.place(), what);
+      return "";
+    }
+    String label = SeatLabelParts.joined(prefix, group, own);
+    return isSound(thing, what, label) ? unique(thing, label) : "";
+  }
+
+  /** What people read instead of the label; empty for the same. */
+  private String displayed(Labelled thing, String what, Part part, Group group) {
+    if (!thing.given().displayed().isEmpty()) {
+      String given = thing.given().displayed();
+      return isSound(thing, what, given) ? given : "";
+    }
+    if (part.displayed().isEmpty() && group.displayed().isEmpty() && thing.displayed().isEmpty()) {
+      return "";
+    }
+    String displayed =
+        SeatLabelParts.joined(
+            either(part.displayed(), part.section()),
+            either(group.displayed(), group.label()),
+            either(thing.displayed(), thing.label()));
+    return isSound(thing, what, displayed) ? displayed : "";
+  }
+
+  private static String either(String displayed, String label) {
+    return displayed.isEmpty() ? label : displayed;
+  }
+
+  private boolean isSound(Labelled thing, String what, String label) {
+    if (label.length() > DrawingImporter.LONGEST_LABEL
+        || label.chars().anyMatch(Character::isISOControl)) {
+      errors.add(
+          thing.place(),
+          label.substring(0, Math.min(label.length(), 40)),
+          ImportError.Code.BAD_LABEL,
+          "The label of this "
+              + what
+              + " has control characters or more than "
+              + DrawingImporter.LONGEST_LABEL
+              + " characters: choose a shorter, plain one.");
+      return false;
+    }
+    return true;
+  }
+
+  private String unique(Labelled thing, String label) {
+    Labelled first = named.putIfAbsent(label, thing);
+    if (first == null) {
+      return label;
+    }
+    if (first instanceof Seat one && thing instanceof Seat other && !one.id().equals(other.id())) {
+      return numbered(label, other);
+    }
+    errors.add(
+        thing.place(),
+        label,
+        ImportError.Code.DUPLICATE_LABEL,
+        "The label "
+            + label
+            + " is already used at "
+            + first.place()
+            + ": give one of them a different label.");
+    return "";
+  }
+
+  /** A label for a seat that shares its name, but not its id, with another one. */
+  private String numbered(String label, Seat seat) {
+    String free;
+    do {
+      free = label + " (" + repeated.merge(label, 2, (count, _) -> count + 1) + ")";
+    } while (named.putIfAbsent(free, seat) != null);
+    return free;
+  }
+
+  /** Whether a row or section is marked as unlabelled, which is then reported. */
+  boolean unlabelled(String place, String what, String label) {
+    if (label.equals(UNLABELLED)) {
+      missingLabel(place, what);
+      return true;
+    }
+    return false;
+  }
+
+  private void missingLabel(String place, String what) {
+    errors.add(
+        place,
+        "",
+        ImportError.Code.MISSING_LABEL,
+        "This " + what + " has no label: give it one to print on tickets.");
+  }
+
+  private int category(Part part, Supplier<String> place, String label, String key) {
+    String effective = key.isEmpty() ? part.categoryKey() : key;
+    if (effective.isEmpty()) {
+      errors.add(
+          place.get(),
+          label,
+          ImportError.Code.NO_CATEGORY,
+          nameOf(label) + " has no category, and neither has its section: choose one.");
+      return -1;
+    }
+    Integer category = categories.get(effective);
+    if (category == null) {
+      errors.add(
+          place.get(),
+          label,
+          ImportError.Code.UNKNOWN_CATEGORY,
+          nameOf(label)
+              + " is in the category "
+              + effective
+              + ", which the drawing does not list: add the category, or choose another.");
+      return -1;
+    }
+    return category;
+  }
+
+  private @Nullable Position drawable(Position at, Supplier<String> place, String label) {
+    if (at.isDrawable()) {
+      return at;
+    }
+    errors.add(
+        place.get(),
+        label,
+        ImportError.Code.BAD_POSITION,
+        nameOf(label)
+            + " has no usable position: its coordinates must be numbers no farther than "
+            + (long) DrawingImporter.FARTHEST_COORDINATE
+            + " from the origin.");
+    return null;
+  }
+
+  private static String nameOf(String label) {
+    return label.isEmpty() ? "This object" : label;
+  }
+
+  /** The corners of an outline, fewer when there are too many; none when one lies too far. */
+  static List<Outline.Point> corners(Position offset, List<Position> corners) {
+    List<Outline.Point> points = new ArrayList<>();
+    int step = Math.ceilDiv(corners.size(), Outline.MAX_POINTS);
+    for (int corner = 0; corner < corners.size(); corner += step) {
+      Position at = offset.plus(corners.get(corner));
+      if (!at.isDrawable()) {
+        return List.of();
+      }
+      points.add(new Outline.Point(tenths(at.x()), tenths(at.y())));
+    }
+    return points;
+  }
+
+  static int tenths(double units) {
+    return (int) Math.round(units * 10);
+  }
+}

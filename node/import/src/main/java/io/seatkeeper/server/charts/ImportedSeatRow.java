@@ -1,0 +1,95 @@
+package io.seatkeeper.server.charts;
+
+import io.seatkeeper.server.cells.SeatOrder;
+import io.seatkeeper.server.charts.Drawing.Seat;
+import io.seatkeeper.server.charts.SeatListImportOptions.Order;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** The seats of one row as listed, and their positions in it. */
+final class ImportedSeatRow {
+  final List<Seat> seats = new ArrayList<>();
+
+  /** Whether the list says that odd and even numbers are on two sides. */
+  boolean namesSides;
+
+  private final BitSet aislesAfter = new BitSet(0);
+
+  /**
+   * A row from the left.
+   *
+   * @param places how many seats' widths each stands from the first
+   * @param aisles the seats with an aisle before them, counted from 0
+   * @param lacksNumbers whether an aisle is there only because numbers are missing
+   */
+  record Laid(List<Seat> seats, List<Integer> places, List<Integer> aisles, boolean lacksNumbers) {
+    int width() {
+      return places.getLast() + 1;
+    }
+  }
+
+  /** Ends the neighbours with the seat that was listed last. */
+  void aisle() {
+    if (!seats.isEmpty()) {
+      aislesAfter.set(seats.size() - 1);
+    }
+  }
+
+  boolean hasAisleAfter(int seat) {
+    return aislesAfter.get(seat);
+  }
+
+  SeatOrder numbers() {
+    return new SeatOrder(seats.stream().map(Seat::label).toList());
+  }
+
+  /**
+   * Brings the seats into an order.
+   *
+   * @param hasSides whether neighbours are two numbers apart
+   */
+  Laid lay(SeatOrder numbers, Order order, boolean hasSides) {
+    List<Integer> from = new ArrayList<>(IntStream.range(0, seats.size()).boxed().toList());
+    Comparator<Integer> counted =
+        Comparator.comparing(seat -> seats.get(seat).label(), SeatListAutoLayout.AS_COUNTED);
+    if (order == Order.COUNTED) {
+      from.sort(counted);
+    } else if (order == Order.SIDES) {
+      from.sort(
+          Comparator.comparing((Integer seat) -> !numbers.isOdd(seat))
+              .thenComparing(
+                  (one, other) ->
+                      numbers.isOdd(one)
+                          ? counted.compare(other, one)
+                          : counted.compare(one, other)));
+    }
+    List<Integer> places = new ArrayList<>(List.of(0));
+    List<Integer> aisles = new ArrayList<>();
+    boolean lacksNumbers = false;
+    for (int at = 1; at < from.size(); at++) {
+      int left = from.get(at - 1);
+      int right = from.get(at);
+      boolean isSaid = aislesAfter.get(order == Order.SIDES ? before(numbers, left, right) : left);
+      int gap = Math.max(isSaid ? 1 : 0, numbers.missing(left, right, hasSides));
+      places.add(places.getLast() + 1 + gap);
+      if (gap > 0) {
+        aisles.add(at);
+        lacksNumbers |= !isSaid;
+      }
+    }
+    return new Laid(from.stream().map(seats::get).toList(), places, aisles, lacksNumbers);
+  }
+
+  /** The seat after which the list would say an aisle between two, where a side is turned round. */
+  private int before(SeatOrder numbers, int left, int right) {
+    int seat = Math.min(left, right);
+    boolean isMiddle = numbers.isOdd(left) != numbers.isOdd(right);
+    while (isMiddle && numbers.isOdd(seat + 1) == numbers.isOdd(seat)) {
+      seat++;
+    }
+    return seat;
+  }
+}

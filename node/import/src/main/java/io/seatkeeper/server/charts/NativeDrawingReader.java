@@ -1,0 +1,214 @@
+package io.seatkeeper.server.charts;
+
+import io.seatkeeper.server.charts.Drawing.DrawnCategory;
+import io.seatkeeper.server.charts.Drawing.DrawnZone;
+import io.seatkeeper.server.charts.Drawing.Floor;
+import io.seatkeeper.server.charts.Drawing.Part;
+import io.seatkeeper.server.charts.Drawing.Position;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Reads a drawing in Seatkeeper's own format, which {@code drawing.schema.json} describes. */
+final class NativeDrawingReader {
+  /** What tells the format apart; its value is the format's version. */
+  static final String VERSION_FIELD = "seatkeeperDrawing";
+
+  static final int VERSION = 1;
+
+  private final DrawingCursor cursor;
+  private final ImportErrors errors;
+  private final List<DrawnCategory> categories = new ArrayList<>();
+  private final List<DrawnZone> zones = new ArrayList<>();
+  private final List<Floor> floors = new ArrayList<>();
+  private String name = "";
+  private boolean knowsVersion;
+
+  NativeDrawingReader(DrawingCursor cursor, ImportErrors errors) {
+    this.cursor = cursor;
+    this.errors = errors;
+  }
+
+  Drawing read() throws IOException {
+    Set<String> fields = new HashSet<>();
+    cursor.object(
+        field -> {
+          fields.add(field);
+          switch (field) {
+            case VERSION_FIELD -> version();
+            case "name" -> name = cursor.text();
+            case "categories" -> cursor.array(() -> categories.add(category()));
+            case "zones" -> cursor.array(() -> zones.add(zone()));
+            case "floors" -> cursor.array(() -> floors.add(floor()));
+            default -> {}
+          }
+        });
+    for (String needed : List.of("name", "categories", "floors")) {
+      require(fields.contains(needed), "", needed, "The drawing");
+    }
+    return new Drawing(name, categories, zones, joinSections(floors));
+  }
+
+  /** Whether what was read says that it is of the version that is read here. */
+  boolean knowsVersion() {
+    return knowsVersion;
+  }
+
+  private void version() throws IOException {
+    knowsVersion = cursor.number() == VERSION;
+    if (!knowsVersion) {
+      cursor.fault(
+          ImportError.Code.UNKNOWN_FORMAT,
+          "The drawing uses version "
+              + cursor.text()
+              + " of the format, but this Seatkeeper reads version "
+              + VERSION
+              + ": upgrade Seatkeeper, or save the drawing with this one.");
+    }
+  }
+
+  private DrawnCategory category() throws IOException {
+    var read =
+        new Object() {
+          String key = "";
+          String name = "";
+          String color = "";
+          boolean named;
+          boolean wheelchair;
+        };
+    String place = cursor.place();
+    cursor.object(
+        field -> {
+          switch (field) {
+            case "key" -> read.key = cursor.text();
+            case "name" -> {
+              read.named = !cursor.isNull();
+              read.name = cursor.text();
+            }
+            case "color" -> read.color = cursor.beginning();
+            case "wheelchair" -> read.wheelchair = cursor.flag();
+            default -> {}
+          }
+        });
+    require(read.named, place, "name", "This category");
+    return new DrawnCategory(place, read.key, read.name, read.color, read.wheelchair);
+  }
+
+  private DrawnZone zone() throws IOException {
+    var read =
+        new Object() {
+          String key = "";
+          String name = "";
+          @Nullable Position focus;
+        };
+    String place = cursor.place();
+    cursor.object(
+        field -> {
+          switch (field) {
+            case "key" -> read.key = cursor.text();
+            case "name" -> read.name = cursor.text();
+            case "focus" -> read.focus = focus();
+            default -> {}
+          }
+        });
+    return new DrawnZone(place, read.key, read.name, read.focus);
+  }
+
+  private Floor floor() throws IOException {
+    var read =
+        new Object() {
+          @Nullable Position focus;
+          boolean filled;
+        };
+    FloorContent content = new FloorContent();
+    String place = cursor.place();
+    cursor.object(
+        field -> {
+          switch (field) {
+            case "focus" -> read.focus = focus();
+            case "things" -> {
+              read.filled = !cursor.isNull();
+              cursor.array(() -> new DrawingObjectReader(cursor, errors).readInto(content));
+            }
+            default -> {}
+          }
+        });
+    require(read.filled, place, "things", "This floor");
+    Position focus = read.focus == null ? content.bestPlace() : read.focus;
+    return new Floor(place, focus, content.parts(), content.scenery());
+  }
+
+  /** The point it stands on; null for none, and for one that was reported. */
+  private @Nullable Position focus() throws IOException {
+    if (cursor.isNull()) {
+      return null;
+    }
+    String place = cursor.place();
+    Position focus = cursor.position();
+    if (focus.isDrawable()) {
+      return focus;
+    }
+    errors.add(
+        place,
+        "",
+        ImportError.Code.BAD_POSITION,
+        "The focus has no usable position: give it an x and a y, or leave it out.");
+    return null;
+  }
+
+  private void require(boolean present, String place, String field, String what) {
+    if (!present) {
+      errors.add(
+          place,
+          "",
+          ImportError.Code.MISSING_FIELD,
+          what + " has no " + field + ": add the field \"" + field + "\".");
+    }
+  }
+
+  /** Things that name the same section are one: what one of them says of it holds for all. */
+  private static List<Floor> joinSections(List<Floor> floors) {
+    Map<String, Part> known = new HashMap<>();
+    for (Floor floor : floors) {
+      for (Part part : floor.parts()) {
+        known.merge(part.section(), part, NativeDrawingReader::filled);
+      }
+    }
+    return floors.stream()
+        .map(
+            floor ->
+                new Floor(
+                    floor.place(),
+                    floor.focalPoint(),
+                    floor.parts().stream()
+                        .map(part -> filled(part, known.getOrDefault(part.section(), part)))
+                        .toList(),
+                    floor.scenery()))
+        .toList();
+  }
+
+  private static Part filled(Part part, Part other) {
+    return new Part(
+        part.place(),
+        part.section(),
+        either(part.displayed(), other.displayed()),
+        part.prefix(),
+        either(part.zone(), other.zone()),
+        either(part.entrance(), other.entrance()),
+        part.categoryKey(),
+        part.offset(),
+        part.rows(),
+        part.tables(),
+        part.booths(),
+        part.areas());
+  }
+
+  private static String either(String text, String other) {
+    return text.isEmpty() ? other : text;
+  }
+}

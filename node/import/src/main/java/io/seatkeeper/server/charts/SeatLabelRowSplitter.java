@@ -1,0 +1,142 @@
+package io.seatkeeper.server.charts;
+
+import io.seatkeeper.core.chart.ObjectKind;
+import io.seatkeeper.core.chart.Section;
+import io.seatkeeper.core.chart.Venue;
+import io.seatkeeper.core.chart.VenueObject;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Determines which part of a seat's label is the row name, given that both row and seat may contain
+ * dashes.
+ */
+public final class SeatLabelRowSplitter {
+  private final Venue venue;
+
+  /** By section; made when a seat that stands alone needs them. */
+  private @Nullable Map<Integer, KnownRows> rows;
+
+  /**
+   * What neighbours tell of a section's rows.
+   *
+   * @param beginnings of their seats' labels, the dash after the row included
+   * @param dashes how many each beginning has; 0 where they differ
+   */
+  private record KnownRows(Set<String> beginnings, int dashes) {
+    private static final KnownRows NONE = new KnownRows(Set.of(), 0);
+
+    static KnownRows of(Set<String> beginnings) {
+      long[] dashes =
+          beginnings.stream().mapToLong(SeatLabelRowSplitter::dashes).distinct().toArray();
+      return new KnownRows(beginnings, dashes.length == 1 ? (int) dashes[0] : 0);
+    }
+  }
+
+  public SeatLabelRowSplitter(Venue venue) {
+    this.venue = venue;
+  }
+
+  /** The label of an object that people read. */
+  public static String label(VenueObject object) {
+    return object.displayedLabel().isEmpty() ? object.label() : object.displayedLabel();
+  }
+
+  /** What people call a section; empty for none. */
+  public static String label(Section section) {
+    return section.displayedLabel().isEmpty() ? section.label() : section.displayedLabel();
+  }
+
+  /** What people call a seat's row; empty where there is none. */
+  public String rowOf(int seat) {
+    VenueObject object = venue.object(seat);
+    if (object.kind() != ObjectKind.SEAT) {
+      return "";
+    }
+    String label = label(object);
+    String section = label(venue.sections().get(object.section()));
+    int start = !section.isEmpty() && label.startsWith(section + "-") ? section.length() + 1 : 0;
+    int spot = venue.spotOf(seat);
+    int run = spot < 0 ? -1 : venue.runAt(spot);
+    int end = run < 0 ? label.lastIndexOf('-') : end(run);
+    return end > start ? label.substring(start, end) : "";
+  }
+
+  /** Where the dash after the row is in the labels of a run; -1 for none. */
+  int end(int run) {
+    return hasNeighbours(run) ? endBySeats(run) : endByOtherRows(venue.drawn(venue.runStart(run)));
+  }
+
+  private boolean hasNeighbours(int run) {
+    return venue.runEnd(run) - venue.runStart(run) > 1;
+  }
+
+  /** Neighbours have the same label up to there. */
+  private int endBySeats(int run) {
+    String first = label(venue.drawn(venue.runStart(run)));
+    int shared = first.length();
+    for (int seat = venue.runStart(run) + 1; seat < venue.runEnd(run); seat++) {
+      String label = label(venue.drawn(seat));
+      int same = 0;
+      while (same < shared && same < label.length() && label.charAt(same) == first.charAt(same)) {
+        same++;
+      }
+      shared = same;
+    }
+    return first.lastIndexOf('-', shared - 1);
+  }
+
+  /**
+   * A seat alone may be in another part of its row, which tells; else the section's rows do, when
+   * the names of all have as many dashes.
+   */
+  private int endByOtherRows(VenueObject seat) {
+    String label = label(seat);
+    int last = label.lastIndexOf('-');
+    if (label.indexOf('-') == last) {
+      return last;
+    }
+    if (rows == null) {
+      rows = rowsBySection();
+    }
+    KnownRows others = rows.getOrDefault(seat.section(), KnownRows.NONE);
+    for (int end = last; end >= 0; end = label.lastIndexOf('-', end - 1)) {
+      if (others.beginnings.contains(label.substring(0, end + 1))) {
+        return end;
+      }
+    }
+    return others.dashes > 0 ? dash(label, others.dashes) : last;
+  }
+
+  private Map<Integer, KnownRows> rowsBySection() {
+    Map<Integer, Set<String>> found = new HashMap<>();
+    for (int run = 0; run < venue.runCount(); run++) {
+      VenueObject first = venue.drawn(venue.runStart(run));
+      int end = hasNeighbours(run) ? endBySeats(run) : -1;
+      if (end >= 0) {
+        found
+            .computeIfAbsent(first.section(), _ -> new HashSet<>())
+            .add(label(first).substring(0, end + 1));
+      }
+    }
+    Map<Integer, KnownRows> known = new HashMap<>();
+    found.forEach((section, beginnings) -> known.put(section, KnownRows.of(beginnings)));
+    return known;
+  }
+
+  private static long dashes(String row) {
+    return row.chars().filter(letter -> letter == '-').count();
+  }
+
+  /** Where the dash of a number is, from 1; the last one where there are fewer. */
+  private static int dash(String label, int number) {
+    int at = label.indexOf('-');
+    for (int dash = 1; dash < number && label.indexOf('-', at + 1) >= 0; dash++) {
+      at = label.indexOf('-', at + 1);
+    }
+    return at;
+  }
+}

@@ -1,0 +1,274 @@
+package io.seatkeeper.server.charts;
+
+import io.seatkeeper.server.cells.SeatListColumnMapping;
+import io.seatkeeper.server.cells.SeatListColumnMapping.Column;
+import io.seatkeeper.server.cells.SheetRow;
+import io.seatkeeper.server.question.ListSample;
+import io.seatkeeper.server.question.SeatListImportQuestion;
+import io.seatkeeper.server.question.SeatListImportQuestion.Choice;
+import io.seatkeeper.server.question.SeatListImportQuestion.Code;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Detects ambiguous headers in a list by examining the values below them. */
+final class SeatListAmbiguityDetector {
+  private static final int TELLING_LINES = 1_000;
+
+  /** No house has more. */
+  private static final int MAX_CATEGORIES = 12;
+
+  private static final int LEAST_PRICE = 5;
+
+  /** A row's name is a letter or a number, seldom more. */
+  private static final int LONGEST_ROW = 3;
+
+  private static final Pattern WHOLE = Pattern.compile("\\d{1,4}");
+  private static final Pattern NUMBER = Pattern.compile("\\d{1,6}([.,]\\d{1,2})?");
+
+  /** Headers that make Rang beside them French, and so a row. */
+  private static final Pattern FRENCH =
+      Pattern.compile("(?i).*(place|si[eè]ge|bloc|cat[eé]gorie|prix|tarif|secteur|fauteuil).*");
+
+  private final SheetRow header;
+  private final List<SheetRow> lines;
+
+  /**
+   * Something that may be meant in several ways.
+   *
+   * @param proposal the columns as they most likely are
+   * @param message what is not clear
+   * @param guess what it is taken for when nobody is asked
+   */
+  record Doubt(
+      Code code,
+      List<Integer> about,
+      List<String> choices,
+      SeatListColumnMapping proposal,
+      String message,
+      String guess) {
+    SeatListImportQuestion question(ListSample list) {
+      return new SeatListImportQuestion(
+          code,
+          SeatListHeaderRow.OPTION,
+          String.join(",", list.columns()),
+          about.stream().map(column -> column + 1).toList(),
+          choices.stream().map(word -> new Choice(word, "")).toList(),
+          list);
+    }
+  }
+
+  /**
+   * A list.
+   *
+   * @param lines those below the header
+   */
+  SeatListAmbiguityDetector(SheetRow header, List<SheetRow> lines) {
+    this.header = header;
+    this.lines = lines;
+  }
+
+  /** The first doubt; null when everything is clear. */
+  @Nullable Doubt in(SeatListColumnMapping columns) {
+    Doubt doubt = rowOrSection(columns);
+    doubt = doubt == null ? twoColumns(columns) : doubt;
+    doubt = doubt == null ? missingSection(columns) : doubt;
+    doubt = doubt == null ? nameOrCount(columns) : doubt;
+    return doubt == null ? priceOrCategory(columns) : doubt;
+  }
+
+  private String named(int column) {
+    return "column " + (column + 1) + " (" + header.cell(column) + ")";
+  }
+
+  /** Rang is a row in French, and a part of the house in German. */
+  private @Nullable Doubt rowOrSection(SeatListColumnMapping columns) {
+    int row = columns.at(Column.ROW);
+    boolean isSure =
+        !SeatListColumnMapping.maybe(header.cell(row)).contains(Column.SECTION)
+            || header.cells().stream().anyMatch(cell -> FRENCH.matcher(cell).matches());
+    if (isSure) {
+      return null;
+    }
+    boolean isShort =
+        lines.stream()
+            .limit(TELLING_LINES)
+            .allMatch(sheetRow -> sheetRow.cell(row).length() <= LONGEST_ROW);
+    return new Doubt(
+        Code.ROW_OR_SECTION,
+        List.of(row),
+        List.of("row", "section"),
+        isShort ? columns : columns.with(Column.SECTION, List.of(row)),
+        "It is not clear whether " + named(row) + " has the row or the section.",
+        "It was read as the row.");
+  }
+
+  /** Two columns that are called the same, and have not the same. */
+  private @Nullable Doubt twoColumns(SeatListColumnMapping columns) {
+    List<String> words = columns.words(header.width());
+    for (int column = 0; column < header.width(); column++) {
+      Column called = words.get(column).isEmpty() ? meaning(header.cell(column)) : null;
+      int first = called == null ? -1 : columns.at(called);
+      if (called != null && first >= 0 && differ(first, column)) {
+        String word = called.name().toLowerCase(Locale.ROOT);
+        boolean isSection = called == Column.SECTION;
+        return new Doubt(
+            Code.TWO_COLUMNS,
+            List.of(first, column),
+            List.of(word, isSection ? "category" : "section", ""),
+            isSection ? columns.with(called, List.of(column)) : columns,
+            "Both " + named(first) + " and " + named(column) + " could contain the " + word + ".",
+            "The first was used.");
+      }
+    }
+    return null;
+  }
+
+  private static @Nullable Column meaning(String header) {
+    Column called = SeatListColumnMapping.called(header);
+    if (called == null && SeatListColumnMapping.maybe(header).contains(Column.SECTION)) {
+      return Column.SECTION;
+    }
+    return called == Column.SECTION
+            || called == Column.ROW
+            || called == Column.SEAT
+            || called == Column.CATEGORY
+        ? called
+        : null;
+  }
+
+  private boolean differ(int one, int other) {
+    return lines.stream()
+        .limit(TELLING_LINES)
+        .anyMatch(
+            sheetRow ->
+                !sheetRow.cell(one).isEmpty()
+                    && !sheetRow.cell(other).isEmpty()
+                    && !sheetRow.cell(one).equals(sheetRow.cell(other)));
+  }
+
+  /** Seats that are there twice may be in sections, which a column with a strange name has. */
+  private @Nullable Doubt missingSection(SeatListColumnMapping columns) {
+    boolean hasHeadings =
+        lines.stream().limit(TELLING_LINES).anyMatch(sheetRow -> sheetRow.filled() == 1);
+    if (columns.has(Column.SECTION)
+        || columns.has(Column.X)
+        || !columns.has(Column.SEAT)
+        || hasHeadings
+        || isUnique(columns, -1)) {
+      return null;
+    }
+    List<String> words = columns.words(header.width());
+    return IntStream.range(0, header.width())
+        .filter(column -> words.get(column).isEmpty() && isName(column))
+        .filter(column -> isUnique(columns, column))
+        .mapToObj(
+            column ->
+                new Doubt(
+                    Code.MISSING_SECTION,
+                    List.of(column),
+                    List.of("section", ""),
+                    columns.with(Column.SECTION, List.of(column)),
+                    "Some seats appear twice, unless " + named(column) + " has their section.",
+                    "It was left out."))
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** Whether a column has names for many lines each, and no remarks or running numbers. */
+  private boolean isName(int column) {
+    long distinct = lines.stream().map(sheetRow -> sheetRow.cell(column)).distinct().count();
+    return distinct > 1 && 2 * distinct <= lines.size();
+  }
+
+  /** Whether no seat is there twice, where a column has the section; -1 for none. */
+  private boolean isUnique(SeatListColumnMapping columns, int section) {
+    Set<String> seats = new HashSet<>();
+    String row = "";
+    String name = "";
+    for (SheetRow sheetRow : lines) {
+      String seat = columns.cell(sheetRow, Column.SEAT);
+      row = columns.cell(sheetRow, Column.ROW).isEmpty() ? row : columns.cell(sheetRow, Column.ROW);
+      name = sheetRow.cell(section).isEmpty() ? name : sheetRow.cell(section);
+      if (!seat.isEmpty() && !seats.add(name + '\n' + row + '\n' + seat)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Where every row has one line with a number, that may be how many seats it has. */
+  private @Nullable Doubt nameOrCount(SeatListColumnMapping columns) {
+    if (!columns.has(Column.SEAT) || columns.has(Column.X)) {
+      return null;
+    }
+    Set<String> rows = new HashSet<>();
+    String section = "";
+    int most = 0;
+    for (SheetRow sheetRow : lines) {
+      String seats = columns.cell(sheetRow, Column.SEAT);
+      if (seats.isEmpty() || sheetRow.isTotal()) {
+        continue;
+      }
+      String name = columns.cell(sheetRow, Column.SECTION);
+      section = name.isEmpty() ? section : name;
+      String row = columns.cell(sheetRow, Column.ROW);
+      boolean isNew = rows.add(section + '\n' + row) && (!row.isEmpty() || !name.isEmpty());
+      if (!isNew || !WHOLE.matcher(seats).matches()) {
+        return null;
+      }
+      most = Math.max(most, Integer.parseInt(seats));
+    }
+    int seat = columns.at(Column.SEAT);
+    boolean hasRows = columns.has(Column.ROW);
+    return rows.size() < 2 || most < 2
+        ? null
+        : new Doubt(
+            Code.NAME_OR_COUNT,
+            List.of(seat),
+            List.of("seat", "count", "capacity"),
+            columns.with(hasRows ? Column.COUNT : Column.CAPACITY, List.of(seat)),
+            "It is not clear whether "
+                + named(seat)
+                + " has the number of one seat or how many seats there are.",
+            "It was read as one seat.");
+  }
+
+  /** Prices that count from 1 are categories; categories that are called 45 and 30 are prices. */
+  private @Nullable Doubt priceOrCategory(SeatListColumnMapping columns) {
+    if (columns.has(Column.PRICE) == columns.has(Column.CATEGORY)) {
+      return null;
+    }
+    boolean isPrice = columns.has(Column.PRICE);
+    int at = columns.at(isPrice ? Column.PRICE : Column.CATEGORY);
+    Set<String> texts = new HashSet<>();
+    for (SheetRow sheetRow : lines) {
+      String text = sheetRow.cell(at);
+      if (!text.isEmpty() && texts.add(text)) {
+        if (!NUMBER.matcher(text).matches() || texts.size() > MAX_CATEGORIES) {
+          return null;
+        }
+      }
+    }
+    boolean counts =
+        IntStream.rangeClosed(1, texts.size())
+            .mapToObj(Integer::toString)
+            .allMatch(texts::contains);
+    boolean isDear =
+        texts.stream().allMatch(text -> Double.parseDouble(text.replace(',', '.')) >= LEAST_PRICE);
+    if (texts.isEmpty() || (isPrice ? !counts : !isDear)) {
+      return null;
+    }
+    return new Doubt(
+        Code.PRICE_OR_CATEGORY,
+        List.of(at),
+        List.of("price", "category"),
+        columns.with(isPrice ? Column.CATEGORY : Column.PRICE, List.of(at)),
+        "It is not clear whether " + named(at) + " has prices or categories.",
+        "They were read as " + (isPrice ? "prices." : "categories."));
+  }
+}

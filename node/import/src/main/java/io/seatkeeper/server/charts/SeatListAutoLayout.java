@@ -1,0 +1,183 @@
+package io.seatkeeper.server.charts;
+
+import io.seatkeeper.server.charts.Drawing.Position;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * Computes map positions for a venue of which only the names are known. Rows and sections go one
+ * behind another; sections named left, middle and right go side by side.
+ */
+final class SeatListAutoLayout {
+  /** Between neighbours, and between rows, on the grid of the layout. */
+  static final int PITCH = 20;
+
+  private static final int AISLE = 60;
+
+  /** More sections than this do not stand behind each other, as those of a theatre do. */
+  private static final int MAX_BEHIND = 6;
+
+  private static final Pattern BETWEEN = Pattern.compile("[^\\p{L}\\p{N}]+");
+  private static final Set<String> LEFT =
+      Set.of("left", "links", "gauche", "izquierda", "sinistra", "l");
+  private static final Set<String> MIDDLE =
+      Set.of("middle", "center", "centre", "mitte", "milieu", "centro", "m", "c");
+  private static final Set<String> RIGHT =
+      Set.of("right", "rechts", "droite", "derecha", "destra", "r");
+
+  /** Names as people count: 2 before 10, Z before AA. Names that differ at all are two. */
+  static final Comparator<String> AS_COUNTED =
+      ((Comparator<String>) SeatListAutoLayout::compare).thenComparing(Comparator.naturalOrder());
+
+  private SeatListAutoLayout() {}
+
+  /**
+   * A block of places.
+   *
+   * @param width of its longest row, in places
+   * @param height in rows
+   */
+  record Block(String name, int width, int height) {}
+
+  private static int compare(String one, String other) {
+    if (isPlainNumber(one) && isPlainNumber(other)) {
+      return one.length() == other.length()
+          ? one.compareTo(other)
+          : Integer.compare(one.length(), other.length());
+    }
+    if (one.isEmpty() || other.isEmpty()) {
+      boolean isNumber = isNumber(one, 0) || isNumber(other, 0);
+      return isNumber
+          ? Boolean.compare(one.isEmpty(), other.isEmpty())
+          : Boolean.compare(other.isEmpty(), one.isEmpty());
+    }
+    int at = 0;
+    int otherAt = 0;
+    while (at < one.length() && otherAt < other.length()) {
+      int end = endOfPart(one, at);
+      int otherEnd = endOfPart(other, otherAt);
+      int order = compare(one, at, end, other, otherAt, otherEnd);
+      if (order != 0) {
+        return order;
+      }
+      at = end;
+      otherAt = otherEnd;
+    }
+    return Boolean.compare(at < one.length(), otherAt < other.length());
+  }
+
+  /** Compares a part of a name, which is all digits or has none: numbers come first. */
+  private static int compare(String one, int at, int end, String other, int otherAt, int otherEnd) {
+    if (isNumber(one, at) != isNumber(other, otherAt)) {
+      return isNumber(one, at) ? -1 : 1;
+    }
+    int from = isNumber(one, at) ? withoutZeros(one, at, end) : at;
+    int otherFrom = isNumber(other, otherAt) ? withoutZeros(other, otherAt, otherEnd) : otherAt;
+    int order = Integer.compare(end - from, otherEnd - otherFrom);
+    return order != 0 || one.regionMatches(from, other, otherFrom, end - from)
+        ? order
+        : one.substring(from, end).compareToIgnoreCase(other.substring(otherFrom, otherEnd));
+  }
+
+  private static int endOfPart(String text, int start) {
+    int end = start + 1;
+    while (end < text.length() && isPlainDigit(text, end) == isPlainDigit(text, start)) {
+      end++;
+    }
+    return end;
+  }
+
+  private static int withoutZeros(String text, int start, int end) {
+    int from = start;
+    while (from < end - 1 && text.charAt(from) == '0') {
+      from++;
+    }
+    return from;
+  }
+
+  private static boolean isPlainDigit(String text, int at) {
+    return text.charAt(at) >= '0' && text.charAt(at) <= '9';
+  }
+
+  private static boolean isNumber(String text, int at) {
+    return at < text.length() && Character.isDigit(text.charAt(at));
+  }
+
+  /** Most rows and seats are: digits, and no zero in front. */
+  private static boolean isPlainNumber(String text) {
+    for (int at = 0; at < text.length(); at++) {
+      if (text.charAt(at) < (at == 0 ? '1' : '0') || text.charAt(at) > '9') {
+        return false;
+      }
+    }
+    return !text.isEmpty();
+  }
+
+  /** The upper left corner of each block, by name. */
+  static Map<String, Position> place(List<Block> blocks) {
+    Map<String, Position> corners = new LinkedHashMap<>();
+    int down = 0;
+    for (List<Block> band : bands(blocks)) {
+      int width =
+          band.stream().mapToInt(SeatListAutoLayout::across).sum() + AISLE * (band.size() - 1);
+      int left = -width / 2;
+      for (Block block : band) {
+        corners.put(block.name(), new Position(left, down));
+        left += across(block) + AISLE;
+      }
+      down += band.stream().mapToInt(Block::height).max().orElse(0) * PITCH + AISLE;
+    }
+    return corners;
+  }
+
+  private static int across(Block block) {
+    return (block.width() - 1) * PITCH;
+  }
+
+  /** Blocks side by side, those nearest to the stage first. */
+  private static List<List<Block>> bands(List<Block> blocks) {
+    Map<String, List<Block>> named = new LinkedHashMap<>();
+    for (Block block : blocks) {
+      named.computeIfAbsent(withoutSide(block.name()), _ -> new ArrayList<>()).add(block);
+    }
+    if (named.size() <= MAX_BEHIND) {
+      named.values().forEach(band -> band.sort(Comparator.comparingInt(SeatListAutoLayout::side)));
+      return List.copyOf(named.values());
+    }
+    List<List<Block>> bands = new ArrayList<>();
+    int beside = (int) Math.ceil(Math.sqrt(blocks.size()));
+    for (int from = 0; from < blocks.size(); from += beside) {
+      bands.add(blocks.subList(from, Math.min(blocks.size(), from + beside)));
+    }
+    return bands;
+  }
+
+  private static String withoutSide(String name) {
+    List<String> words = new ArrayList<>(words(name));
+    words.removeIf(word -> sideOf(word) != 0);
+    return String.join(" ", words);
+  }
+
+  private static int side(Block block) {
+    int side = 0;
+    for (String word : words(block.name())) {
+      side = sideOf(word) == 0 ? side : sideOf(word);
+    }
+    return side;
+  }
+
+  private static List<String> words(String name) {
+    return BETWEEN.splitAsStream(name.toLowerCase(Locale.ROOT)).toList();
+  }
+
+  /** 1 to 3 from left to right; 0 for a word that says no side. */
+  private static int sideOf(String word) {
+    return LEFT.contains(word) ? 1 : MIDDLE.contains(word) ? 2 : RIGHT.contains(word) ? 3 : 0;
+  }
+}

@@ -1,0 +1,122 @@
+package io.seatkeeper.server.charts;
+
+import io.seatkeeper.server.cells.CellPrice;
+import io.seatkeeper.server.cells.ExampleCollector;
+import io.seatkeeper.server.cells.PlanColourLegend;
+import io.seatkeeper.server.cells.SeatListColumnMapping;
+import io.seatkeeper.server.cells.SeatListColumnMapping.Column;
+import io.seatkeeper.server.cells.SheetRow;
+import io.seatkeeper.server.charts.Drawing.DrawnCategory;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** The categories of a list or plan, with their colours and stated prices. */
+final class SeatListCategories {
+  private static final String ONLY_CATEGORY = "Seats";
+  private static final Pattern BARE = Pattern.compile("\\d+([.,]\\d+)?");
+  private static final String[] COLORS = {
+    "#4c8dff", "#f5b84c", "#58c48d", "#f0718a", "#7c86f0", "#3fb6c9", "#c58bf2", "#e5804f"
+  };
+
+  private final Map<String, DrawnCategory> drawn = new LinkedHashMap<>();
+
+  /** Categories as they are written first, by small letters or amount: Gold and gold are one. */
+  private final Map<String, String> spellings = new HashMap<>();
+
+  /** By category, each spelling of a price that a line has. */
+  private final Map<String, Set<String>> prices = new LinkedHashMap<>();
+
+  /** That of a line. Without categories each price is one, and without prices each section. */
+  String of(SeatListColumnMapping columns, SheetRow headers, SheetRow row, String section) {
+    String named = columns.cell(row, Column.CATEGORY);
+    String price = columns.cell(row, Column.PRICE);
+    String said = !named.isEmpty() ? named : !price.isEmpty() ? price : section;
+    String written = said.isEmpty() ? ONLY_CATEGORY : said;
+    boolean isPrice = named.isEmpty() && !price.isEmpty();
+    String key =
+        drawn.containsKey(written)
+            ? written
+            : spellings.computeIfAbsent(
+                isPrice ? CellPrice.amount(written) : written.toLowerCase(Locale.ROOT),
+                _ -> written);
+    if (!drawn.containsKey(key)) {
+      // A number alone says nothing to buyers, and reads like a price.
+      boolean isBare = named.equals(key) && BARE.matcher(key).matches();
+      String header = headers.cell(columns.at(Column.CATEGORY));
+      add(key, isBare ? (header.isEmpty() ? "Category" : header) + " " + key : key, "");
+    }
+    costs(key, price);
+    return key;
+  }
+
+  /** That of the seats of a plan's section that have no colour. */
+  String ofSection(String section) {
+    String key = section.isEmpty() ? ONLY_CATEGORY : section;
+    add(key, key, "");
+    return key;
+  }
+
+  /** Takes that of a plan's colour. */
+  void addColour(int colour, PlanColourLegend.Meaning meaning) {
+    add(meaning.name(), meaning.name(), "#" + HexFormat.of().toHexDigits(colour).substring(2));
+    costs(meaning.name(), meaning.price());
+  }
+
+  private void add(String key, String name, String colour) {
+    String shown = colour.isEmpty() ? COLORS[drawn.size() % COLORS.length] : colour;
+    drawn.putIfAbsent(key, new DrawnCategory("", key, name, shown, false));
+  }
+
+  private void costs(String key, String price) {
+    if (!price.isEmpty()) {
+      prices.computeIfAbsent(key, _ -> new LinkedHashSet<>()).add(price);
+    }
+  }
+
+  List<DrawnCategory> drawn() {
+    return List.copyOf(drawn.values());
+  }
+
+  /** The price of each category that has exactly one, as it is written first. */
+  Map<String, String> prices() {
+    Map<String, String> single = new LinkedHashMap<>();
+    prices.forEach(
+        (key, written) -> {
+          String first = written.iterator().next();
+          if (CellPrice.isOne(first) && isOneAmount(written)) {
+            single.put(key, first);
+          }
+        });
+    return single;
+  }
+
+  private static boolean isOneAmount(Set<String> written) {
+    return written.stream().map(CellPrice::amount).distinct().limit(2).count() == 1;
+  }
+
+  /** Says what the categories of a list were made of, and which have several prices. */
+  void tell(SeatListColumnMapping columns, ImportErrors errors) {
+    if (!columns.has(Column.CATEGORY) && drawn.size() > 1) {
+      errors.note(
+          "The list has no categories: each "
+              + (columns.has(Column.PRICE) ? "price" : "section")
+              + " became a category.");
+    }
+    ExampleCollector mixed = new ExampleCollector();
+    prices.forEach(
+        (key, written) -> {
+          if (!isOneAmount(written)) {
+            mixed.add(() -> ExampleCollector.cut(key));
+          }
+        });
+    mixed.note(
+        errors::note, "These categories have several prices in the list, but only one was used");
+  }
+}

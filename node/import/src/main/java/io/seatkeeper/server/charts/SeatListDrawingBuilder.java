@@ -1,0 +1,269 @@
+package io.seatkeeper.server.charts;
+
+import io.seatkeeper.core.chart.Outline;
+import io.seatkeeper.server.charts.Drawing.Area;
+import io.seatkeeper.server.charts.Drawing.Floor;
+import io.seatkeeper.server.charts.Drawing.Part;
+import io.seatkeeper.server.charts.Drawing.Position;
+import io.seatkeeper.server.charts.Drawing.Row;
+import io.seatkeeper.server.charts.Drawing.Seat;
+import io.seatkeeper.server.charts.Drawing.Shape;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.DoubleSummaryStatistics;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Builds the drawing of a seat list, using the list's positions or else those of {@link
+ * SeatListAutoLayout}.
+ */
+final class SeatListDrawingBuilder {
+  /** From seat to seat and from row to row, as theatres have them. */
+  static final double SEAT_CENTIMETRES = 50;
+
+  static final double ROW_CENTIMETRES = 90;
+
+  /** A standing area is as wide as so many seats at least. */
+  private static final int AREA_SEATS = 10;
+
+  private final Map<String, Section> sections;
+  private final SeatListCategories categories;
+  private final @Nullable Position stage;
+
+  /** Null where the list says where everything stands. */
+  private final @Nullable SeatOrderResolver resolver;
+
+  /** A part of the house. */
+  static final class Section {
+    final Map<String, ImportedSeatRow> rows = new TreeMap<>(SeatListAutoLayout.AS_COUNTED);
+    final List<Area> areas = new ArrayList<>();
+
+    /** Areas that are called as the section is. */
+    final List<Area> whole = new ArrayList<>();
+
+    ImportedSeatRow row(String name) {
+      return rows.computeIfAbsent(name, _ -> new ImportedSeatRow());
+    }
+
+    /** In rows; an area is as deep as two. */
+    int height() {
+      return rows.size() + 2 * (areas.size() + whole.size());
+    }
+  }
+
+  private SeatListDrawingBuilder(
+      Map<String, Section> sections,
+      SeatListCategories categories,
+      @Nullable SeatOrderResolver resolver,
+      @Nullable Position stage) {
+    this.sections = sections;
+    this.categories = categories;
+    this.resolver = resolver;
+    this.stage = stage;
+  }
+
+  /**
+   * A house whose list says where everything stands.
+   *
+   * @param sections by name, as the list has them
+   * @param stage null where the list has none
+   */
+  static SeatListDrawingBuilder placed(
+      Map<String, Section> sections, SeatListCategories categories, @Nullable Position stage) {
+    return new SeatListDrawingBuilder(sections, categories, null, stage);
+  }
+
+  /** A house of which only the names are known. */
+  static SeatListDrawingBuilder laid(
+      Map<String, Section> sections, SeatListCategories categories, SeatOrderResolver resolver) {
+    return new SeatListDrawingBuilder(
+        sections, categories, resolver, new Position(0, -3.0 * SeatListAutoLayout.PITCH));
+  }
+
+  /** Draws it, with a stage where that has a name. */
+  Drawing drawing(String title, String stageName) {
+    Map<String, Position> corners =
+        SeatListAutoLayout.place(
+            sections.entrySet().stream()
+                .map(
+                    each ->
+                        new SeatListAutoLayout.Block(
+                            each.getKey(), width(each.getValue()), each.getValue().height()))
+                .toList());
+    boolean placed = resolver == null;
+    UnaryOperator<Position> scale = placed ? scale() : stretch(corners);
+    List<Part> parts = new ArrayList<>();
+    sections.forEach(
+        (name, section) -> {
+          Position corner =
+              placed ? Position.ORIGIN : scale.apply(corners.getOrDefault(name, Position.ORIGIN));
+          int width = width(section);
+          List<Row> rows = new ArrayList<>();
+          section.rows.forEach(
+              (row, seats) ->
+                  rows.add(
+                      resolver == null
+                          ? placedRow(row, seats, scale)
+                          : laidRow(width, rows.size(), row, resolver.of(seats), scale)));
+          List<Area> areas = areas(section, width, section.areas, 0, scale);
+          parts.add(
+              new Part("", name, "", name, "", "", "", corner, rows, List.of(), List.of(), areas));
+          if (!section.whole.isEmpty()) {
+            List<Area> whole = areas(section, width, section.whole, section.areas.size(), scale);
+            parts.add(
+                new Part(
+                    "", name, "", "", "", "", "", corner, List.of(), List.of(), List.of(), whole));
+          }
+        });
+    Position focus = stage == null ? null : scale.apply(stage);
+    return new Drawing(
+        title,
+        categories.drawn(),
+        List.of(),
+        List.of(
+            new Floor(
+                "",
+                focus,
+                parts,
+                !stageName.isEmpty() && focus != null
+                    ? List.of(stageAt(stageName, focus, parts))
+                    : List.of())));
+  }
+
+  /** Half as wide as the seats, and one row deep: that is the room that its cell has. */
+  private static Drawing.Scenery stageAt(String name, Position middle, List<Part> parts) {
+    DoubleSummaryStatistics seats =
+        parts.stream()
+            .flatMap(part -> part.rows().stream())
+            .flatMap(row -> row.seats().stream())
+            .mapToDouble(seat -> seat.at().x())
+            .summaryStatistics();
+    double across = Math.max(2 * SEAT_CENTIMETRES, (seats.getMax() - seats.getMin()) / 4);
+    return new Drawing.Scenery(
+        name, "", Shape.around(middle, new Position(across, ROW_CENTIMETRES / 2)));
+  }
+
+  /** From the grid of the layout to centimetres, unless the house is then too large to be drawn. */
+  private UnaryOperator<Position> stretch(Map<String, Position> corners) {
+    double across = SEAT_CENTIMETRES / SeatListAutoLayout.PITCH;
+    double down = ROW_CENTIMETRES / SeatListAutoLayout.PITCH;
+    UnaryOperator<Position> real = at -> new Position(at.x() * across, at.y() * down);
+    boolean fits =
+        sections.entrySet().stream()
+            .allMatch(
+                each -> {
+                  Position corner = corners.getOrDefault(each.getKey(), Position.ORIGIN);
+                  Position end = corner.plus(at(width(each.getValue()), each.getValue().height()));
+                  return real.apply(corner).isDrawable() && real.apply(end).isDrawable();
+                });
+    return fits ? real : at -> at;
+  }
+
+  /**
+   * Lists count in metres, in pixels or in seats: neighbours are to stand as far apart as usual.
+   */
+  private UnaryOperator<Position> scale() {
+    List<Double> gaps = new ArrayList<>();
+    for (Section section : sections.values()) {
+      for (ImportedSeatRow row : section.rows.values()) {
+        List<Seat> seats = along(row).stream().map(row.seats::get).toList();
+        for (int seat = 1; seat < seats.size(); seat++) {
+          Position one = seats.get(seat - 1).at();
+          Position next = seats.get(seat).at();
+          gaps.add(Math.hypot(next.x() - one.x(), next.y() - one.y()));
+        }
+      }
+    }
+    gaps.removeIf(gap -> !(gap > 0));
+    gaps.sort(Comparator.naturalOrder());
+    double factor = gaps.isEmpty() ? 1 : SEAT_CENTIMETRES / gaps.get(gaps.size() / 2);
+    return at -> new Position(at.x() * factor, at.y() * factor);
+  }
+
+  /**
+   * The seats from one end to the other, by their places in the list; rows may run down the map.
+   */
+  private static List<Integer> along(ImportedSeatRow row) {
+    DoubleSummaryStatistics across =
+        row.seats.stream().mapToDouble(seat -> seat.at().x()).summaryStatistics();
+    DoubleSummaryStatistics down =
+        row.seats.stream().mapToDouble(seat -> seat.at().y()).summaryStatistics();
+    boolean runsDown = down.getMax() - down.getMin() > across.getMax() - across.getMin();
+    return IntStream.range(0, row.seats.size())
+        .boxed()
+        .sorted(
+            Comparator.comparingDouble(
+                at -> runsDown ? row.seats.get(at).at().y() : row.seats.get(at).at().x()))
+        .toList();
+  }
+
+  private static Row placedRow(String name, ImportedSeatRow row, UnaryOperator<Position> scale) {
+    List<Integer> order = along(row);
+    List<Seat> seats =
+        order.stream().map(row.seats::get).map(seat -> seat.at(scale.apply(seat.at()))).toList();
+    List<Integer> aisles =
+        new ArrayList<>(
+            AisleDetector.find(
+                seats.stream()
+                    .map(
+                        seat ->
+                            new Outline.Point(
+                                DrawingObjectPositioner.tenths(seat.at().x()),
+                                DrawingObjectPositioner.tenths(seat.at().y())))
+                    .toList()));
+    IntStream.range(1, order.size())
+        .filter(at -> row.hasAisleAfter(Math.min(order.get(at - 1), order.get(at))))
+        .forEach(aisles::add);
+    return new Row("", name, "", Position.ORIGIN, seats, aisles);
+  }
+
+  private static Row laidRow(
+      int width, int number, String name, ImportedSeatRow.Laid row, UnaryOperator<Position> scale) {
+    double left = (width - row.width()) / 2.0;
+    List<Seat> seats = new ArrayList<>();
+    row.seats()
+        .forEach(
+            seat ->
+                seats.add(seat.at(scale.apply(at(left + row.places().get(seats.size()), number)))));
+    return new Row("", name, "", Position.ORIGIN, seats, row.aisles());
+  }
+
+  /** Of the longest row, in seats. */
+  private int width(Section section) {
+    SeatOrderResolver known = resolver;
+    if (known == null) {
+      return 1;
+    }
+    int seats =
+        section.rows.values().stream().mapToInt(row -> known.of(row).width()).max().orElse(1);
+    return section.areas.isEmpty() && section.whole.isEmpty() ? seats : Math.max(seats, AREA_SEATS);
+  }
+
+  /** Areas behind the rows of a section, and behind so many others. */
+  private List<Area> areas(
+      Section section, int width, List<Area> areas, int others, UnaryOperator<Position> scale) {
+    List<Area> drawn = new ArrayList<>();
+    for (Area area : areas) {
+      double row = section.rows.size() + 2 * (others + drawn.size()) + 0.75;
+      // Without an outline the map would let it grow over the seats.
+      Shape shape =
+          resolver == null
+              ? new Shape(scale.apply(area.shape().center()), List.of())
+              : Shape.around(
+                  scale.apply(at((width - 1) / 2.0, row)), scale.apply(at(width / 2.0, 0.9)));
+      drawn.add(
+          new Area(
+              area.place(), area.label(), "", area.categoryKey(), false, area.capacity(), shape));
+    }
+    return drawn;
+  }
+
+  private static Position at(double column, double row) {
+    return new Position(column * SeatListAutoLayout.PITCH, row * SeatListAutoLayout.PITCH);
+  }
+}

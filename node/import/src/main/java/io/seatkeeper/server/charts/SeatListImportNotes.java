@@ -1,0 +1,160 @@
+package io.seatkeeper.server.charts;
+
+import io.seatkeeper.server.cells.ExampleCollector;
+import io.seatkeeper.server.cells.SeatListColumnMapping;
+import io.seatkeeper.server.cells.SeatListColumnMapping.Column;
+import io.seatkeeper.server.cells.SeatRangeCell;
+import io.seatkeeper.server.cells.SheetRow;
+import io.seatkeeper.server.charts.Drawing.Seat;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Reports which parts of a seat list were skipped or guessed, and how its seat markings were
+ * handled.
+ */
+final class SeatListImportNotes {
+  private static final int COLUMNS_TOLD = 30;
+
+  /** What lists say of seats that are not for sale. */
+  private static final Set<String> TAKEN =
+      Set.of(
+          ("sold booked reserved blocked hidden unavailable killed verkauft reserviert gesperrt"
+                  + " belegt vendu réservé bloqué vendido reservado bloqueado venduto riservato"
+                  + " bloccato")
+              .split(" ", -1));
+
+  private static final Set<Column> MARKS =
+      Set.of(Column.ACCESSIBLE, Column.COMPANION, Column.RESTRICTED);
+
+  /** Beyond so many different texts a column has remarks, and no marks. */
+  private static final int MAX_MARKS = 50;
+
+  private final ExampleCollector leftOut = new ExampleCollector();
+  private final ExampleCollector guessed = new ExampleCollector();
+  private final ExampleCollector strange = new ExampleCollector();
+
+  /** By the column's name, how many lines have each text. */
+  private final Map<String, Map<String, Integer>> unread = new LinkedHashMap<>();
+
+  private SheetRow headers = new SheetRow(0, List.of());
+  private List<String> words = List.of();
+  private final Map<Integer, Map<String, Integer>> unreadHere = new HashMap<>();
+  private int venues = -1;
+  private int accessible;
+  private int companions;
+  private int restricted;
+
+  private static String named(SheetRow row, String text) {
+    return "line " + row.number() + " (" + ExampleCollector.cut(text) + ")";
+  }
+
+  /**
+   * Takes the headers of the next lines.
+   *
+   * @param venues the column by which the lines were chosen; -1 for none
+   */
+  void below(SheetRow headers, SeatListColumnMapping columns, int venues) {
+    this.venues = venues;
+    this.headers = headers;
+    this.words = columns.words(0);
+    unreadHere.clear();
+  }
+
+  void leaveOut(SheetRow row) {
+    leftOut.add(() -> named(row, String.join(" ", row.cells()).strip()));
+  }
+
+  /** Looks at the cells of a line with seats that nobody reads. */
+  void look(SheetRow row) {
+    for (int column = 0; column < row.cells().size(); column++) {
+      if (column != venues
+          && !row.cell(column).isEmpty()
+          && (column >= words.size() || words.get(column).isEmpty())) {
+        Map<String, Integer> texts = unreadHere.computeIfAbsent(column, this::textsOf);
+        if (texts.size() < MAX_MARKS || texts.containsKey(row.cell(column))) {
+          texts.merge(row.cell(column), 1, Integer::sum);
+        }
+      }
+    }
+  }
+
+  private Map<String, Integer> textsOf(int column) {
+    String header = headers.cell(column);
+    String name =
+        "Column "
+            + (column + 1)
+            + (header.isEmpty() ? "" : " (" + ExampleCollector.cut(header) + ")");
+    return unread.computeIfAbsent(name, _ -> new LinkedHashMap<>());
+  }
+
+  /** Looks at what was made of a cell. */
+  void read(SheetRow row, String cell, SeatRangeCell seats) {
+    if (seats.isStrange()) {
+      strange.add(() -> named(row, cell));
+    } else if (seats.names().size() > 1 && cell.chars().anyMatch(Character::isLetter)) {
+      guessed.add(() -> named(row, cell) + " as " + seats.names().size() + " seats");
+    }
+  }
+
+  void count(Seat seat) {
+    accessible += seat.accessible() ? 1 : 0;
+    companions += seat.companion() ? 1 : 0;
+    restricted += seat.restrictedView() ? 1 : 0;
+  }
+
+  void tell(ImportErrors errors) {
+    leftOut.note(errors::note, "Left out because they contain no seat");
+    guessed.note(errors::note, "Seats described in words were read");
+    strange.note(errors::note, "Each of these was read as the name of one seat");
+    unread.entrySet().stream()
+        .limit(COLUMNS_TOLD)
+        .forEach(
+            column ->
+                errors.note(
+                    column.getKey()
+                        + " was not read."
+                        + marks(column.getKey(), column.getValue())));
+    if (unread.size() > COLUMNS_TOLD) {
+      errors.note("Further columns that were not read: " + (unread.size() - COLUMNS_TOLD) + ".");
+    }
+    marked(errors, "Wheelchair spaces", accessible);
+    marked(errors, "Companion seats", companions);
+    marked(errors, "Seats with a restricted view", restricted);
+  }
+
+  private static void marked(ImportErrors errors, String what, int count) {
+    if (count > 0) {
+      errors.note(what + ": " + count + ".");
+    }
+  }
+
+  /** What became of the marks in a column that nobody reads. */
+  private static String marks(String name, Map<String, Integer> texts) {
+    StringBuilder said = new StringBuilder();
+    String small = name.toLowerCase(Locale.ROOT);
+    boolean hasTaken = TAKEN.stream().anyMatch(word -> small.endsWith("(" + word + ")"));
+    for (Map.Entry<String, Integer> text : texts.entrySet()) {
+      Column called = SeatListColumnMapping.called(text.getKey());
+      boolean isMark = called != null && MARKS.contains(called);
+      boolean isTaken = TAKEN.contains(text.getKey().toLowerCase(Locale.ROOT));
+      hasTaken |= isTaken;
+      if (isMark || isTaken) {
+        said.append(" It says \"")
+            .append(text.getKey())
+            .append("\" in ")
+            .append(text.getValue())
+            .append(text.getValue() == 1 ? " line" : " lines")
+            .append(isMark ? ": to mark these seats, use a separate column." : ".");
+      }
+    }
+    return hasTaken
+        ? said
+            + " Such seats are for sale like all others, until you block or book them for an event."
+        : said.toString();
+  }
+}

@@ -1,0 +1,64 @@
+package io.seatkeeper.server.charts;
+
+import io.seatkeeper.server.cells.SeatListColumnMapping.Column;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The caller's options for reading a seat list.
+ *
+ * @param encoding the code page of its text; empty for what it shows
+ * @param sheet the name of the workbook's sheet, or {@link #ALL_SHEETS}; empty for the one with
+ *     seats
+ * @param columns what each column has, from the left: one of {@link #COLUMNS}, or empty for what
+ *     nobody needs; none for what the headers say
+ * @param asks whether a list that can be read in several ways is refused with a question. Otherwise
+ *     the most likely way is taken, and told
+ * @param order in which the seats of each row stand; null for what the list tells
+ * @param venue the one that is meant in a list of several, or {@link #ALL_VENUES}; empty for none
+ */
+public record SeatListImportOptions(
+    String encoding,
+    String sheet,
+    List<String> columns,
+    boolean asks,
+    @Nullable Order order,
+    String venue) {
+  /** A list that speaks for itself. */
+  public static final SeatListImportOptions NONE =
+      new SeatListImportOptions("", "", List.of(), false);
+
+  /** All sheets together, each one a section of its name. */
+  public static final String ALL_SHEETS = "*";
+
+  /** All venues of a list as one house. */
+  public static final String ALL_VENUES = "*";
+
+  /** The words for what a column can have. */
+  public static final List<String> COLUMNS = Stream.of(Column.values()).map(Column::word).toList();
+
+  /** In which order the seats of a row stand. */
+  public enum Order {
+    LISTED,
+    COUNTED,
+    /** Odd numbers to the left from the middle, even ones to the right. */
+    SIDES;
+
+    /** What the option calls it. */
+    public String word() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /** Leaves the order and the venue to the list. */
+  public SeatListImportOptions(String encoding, String sheet, List<String> columns, boolean asks) {
+    this(encoding, sheet, columns, asks, null, "");
+  }
+
+  /** Keeps its own list. */
+  public SeatListImportOptions {
+    columns = List.copyOf(columns);
+  }
+}

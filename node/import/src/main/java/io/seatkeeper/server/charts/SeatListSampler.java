@@ -1,0 +1,42 @@
+package io.seatkeeper.server.charts;
+
+import io.seatkeeper.server.cells.DateCorruptedRange;
+import io.seatkeeper.server.cells.SeatListColumnMapping;
+import io.seatkeeper.server.cells.SheetRow;
+import io.seatkeeper.server.question.ListSample;
+import io.seatkeeper.server.question.ListSample.Line;
+import java.util.List;
+
+/** Builds the preview of a spreadsheet's first rows. */
+public final class SeatListSampler {
+  private static final int MAX_LINES = 6;
+  private static final int MAX_COLUMNS = 40;
+  private static final int LONGEST_CELL = 80;
+
+  private SeatListSampler() {}
+
+  /** The lines from one on, headers included. */
+  public static ListSample sample(List<SheetRow> lines, int from, SeatListColumnMapping columns) {
+    List<SheetRow> first =
+        lines.stream()
+            .skip(Math.max(0, from))
+            .filter(line -> !line.isEmpty())
+            .limit(MAX_LINES)
+            .toList();
+    int width = Math.min(MAX_COLUMNS, first.stream().mapToInt(SheetRow::width).max().orElse(0));
+    return new ListSample(
+        columns.words(width),
+        first.stream()
+            .map(
+                line ->
+                    new Line(
+                        line.number(),
+                        line.cells().stream().limit(width).map(SeatListSampler::shown).toList()))
+            .toList());
+  }
+
+  private static String shown(String cell) {
+    String text = DateCorruptedRange.shown(cell);
+    return text.length() > LONGEST_CELL ? text.substring(0, LONGEST_CELL) + "…" : text;
+  }
+}

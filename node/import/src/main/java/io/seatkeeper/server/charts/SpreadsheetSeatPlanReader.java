@@ -1,0 +1,155 @@
+package io.seatkeeper.server.charts;
+
+import io.seatkeeper.server.cells.CellFills;
+import io.seatkeeper.server.cells.ExampleCollector;
+import io.seatkeeper.server.cells.PlanColourLegend;
+import io.seatkeeper.server.cells.SeatListColumnMapping;
+import io.seatkeeper.server.cells.SheetRow;
+import io.seatkeeper.server.cells.SpreadsheetSeatPlan;
+import io.seatkeeper.server.cells.SpreadsheetSeatPlan.Place;
+import io.seatkeeper.server.cells.SymbolSeatPlan;
+import io.seatkeeper.server.charts.Drawing.Position;
+import io.seatkeeper.server.charts.Drawing.Seat;
+import io.seatkeeper.server.sheets.RowCollector;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
+
+/** Converts a spreadsheet seating plan to a drawing, positioning each seat at its cell. */
+final class SpreadsheetSeatPlanReader {
+  private SpreadsheetSeatPlanReader() {}
+
+  /** Whether lines are a plan. One with headers is wider than they are. */
+  static boolean isPlan(List<SheetRow> lines) {
+    int header = SeatListHeaderRow.find(lines);
+    List<SheetRow> numbered = Objects.requireNonNullElse(SymbolSeatPlan.numbered(lines), lines);
+    return SpreadsheetSeatPlan.isOne(numbered, header < 0 ? 0 : lines.get(header).width() + 2);
+  }
+
+  /**
+   * The drawing of lines that are a plan.
+   *
+   * @throws RowCollector.TooMuchException when there are more places than a house has
+   */
+  static Drawing read(
+      List<SheetRow> lines, CellFills fills, SeatListCategories categories, ImportErrors errors)
+      throws RowCollector.TooMuchException {
+    int cells = 0;
+    for (SheetRow sheetRow : lines) {
+      // Two of its cells may name the row.
+      cells += (int) Math.max(0, sheetRow.filled() - 2);
+      SeatListReader.requirePlaces(cells, sheetRow);
+    }
+    List<SheetRow> numbered = SymbolSeatPlan.numbered(lines);
+    if (numbered != null) {
+      errors.note(
+          "The plan has a symbol for each seat, and no numbers: seats were numbered from the"
+              + " left.");
+    }
+    PlanColourLegend legend = new PlanColourLegend(numbered == null ? lines : numbered, fills);
+    legend.meanings().forEach(categories::addColour);
+    SpreadsheetSeatPlan plan = legend.plan();
+    List<Place> places = plan.places();
+    SeatListReader.requirePlaces(places.size(), lines.getLast());
+    // A single heading tells nothing apart: it names the house.
+    boolean isTitle = places.stream().map(Place::section).distinct().count() == 1;
+    String heading = isTitle ? places.getFirst().section() : "";
+    int across = least(places, true);
+    double down =
+        least(places, false)
+            * SeatListDrawingBuilder.SEAT_CENTIMETRES
+            / SeatListDrawingBuilder.ROW_CENTIMETRES;
+    Map<String, SeatListDrawingBuilder.Section> sections = new LinkedHashMap<>();
+    List<String> forWheelchairs =
+        legend.meanings().values().stream()
+            .map(PlanColourLegend.Meaning::name)
+            .filter(
+                name ->
+                    SeatListColumnMapping.called(name) == SeatListColumnMapping.Column.ACCESSIBLE)
+            .toList();
+    SeatListImportNotes notes = new SeatListImportNotes();
+    for (Place place : places) {
+      String section = isTitle ? "" : place.section();
+      PlanColourLegend.Meaning colour = legend.meanings().get(legend.colourOf(place));
+      String category = colour == null ? categories.ofSection(section) : colour.name();
+      ImportedSeatRow row =
+          sections
+              .computeIfAbsent(section, _ -> new SeatListDrawingBuilder.Section())
+              .row(place.row());
+      Position at = new Position((double) place.column() / across, place.line() / down);
+      if (!row.seats.isEmpty() && at.x() - row.seats.getLast().at().x() > 1.001) {
+        row.aisle();
+      }
+      row.seats.add(
+          new Seat(
+              Seat.OF_LIST,
+              place.line(),
+              "",
+              place.seat(),
+              "",
+              category,
+              at,
+              place.accessible() || (colour != null && forWheelchairs.contains(category)),
+              false));
+      notes.count(row.seats.getLast());
+    }
+    tell(plan, errors);
+    tell(legend, fills, errors);
+    notes.tell(errors);
+    double middle = places.stream().mapToInt(Place::column).average().orElse(0) / across;
+    int stage = plan.stageLine() < 0 ? lines.getFirst().number() - 3 : plan.stageLine();
+    return SeatListDrawingBuilder.placed(sections, categories, new Position(middle, stage / down))
+        .drawing(plan.title().isEmpty() ? heading : plan.title(), plan.stage());
+  }
+
+  /** The least step from cell to cell: some leave a narrow one empty between all seats or rows. */
+  private static int least(List<Place> places, boolean across) {
+    return IntStream.range(1, places.size())
+        .map(
+            at -> {
+              int lines = places.get(at).line() - places.get(at - 1).line();
+              int columns = places.get(at).column() - places.get(at - 1).column();
+              return !across ? lines : lines == 0 ? columns : 0;
+            })
+        .filter(step -> step > 0)
+        .min()
+        .orElse(1);
+  }
+
+  private static void tell(PlanColourLegend legend, CellFills fills, ImportErrors errors) {
+    ExampleCollector explained = new ExampleCollector();
+    ExampleCollector others = new ExampleCollector();
+    legend
+        .meanings()
+        .values()
+        .forEach(
+            colour ->
+                (colour.isInKey() ? explained : others)
+                    .add(() -> ExampleCollector.cut(colour.name())));
+    explained.note(
+        errors::note, "The colours in the plan's key are categories, all of them for sale");
+    others.note(errors::note, "These colours are not in a key, so each became a category");
+    if (legend.meanings().isEmpty()) {
+      errors.note(
+          (fills.isFull()
+                  ? "Too many cells have a colour, so none was read"
+                  : "The seats are not distinguished by colour")
+              + ": assign the seats' categories in the chart editor.");
+    }
+  }
+
+  private static void tell(SpreadsheetSeatPlan plan, ImportErrors errors) {
+    errors.note("The sheet was read as a plan: each number is a seat, and empty cells are aisles.");
+    if (plan.hasCountedRows()) {
+      errors.note("Rows without a name beside them were counted from the top.");
+    }
+    if (plan.stageLine() < 0) {
+      errors.note("No cell says Stage: it was assumed to be above the first row.");
+    }
+    ExampleCollector unread = new ExampleCollector();
+    plan.unread().forEach(text -> unread.add(() -> ExampleCollector.cut(text)));
+    unread.note(errors::note, "This text in the plan was not read");
+  }
+}

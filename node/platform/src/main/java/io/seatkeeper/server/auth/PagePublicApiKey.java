@@ -1,0 +1,41 @@
+package io.seatkeeper.server.auth;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import io.seatkeeper.core.command.Command.Mode;
+import java.util.Arrays;
+import java.util.HexFormat;
+
+/**
+ * The public keys of the built-in pages, derived from the workspace's secret: every node derives
+ * the same ones, and none has to store them. They are not secret themselves.
+ */
+public final class PagePublicApiKey {
+  private static final int KEY_BYTES = 16;
+
+  private PagePublicApiKey() {}
+
+  /**
+   * The key with which the page sells on a workspace.
+   *
+   * @param tokenSecret the workspace's
+   */
+  public static String of(Mode mode, byte[] tokenSecret) {
+    return (mode == Mode.TEST ? "pk_test_" : "pk_live_") + made("page-key", tokenSecret);
+  }
+
+  /**
+   * The key with which the page of a line joins it and comes in. On a live workspace it does
+   * nothing else; on a test one it is the page's.
+   *
+   * @param tokenSecret the workspace's
+   */
+  public static String ofLine(Mode mode, byte[] tokenSecret) {
+    return mode == Mode.TEST ? of(mode, tokenSecret) : "pk_live_" + made("line-key", tokenSecret);
+  }
+
+  private static String made(String purpose, byte[] tokenSecret) {
+    byte[] made = Hmac.sign(Hmac.key(tokenSecret), purpose.getBytes(US_ASCII));
+    return HexFormat.of().formatHex(Arrays.copyOf(made, KEY_BYTES));
+  }
+}

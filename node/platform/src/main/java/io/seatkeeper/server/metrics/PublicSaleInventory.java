@@ -1,0 +1,36 @@
+package io.seatkeeper.server.metrics;
+
+import io.seatkeeper.core.command.SaleState;
+import io.seatkeeper.core.state.EventView;
+
+/**
+ * An event's remaining inventory for the general public; zero while it is not on sale. Seats in a
+ * channel do not count: an event whose available seats are all in channels is sold out for most
+ * buyers.
+ *
+ * @param free to be had now
+ * @param held to be had when a hold ends
+ */
+public record PublicSaleInventory(long free, long held) {
+  /** Of an event that is not on sale. */
+  static final PublicSaleInventory NONE = new PublicSaleInventory(0, 0);
+
+  /** Those of an event. */
+  public static PublicSaleInventory of(EventView event) {
+    return event.sale().state() == SaleState.ON_SALE
+        ? new PublicSaleInventory(event.freeToAll(), event.counts().held())
+        : NONE;
+  }
+
+  /**
+   * Whether enough is left that some of it must be sold while people ask. When all is held, few
+   * holds are the end of a good sale; many are one in which nobody gets to pay.
+   */
+  public boolean isMuchLeft(long booked) {
+    return free > 0 || held > booked / 10;
+  }
+
+  PublicSaleInventory plus(PublicSaleInventory more) {
+    return new PublicSaleInventory(free + more.free, held + more.held);
+  }
+}

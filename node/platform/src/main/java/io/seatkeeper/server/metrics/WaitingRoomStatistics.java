@@ -1,0 +1,52 @@
+package io.seatkeeper.server.metrics;
+
+import io.seatkeeper.core.state.AdmittedVisitor;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.TokenView;
+import io.seatkeeper.core.state.WaitingRoomView;
+import io.seatkeeper.server.json.ApiDoc;
+
+/** A waiting room's statistics, from its replicated state. */
+public record WaitingRoomStatistics(
+    @ApiDoc("The number of people who have joined the queue.") long people,
+    @ApiDoc("The number of queue positions that have been called.") long called,
+    @ApiDoc("How many of those have entered.") long came,
+    @ApiDoc("The number of people admitted without queuing.") int guests,
+    @ApiDoc("Admitted people who have time left and have not ordered yet.") int choosing,
+    @ApiDoc("Of these, people who entered during the last minute and have no hold.") int looking,
+    @ApiDoc("Seats and standing places available to everyone.") long free) {
+  /** Who holds nothing for longer may be gone, or finds nothing: others get their chance. */
+  private static final long LOOKING_MILLIS = 60_000;
+
+  /** The figures of an event's waiting room. */
+  public static WaitingRoomStatistics of(ShardView view, EventView event, WaitingRoomView room) {
+    return new WaitingRoomStatistics(
+        room.people(),
+        room.called(),
+        (long) room.entries() - room.guests(),
+        room.guests(),
+        view.choosing(event.event()),
+        looking(view, event, room),
+        event.freeToAll());
+  }
+
+  private static int looking(ShardView view, EventView event, WaitingRoomView room) {
+    long since = view.logMillis() + Math.max(0, room.plan().insideMillis() - LOOKING_MILLIS);
+    int looking = 0;
+    for (int number = 0; number < room.entries(); number++) {
+      AdmittedVisitor visitor = room.entry(number);
+      looking += visitor.deadlineLogMillis() > since && isLooking(view, event, visitor) ? 1 : 0;
+    }
+    return looking;
+  }
+
+  private static boolean isLooking(ShardView view, EventView event, AdmittedVisitor visitor) {
+    TokenView token = view.token(visitor.token());
+    return token == null
+        || (!token.ended()
+            && token.selections().isEmpty()
+            && token.use().orders() == 0
+            && event.peopleOf(token.buyer()) == 0);
+  }
+}

@@ -1,0 +1,41 @@
+package io.seatkeeper.server.cli;
+
+import io.seatkeeper.replication.storage.NodeIdentity;
+import java.io.IOException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Lets a cluster resume after its data directories were moved. */
+@Command(
+    name = "moved",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Confirms that the whole cluster was shut down cleanly and this node's data directory was"
+          + " moved here.",
+      "Otherwise a node whose directory was copied rejoins its cluster as a new node, since it may"
+          + " be missing sales. Run it on every node before starting the first one."
+    })
+final class DataDirectoryMovedCommand extends AdminCommand.Order {
+  @Option(
+      names = "--put-back",
+      description =
+          "Confirms instead that the disks of all nodes were rolled back to snapshots. Sales made"
+              + " since then are lost.")
+  private boolean putBack;
+
+  @Override
+  public Integer call() {
+    return carryOut(
+        setup -> {
+          try {
+            NodeIdentity identity = setup.moved(putBack);
+            System.out.println("Node " + identity.node() + " goes on here.");
+            System.out.println("Start it when this was said on every node of the cluster.");
+            return ExitCode.WELL;
+          } catch (IOException e) {
+            throw new CommandException(
+                ExitCode.BROKEN, "The data directory cannot be written: " + e.getMessage(), e);
+          }
+        });
+  }
+}

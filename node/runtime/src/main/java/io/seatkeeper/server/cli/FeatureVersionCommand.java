@@ -1,0 +1,107 @@
+package io.seatkeeper.server.cli;
+
+import io.seatkeeper.core.engine.SeatEngine;
+import io.seatkeeper.replication.NodeBuildInfo;
+import io.seatkeeper.replication.cluster.ClusterSetup;
+import io.seatkeeper.replication.cluster.PeerStatus;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Shows and switches the shards' feature version ({@code admin behaviour}). */
+@Command(
+    name = "behaviour",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Shows each shard's feature version (behaviour version), and the newest that each node's"
+          + " build supports.",
+      "--switch permanently moves every shard to a newer version: builds that do not support it can"
+          + " no longer be in the cluster. It is rejected while any member, voter or not, lacks"
+          + " support or is unreachable."
+    },
+    exitCodeListHeading = "%nExit codes:%n",
+    exitCodeList = {
+      "0:shown, or switched",
+      "1:rejected, or no node responds; the message says why",
+      "2:invalid usage"
+    })
+final class FeatureVersionCommand extends AdminCommand.Order {
+  @Option(names = "--switch", description = "Switches every shard that is at an older version.")
+  private boolean switches;
+
+  @Option(
+      names = "--to",
+      paramLabel = "VERSION",
+      description = "The target version (default: the newest that this program supports).")
+  private @Nullable Integer to;
+
+  @Override
+  public Integer call() {
+    int version = to == null ? NodeBuildInfo.own().behaviour() : to;
+    NumberBounds.check(
+        "--to", version, SeatEngine.OLDEST_BEHAVIOUR, NodeBuildInfo.own().behaviour());
+    return carryOut(
+        setup -> {
+          if (switches) {
+            switchAll(setup, version, System.out::println);
+          } else {
+            show(setup.hellos());
+          }
+          return ExitCode.WELL;
+        });
+  }
+
+  /** Switches every shard that is at an older version. */
+  static void switchAll(ClusterSetup setup, int version, Consumer<String> progress) {
+    List<PeerStatus> nodes = setup.hellos();
+    for (PeerStatus.Log log : nodes.getFirst().groups()) {
+      String shard = log.group();
+      int before = behaviour(nodes, shard);
+      if (before >= version) {
+        progress.accept(shard + " is at behaviour version " + before + " already.");
+      } else {
+        setup.switchBehaviour(shard, version);
+        progress.accept(shard + " is at behaviour version " + version + " now, for good.");
+      }
+    }
+  }
+
+  /** The version of a shard, as those say who have come furthest; 0 when nobody says. */
+  static int behaviour(List<PeerStatus> nodes, String shard) {
+    return nodes.stream()
+        .flatMap(node -> node.groups().stream())
+        .filter(log -> log.group().equals(shard))
+        .mapToInt(PeerStatus.Log::behaviour)
+        .max()
+        .orElse(0);
+  }
+
+  /** The newest version that every node's build knows; 0 when one does not say. */
+  static int knownToAll(List<PeerStatus> nodes) {
+    return nodes.stream().mapToInt(node -> node.build().behaviour()).min().orElse(0);
+  }
+
+  private static void show(List<PeerStatus> nodes) {
+    System.out.println("SHARD        BEHAVIOUR");
+    for (PeerStatus.Log log : nodes.getFirst().groups()) {
+      System.out.printf(
+          Locale.ROOT, "%-12s %s%n", log.group(), said(behaviour(nodes, log.group())));
+    }
+    System.out.println("NODE         BUILD            KNOWS UP TO");
+    for (PeerStatus node : nodes) {
+      System.out.printf(
+          Locale.ROOT,
+          "%-12s %-16s %s%n",
+          node.name(),
+          node.build().version().isEmpty() ? "-" : node.build().version(),
+          said(node.build().behaviour()));
+    }
+  }
+
+  private static String said(int version) {
+    return version == 0 ? "does not say: its build is too old" : Integer.toString(version);
+  }
+}

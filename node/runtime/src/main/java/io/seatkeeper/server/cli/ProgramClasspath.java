@@ -1,0 +1,124 @@
+package io.seatkeeper.server.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A build of this program, as the class path that it is started with.
+ *
+ * @param classPath empty for what whoever starts it was started with
+ */
+public record ProgramClasspath(String classPath) {
+  /** The build of whoever starts it. */
+  public static final ProgramClasspath STARTERS = new ProgramClasspath("");
+
+  /** Where a process of this program starts; not in this module, which the program is made of. */
+  public static final String MAIN = "io.seatkeeper.server.Main";
+
+  private static final String JAR = "seatkeeper-server.jar";
+  private static final String PROGRAM = "seatkeeper ";
+  private static final String BEHAVIOUR = "behaviour versions up to ";
+  private static final long ANSWER_SECONDS = 60;
+
+  /** The build that runs this very code. */
+  public static ProgramClasspath running() {
+    return new ProgramClasspath(
+        Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+            .map(entry -> Path.of(entry).toAbsolutePath().normalize().toString())
+            .collect(Collectors.joining(File.pathSeparator)));
+  }
+
+  /**
+   * The build at a path: a jar with its libraries beside it, a folder with such a jar, or a
+   * checkout that was built.
+   *
+   * @throws CommandException when there is none
+   */
+  public static ProgramClasspath at(Path path) {
+    for (Path jar : List.of(path, path.resolve(JAR), path.resolve("server/target").resolve(JAR))) {
+      if (Files.isRegularFile(jar)) {
+        return new ProgramClasspath(jar.toAbsolutePath().normalize().toString());
+      }
+    }
+    throw new CommandException(
+        ExitCode.USAGE,
+        path
+            + " is not a build: specify "
+            + JAR
+            + " with its lib folder next to it, or the folder that contains both.");
+  }
+
+  /** What people call it. */
+  public String words() {
+    return classPath.isEmpty()
+        ? "the build of what keeps it running"
+        : classPath.contains(File.pathSeparator) ? "this program" : classPath;
+  }
+
+  /**
+   * The newest behaviour version that it says it knows; empty for a build that does not say.
+   *
+   * @throws CommandException when it does not run at all
+   */
+  OptionalInt newestBehaviour() throws InterruptedException {
+    String said = version();
+    return said.lines()
+        .filter(line -> line.startsWith(BEHAVIOUR))
+        .mapToInt(line -> Integer.parseInt(line.substring(BEHAVIOUR.length()).strip()))
+        .findFirst();
+  }
+
+  /** The lines of {@code --version}, of a build that knows behaviours up to one. */
+  public static String[] versionLines(String version, int newestBehaviour) {
+    return new String[] {PROGRAM + version, BEHAVIOUR + newestBehaviour};
+  }
+
+  private String version() throws InterruptedException {
+    try {
+      Path output = Files.createTempFile("seatkeeper-version-", ".txt");
+      try {
+        boolean ended = print(output);
+        String said = Files.readString(output, UTF_8);
+        if (ended && said.contains(PROGRAM)) {
+          return said;
+        }
+        throw new CommandException(
+            ExitCode.USAGE,
+            words() + " does not run on this Java: " + said.lines().findFirst().orElse("silence"));
+      } finally {
+        Files.deleteIfExists(output);
+      }
+    } catch (IOException e) {
+      throw new CommandException(
+          ExitCode.USAGE, words() + " cannot be started: " + e.getMessage(), e);
+    }
+  }
+
+  private boolean print(Path output) throws IOException, InterruptedException {
+    Process process =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-cp",
+                classPath,
+                MAIN,
+                "--version")
+            .redirectErrorStream(true)
+            .redirectOutput(output.toFile())
+            .start();
+    try {
+      return process.waitFor(ANSWER_SECONDS, TimeUnit.SECONDS)
+          && process.exitValue() == ExitCode.WELL;
+    } finally {
+      process.destroyForcibly();
+    }
+  }
+}

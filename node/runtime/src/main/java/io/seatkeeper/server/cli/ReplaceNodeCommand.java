@@ -1,0 +1,41 @@
+package io.seatkeeper.server.cli;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Replaces one node with another. */
+@Command(
+    name = "replace",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    description = {
+      "Gives a node's votes to a new node and permanently removes the old one, while sales"
+          + " continue.",
+      "Join the new node first, under its own name, and wait until it is ready."
+    })
+final class ReplaceNodeCommand extends AdminCommand.Order {
+  @Option(
+      names = "--node",
+      required = true,
+      paramLabel = "NODE",
+      description = "The name or id of the node to remove.")
+  private String node = "";
+
+  @Option(
+      names = "--by",
+      required = true,
+      paramLabel = "NODE",
+      description = "The name of the node that replaces it.")
+  private String heir = "";
+
+  @Override
+  public Integer call() {
+    return carryOut(
+        setup -> {
+          setup.remove(node, heir);
+          System.out.println(
+              heir + " has taken the place of " + node + ", whose data directory can be deleted.");
+          return ExitCode.WELL;
+        });
+  }
+}

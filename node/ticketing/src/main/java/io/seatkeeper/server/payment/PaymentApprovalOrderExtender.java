@@ -1,0 +1,60 @@
+package io.seatkeeper.server.payment;
+
+import io.seatkeeper.core.command.OrderCommand.ProlongOrder;
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.outcome.Outcome;
+import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.server.payment.PaymentOrderAccess.Ordered;
+import io.seatkeeper.server.payment.Standing.AwaitsBuyer;
+import io.seatkeeper.server.problem.ProblemException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Extends an order once while its buyer approves the payment, so that nobody loses their seats
+ * while on the bank's page.
+ */
+final class PaymentApprovalOrderExtender {
+  /** What an approval with a phone takes at the most. */
+  static final long MAX_MILLIS = 300_000;
+
+  private static final Logger LOG = LoggerFactory.getLogger(PaymentApprovalOrderExtender.class);
+
+  private PaymentApprovalOrderExtender() {}
+
+  /** Does so where it is needed. */
+  static void give(PaymentOrderAccess orders, OrderName name, Ordered ordered, Standing standing)
+      throws InterruptedException {
+    if (isNeeded(ordered, standing)) {
+      give(orders, name, ordered, wantedMillis(ordered));
+    }
+  }
+
+  /** Gives an order so much time from now on; a buyer who gets no more has what is left. */
+  static void give(PaymentOrderAccess orders, OrderName name, Ordered ordered, long millis)
+      throws InterruptedException {
+    long payBy = ordered.order().payByLogMillis() - ordered.remainingMillis() + millis;
+    try {
+      Outcome outcome =
+          orders.take(name, (event, reference) -> new ProlongOrder(event, reference, payBy));
+      if (outcome instanceof Refused refused) {
+        LOG.debug("Could not extend order {}: {}", name, refused);
+      }
+    } catch (ProblemException e) {
+      LOG.debug("Could not extend order {}: {}", name, e.getMessage());
+    }
+  }
+
+  private static long wantedMillis(Ordered ordered) {
+    return Math.min(MAX_MILLIS, ordered.longestHoldMillis());
+  }
+
+  /** Whether somebody approves the payment, and has little time left. */
+  private static boolean isNeeded(Ordered ordered, Standing standing) {
+    return standing instanceof AwaitsBuyer
+        && ordered.order().state() == OrderState.OPEN
+        && !ordered.order().marks().prolonged()
+        && ordered.remainingMillis() > 0
+        && ordered.remainingMillis() <= wantedMillis(ordered) / 2;
+  }
+}

@@ -1,0 +1,57 @@
+package io.seatkeeper.server.payment;
+
+import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.core.command.OrderCommand;
+import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.core.outcome.Outcome;
+import io.seatkeeper.core.state.OrderView;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The log's side of a payment: reads orders and submits their steps, on whichever shard holds their
+ * event.
+ */
+public interface PaymentOrderAccess {
+  /**
+   * An order as this node sees it, with the data that its payment depends on.
+   *
+   * @param remainingMillis the time until it expires; 0 unless it is open
+   * @param longestHoldMillis the longest hold that its event allows, from any moment
+   */
+  record Ordered(OrderView order, Mode mode, long remainingMillis, long longestHoldMillis) {}
+
+  /** Builds a step's command for the order's event. */
+  @FunctionalInterface
+  interface Step {
+    OrderCommand of(int event, String reference);
+
+    /** The step's key in the idempotency cache; null for none. */
+    default @Nullable RequestKey key() {
+      return null;
+    }
+  }
+
+  /** A step that tells later retries of a request that it has already taken effect. */
+  record KeyedStep(Step step, @Nullable RequestKey key) implements Step {
+    @Override
+    public OrderCommand of(int event, String reference) {
+      return step.of(event, reference);
+    }
+  }
+
+  /** The order; null if it does not exist or was deleted. */
+  @Nullable Ordered find(OrderName order);
+
+  /**
+   * Like {@link #find}, but reflects every change that was acknowledged to anyone before this call.
+   */
+  @Nullable Ordered findLatest(OrderName order);
+
+  /**
+   * Submits a step; a rejection is returned, not thrown. Once this returns, reads of the order
+   * reflect the step.
+   *
+   * @throws io.seatkeeper.server.problem.ProblemException if the log does not respond
+   */
+  Outcome take(OrderName order, Step step) throws InterruptedException;
+}

@@ -1,0 +1,155 @@
+package io.seatkeeper.server.payment;
+
+import io.seatkeeper.core.command.OrderCommand.RecordPayment;
+import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.core.outcome.Outcome;
+import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.server.payment.PaymentOrderAccess.KeyedStep;
+import io.seatkeeper.server.payment.PaymentOrderAccess.Ordered;
+import io.seatkeeper.server.payment.PaymentOrderAccess.Step;
+import io.seatkeeper.server.payment.Standing.Authorised;
+import io.seatkeeper.server.payment.Standing.AwaitsBuyer;
+import io.seatkeeper.server.payment.Standing.Declined;
+import io.seatkeeper.server.payment.Standing.GivenUp;
+import io.seatkeeper.server.payment.Standing.Pending;
+import io.seatkeeper.server.payment.Standing.Returned;
+import io.seatkeeper.server.payment.Standing.Taken;
+import io.seatkeeper.server.payment.Standing.Unknown;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Charges the price difference of a changed order to a card. The order already has its seats, so
+ * nothing is confirmed: the payment is authorised, captured if the order still owes it, and
+ * recorded.
+ */
+final class PriceDifferencePayments {
+  private static final Logger LOG = LoggerFactory.getLogger(PriceDifferencePayments.class);
+
+  /** Declined payments stay over, so that each try has a payment of its own. */
+  private static final int MAX_TRIES = 20;
+
+  private static final int MAX_STEPS = 4;
+
+  private final PaymentOrderAccess orders;
+  private final ProviderCalls calls;
+  private final RetryingOrderStepSubmitter log;
+
+  PriceDifferencePayments(
+      PaymentOrderAccess orders, ProviderCalls calls, RetryingOrderStepSubmitter log) {
+    this.orders = orders;
+    this.calls = calls;
+    this.log = log;
+  }
+
+  /** Pays what an order owes, or goes on with a payment of it that is under way. */
+  Standing pay(
+      OrderName order,
+      Ordered ordered,
+      PaymentProvider provider,
+      Card card,
+      @Nullable RequestKey key)
+      throws InterruptedException {
+    for (int tried = 0; tried < MAX_TRIES; tried++) {
+      PriceDifferencePaymentAttempt attempt =
+          PriceDifferencePaymentAttempt.of(ordered.order(), tried);
+      Charge charge = charge(order, ordered, attempt);
+      Standing known = calls.ask(() -> provider.find(charge));
+      if (known instanceof Declined || known instanceof GivenUp || known instanceof Returned) {
+        continue;
+      }
+      boolean taken = known instanceof Authorised || known instanceof Taken;
+      Standing now = taken ? known : calls.ask(() -> provider.authorise(charge, card));
+      // Another node knows that this try was declined, and its provider gave it up.
+      if (!(now instanceof GivenUp)) {
+        return follow(charge, attempt, provider, now, key);
+      }
+    }
+    LOG.warn(
+        "Could not charge the price difference of {} to a card; the buyer must pay it another way",
+        order);
+    return new Declined();
+  }
+
+  /** Goes on with a payment that somebody left half way, or of which its provider speaks. */
+  Standing goOn(OrderName name, Ordered ordered, PaymentProvider provider)
+      throws InterruptedException {
+    PriceDifferencePaymentAttempt attempt = PriceDifferencePaymentAttempt.read(name.difference());
+    if (attempt == null) {
+      LOG.warn("The provider reported payment {}, which was never started", name);
+      return new Unknown();
+    }
+    Charge charge = charge(name, ordered, attempt);
+    return follow(charge, attempt, provider, calls.ask(() -> provider.find(charge)), null);
+  }
+
+  private static Charge charge(
+      OrderName order, Ordered ordered, PriceDifferencePaymentAttempt attempt) {
+    String text = attempt.text();
+    return new Charge(
+        order.withDifference(text),
+        ordered.mode(),
+        ordered.order().idempotencyId() + ":" + text,
+        ordered.order().currency(),
+        attempt.amount(),
+        "",
+        0);
+  }
+
+  private Standing follow(
+      Charge charge,
+      PriceDifferencePaymentAttempt attempt,
+      PaymentProvider provider,
+      Standing first,
+      @Nullable RequestKey key)
+      throws InterruptedException {
+    Standing standing = first;
+    for (int steps = 0; steps < MAX_STEPS; steps++) {
+      Standing next =
+          switch (standing) {
+            case Authorised(String payment) when owes(charge.name(), attempt) ->
+                calls.ask(() -> provider.capture(charge.reserved(payment)));
+            case Authorised(String payment) ->
+                calls.ask(() -> provider.giveUp(charge.reserved(payment)));
+            case AwaitsBuyer _ when !owes(charge.name(), attempt) ->
+                calls.ask(() -> provider.giveUp(charge));
+            case Taken(String payment) -> {
+              record(charge.name(), payment, attempt.amount(), key);
+              yield standing;
+            }
+            case AwaitsBuyer _, Unknown _, Pending _, Declined _, GivenUp _, Returned _ -> standing;
+          };
+      if (next.equals(standing)) {
+        return standing;
+      }
+      standing = next;
+    }
+    return standing;
+  }
+
+  /** Somebody may have changed the order again, or taken the money at the counter. */
+  private boolean owes(OrderName name, PriceDifferencePaymentAttempt attempt) {
+    Ordered ordered = orders.findLatest(name);
+    return ordered != null && ordered.order().owed() == attempt.amount();
+  }
+
+  /** What an order does not owe any more is to be returned then. */
+  private void record(OrderName name, String payment, long amount, @Nullable RequestKey key)
+      throws InterruptedException {
+    Ordered ordered = orders.find(name);
+    OrderView order = ordered == null ? null : ordered.order();
+    if (order == null || order.taken(payment) > 0) {
+      return;
+    }
+    Step step = (event, reference) -> new RecordPayment(event, reference, payment, true, amount);
+    Outcome outcome = log.take(name, new KeyedStep(step, key));
+    if (key != null) {
+      // A concurrent retry may have used the key for another payment. No money stays unrecorded.
+      record(name, payment, amount, null);
+    } else if (outcome instanceof Refused) {
+      LOG.error("Payment {} of {} was captured but cannot be recorded: {}", payment, name, outcome);
+    }
+  }
+}

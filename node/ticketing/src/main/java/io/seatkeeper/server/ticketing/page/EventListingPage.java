@@ -1,0 +1,120 @@
+package io.seatkeeper.server.ticketing.page;
+
+import io.seatkeeper.server.text.Letterhead;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The list of events for buyers. It needs no script, so search engines and the oldest phones can
+ * read it.
+ */
+final class EventListingPage {
+  private final PageDocument document;
+
+  EventListingPage(LiveReloadFiles edited) {
+    this.document = new PageDocument(edited, "shows/list.html");
+  }
+
+  String policy() {
+    return document.policy(null);
+  }
+
+  /**
+   * The page in a visitor's language.
+   *
+   * @param find the link to where buyers find their orders; empty for none
+   */
+  byte[] html(
+      List<PublicEventListing> shows,
+      PageTexts texts,
+      String language,
+      String origin,
+      String find) {
+    String items = items(shows, new EventListingTexts(texts, language));
+    Letterhead house = shows.getFirst().house();
+    String title = texts.text(language, "shows.title");
+    return document.html(
+        texts,
+        language,
+        Map.of("title", house.name().isEmpty() ? title : house.name() + " · " + title),
+        Map.of(
+            "head",
+            StructuredEventData.script(shows, origin),
+            "house",
+            letterhead(house),
+            "items",
+            items,
+            "find",
+            find));
+  }
+
+  private static String letterhead(Letterhead house) {
+    String logo =
+        house.logo().isEmpty()
+            ? ""
+            : "<img src=\"/v1/pictures/%s\" alt=\"\">".formatted(PageDocument.escape(house.logo()));
+    return logo.isEmpty() && house.name().isEmpty()
+        ? ""
+        : "<p class=\"house\">" + logo + PageDocument.escape(house.name()) + "</p>";
+  }
+
+  private static String items(List<PublicEventListing> shows, EventListingTexts showTexts) {
+    StringBuilder html = new StringBuilder();
+    String month = "";
+    for (PublicEventListing show : shows) {
+      Instant starts = show.starts();
+      String its = starts == null ? "" : showTexts.month(starts, show.zone());
+      if (html.isEmpty() || !its.equals(month)) {
+        html.append(html.isEmpty() ? "" : "</ul>\n")
+            .append(its.isEmpty() ? "" : "<h2>" + PageDocument.escape(its) + "</h2>\n")
+            .append("<ul>\n");
+      }
+      month = its;
+      html.append(item(show, showTexts));
+    }
+    return html.append(html.isEmpty() ? "" : "</ul>").toString();
+  }
+
+  private static String item(PublicEventListing show, EventListingTexts showTexts) {
+    Instant starts = show.starts();
+    String day =
+        starts == null
+            ? ""
+            : "%s<b>%s</b>%s"
+                .formatted(
+                    PageDocument.escape(showTexts.part(starts, show.zone(), "EEE")),
+                    showTexts.part(starts, show.zone(), "d"),
+                    PageDocument.escape(showTexts.time(starts, show.zone())));
+    String picture =
+        show.picture().isEmpty()
+            ? ""
+            : "<img src=\"/v1/pictures/%s\" alt=\"\" loading=\"lazy\">"
+                .formatted(PageDocument.escape(show.picture()));
+    String open = show.sale() == PublicEventListing.Sale.ON_SALE ? " class=\"open\"" : "";
+    return """
+    <li><a class="show%s" href="%s"><span class="day">%s</span><span class="about"><b>%s</b>%s%s</span>\
+    <span class="sale"><b%s>%s</b> %s</span>%s</a></li>
+    """
+        .formatted(
+            picture.isEmpty() ? "" : " pictured",
+            PageDocument.escape(path(show)),
+            day,
+            PageDocument.escape(show.name()),
+            line(show.subtitle()),
+            line(show.place().brief()),
+            open,
+            PageDocument.escape(showTexts.sale(show)),
+            PageDocument.escape(showTexts.price(show)),
+            picture);
+  }
+
+  private static String line(String text) {
+    return text.isEmpty() ? "" : "<span>" + PageDocument.escape(text) + "</span>";
+  }
+
+  /** Where a show's tickets are; keys are safe in paths. */
+  static String path(PublicEventListing show) {
+    return "/e/" + show.event();
+  }
+}

@@ -1,0 +1,97 @@
+package io.seatkeeper.server.ticketing.page;
+
+import java.math.BigDecimal;
+import java.text.NumberFormat;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.time.format.FormatStyle;
+import java.util.Currency;
+import java.util.Locale;
+
+/** The texts of an event's listing in one language. */
+final class EventListingTexts {
+  private final PageTexts texts;
+  private final String language;
+  private final Locale locale;
+
+  EventListingTexts(PageTexts texts, String language) {
+    this.texts = texts;
+    this.language = language;
+    this.locale = Locale.of(language);
+  }
+
+  /** One of the pages' texts. */
+  String text(String name) {
+    return texts.text(language, name);
+  }
+
+  /** A part of a date, such as {@code MMMM} for the month, as the language writes it. */
+  String part(Instant time, ZoneId zone, String pattern) {
+    return DateTimeFormatter.ofPattern(pattern, locale).format(time.atZone(zone));
+  }
+
+  /** A month and its year. */
+  String month(Instant time, ZoneId zone) {
+    return DateTimeFormatter.ofLocalizedPattern("yMMMM")
+        .withLocale(locale)
+        .format(time.atZone(zone));
+  }
+
+  /** A whole date with its weekday. */
+  String day(Instant time, ZoneId zone) {
+    return DateTimeFormatter.ofLocalizedDate(FormatStyle.FULL)
+        .withLocale(locale)
+        .format(time.atZone(zone));
+  }
+
+  String time(Instant time, ZoneId zone) {
+    return DateTimeFormatter.ofLocalizedTime(FormatStyle.SHORT)
+        .withLocale(locale)
+        .format(time.atZone(zone));
+  }
+
+  private String dayAndTime(Instant time, ZoneId zone) {
+    return DateTimeFormatter.ofLocalizedDateTime(FormatStyle.MEDIUM, FormatStyle.SHORT)
+        .withLocale(locale)
+        .format(time.atZone(zone));
+  }
+
+  /** Where its sale stands. */
+  String sale(PublicEventListing show) {
+    Instant opens = show.onSaleAt();
+    return switch (show.sale()) {
+      case ON_SALE -> text("shows.onSale");
+      case SOLD_OUT -> text("shows.soldOut");
+      case PAUSED -> text("shows.paused");
+      case OVER -> text("shows.over");
+      case CALLED_OFF -> text("shows.calledOff");
+      case NOT_YET -> text("shows.notYet");
+      case ANNOUNCED ->
+          opens == null
+              ? text("shows.notYet")
+              : text("shows.opens").replace("{time}", dayAndTime(opens, show.zone()));
+    };
+  }
+
+  /** What it costs at least; empty when nobody can buy it or no price is known. */
+  String price(PublicEventListing show) {
+    boolean sells =
+        show.sale() == PublicEventListing.Sale.ON_SALE
+            || show.sale() == PublicEventListing.Sale.ANNOUNCED;
+    if (!sells || show.leastAmount() < 0 || show.currency().isEmpty()) {
+      return "";
+    }
+    Currency currency = Currency.getInstance(show.currency());
+    NumberFormat money = NumberFormat.getCurrencyInstance(locale);
+    money.setCurrency(currency);
+    money.setMinimumFractionDigits(currency.getDefaultFractionDigits());
+    money.setMaximumFractionDigits(currency.getDefaultFractionDigits());
+    return text("shows.from").replace("{price}", money.format(major(show.leastAmount(), currency)));
+  }
+
+  /** Minor units as the currency is written. */
+  static BigDecimal major(long amount, Currency currency) {
+    return BigDecimal.valueOf(amount, currency.getDefaultFractionDigits());
+  }
+}

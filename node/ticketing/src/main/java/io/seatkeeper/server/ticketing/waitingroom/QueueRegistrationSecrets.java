@@ -1,0 +1,77 @@
+package io.seatkeeper.server.ticketing.waitingroom;
+
+import io.seatkeeper.core.waitingroom.QueueDrawHasher;
+import io.seatkeeper.server.auth.HoldTokenSigner;
+import io.seatkeeper.server.auth.SignedPromoCodes;
+import io.seatkeeper.server.json.Base64Url;
+import io.seatkeeper.server.text.NormalizedText;
+import java.net.IDN;
+import java.security.MessageDigest;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.Locale;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Derives the secrets of people registered for an event's queue. The same person always gets the
+ * same secret and every node can verify it, so nothing is stored about anyone.
+ */
+public record QueueRegistrationSecrets(HoldTokenSigner workspace, String event) {
+
+  private static final int NAME_BYTES = 8;
+  private static final Set<String> GMAIL = Set.of("gmail.com", "googlemail.com");
+
+  /** The secret of whoever reads a mail address. */
+  public byte[] ofMail(String address) {
+    String plain = NormalizedText.clean(address).toLowerCase(Locale.ROOT);
+    int at = plain.lastIndexOf('@');
+    // What follows a plus reaches the same person; at Gmail dots do not count either.
+    String name = plain.substring(0, at).replaceFirst("(?<=.)\\+.*", "");
+    String domain =
+        IDN.toASCII(plain.substring(at + 1), IDN.ALLOW_UNASSIGNED).replaceFirst("\\.$", "");
+    return of(
+        "mail "
+            + (GMAIL.contains(domain)
+                ? name.replace(".", "") + "@gmail.com"
+                : name + "@" + domain));
+  }
+
+  /** The secret of whoever has a phone number, as E.164 writes it. */
+  public byte[] ofPhone(String phone) {
+    return of("phone " + phone);
+  }
+
+  /** The secret of whoever has the code with a number. */
+  public byte[] ofCode(int code) {
+    return of("code " + code);
+  }
+
+  /** The codes that an organiser hands out. */
+  public SignedPromoCodes codes() {
+    return new SignedPromoCodes(Base64Url.of(derive("codes")));
+  }
+
+  private byte[] of(String person) {
+    return sealed(Arrays.copyOf(derive(person), NAME_BYTES));
+  }
+
+  private byte[] sealed(byte[] name) {
+    byte[] secret = Arrays.copyOf(name, QueueDrawHasher.SECRET_BYTES);
+    System.arraycopy(
+        derive("seal " + Base64Url.of(name)), 0, secret, NAME_BYTES, secret.length - NAME_BYTES);
+    return secret;
+  }
+
+  /** The buyer's pseudonym of somebody who has registered; null for any other secret. */
+  public @Nullable String buyerOf(byte[] secret) {
+    byte[] name = Arrays.copyOf(secret, NAME_BYTES);
+    return MessageDigest.isEqual(sealed(name), secret)
+        ? "registered:" + HexFormat.of().formatHex(name)
+        : null;
+  }
+
+  private byte[] derive(String what) {
+    return workspace.derive("registration\n" + event + "\n" + what);
+  }
+}

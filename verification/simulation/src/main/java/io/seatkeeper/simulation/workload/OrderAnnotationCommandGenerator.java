@@ -1,0 +1,49 @@
+package io.seatkeeper.simulation.workload;
+
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.OrderCode;
+import io.seatkeeper.core.command.OrderCommand.ProlongOrder;
+import io.seatkeeper.core.command.OrderCommand.RecordRefundFailure;
+import io.seatkeeper.core.command.Prices.TicketType;
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.OrderView;
+import java.util.List;
+
+/** Generates promo codes for orders, and the commands caused by slow buyers and banks. */
+final class OrderAnnotationCommandGenerator {
+  private final SeededRandom random;
+
+  OrderAnnotationCommandGenerator(SeededRandom random) {
+    this.random = random;
+  }
+
+  OrderCode code(EventView event) {
+    if (random.chance(65)) {
+      return OrderCode.NONE;
+    }
+    boolean percent = random.chance(60);
+    List<TicketType> types = event.prices().ticketTypes();
+    return new OrderCode(
+        random.onceIn(60)
+            ? random.oneOf("", "x".repeat(65))
+            : random.oneOf("friends", "friends", "friends", "press"),
+        random.oneOf(0, 1, 1, 2, 4),
+        percent ? random.oneOf(10, 33, 100, random.onceIn(20) ? 101 : 50) : 0,
+        percent ? 0 : random.between(random.onceIn(30) ? -1 : 0, 4000),
+        types.isEmpty() || random.chance(60) ? List.of() : List.of(random.oneOf(types).key()));
+  }
+
+  /** More time for an open order, or the end of a refund that had succeeded. */
+  Command next(int event, OrderView order) {
+    if (order.state() == OrderState.OPEN || random.onceIn(12)) {
+      long more = random.chance(85) ? random.between(0, 20_000) : random.oneOf(-300, 100_000_000);
+      return new ProlongOrder(event, order.reference(), order.payByLogMillis() + more);
+    }
+    String refund =
+        order.refunds().isEmpty() || random.onceIn(12)
+            ? random.oneOf("refund-" + order.reference(), "part-1", "")
+            : random.oneOf(order.refunds()).refund();
+    return new RecordRefundFailure(event, order.reference(), refund);
+  }
+}

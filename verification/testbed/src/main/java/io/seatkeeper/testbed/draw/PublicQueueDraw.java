@@ -1,0 +1,199 @@
+package io.seatkeeper.testbed.draw;
+
+import static io.seatkeeper.testbed.draw.QueueDrawResponseFields.bytes;
+import static io.seatkeeper.testbed.draw.QueueDrawResponseFields.hash;
+import static io.seatkeeper.testbed.draw.QueueDrawResponseFields.items;
+import static io.seatkeeper.testbed.draw.QueueDrawResponseFields.millis;
+import static io.seatkeeper.testbed.draw.QueueDrawResponseFields.number;
+import static io.seatkeeper.testbed.draw.QueueDrawResponseFields.object;
+import static io.seatkeeper.testbed.draw.QueueDrawResponseFields.text;
+
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.engine.Limits;
+import io.seatkeeper.core.state.JoinBatch;
+import io.seatkeeper.core.waitingroom.DrawSeedChain;
+import io.seatkeeper.core.waitingroom.QueueDrawHasher;
+import io.seatkeeper.server.ticketing.waitingroom.DrandBeacon;
+import io.seatkeeper.server.ticketing.waitingroom.JoinBatchReceipt;
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonObject;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.spec.X509EncodedKeySpec;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The public data of a queue whose first draw has closed.
+ *
+ * @param key checks receipts; empty where a node of an earlier release has answered
+ * @param draws those that have closed, in their order
+ * @param open whether a further one is still to close
+ * @param entries who was let in, in that order
+ */
+record PublicQueueDraw(
+    String event,
+    Bytes puzzle,
+    long chainSteps,
+    Bytes key,
+    List<Draw> draws,
+    boolean open,
+    long called,
+    List<JoinBatch> batches,
+    List<Entry> entries) {
+
+  private static final long LAST_GENESIS_SECONDS = 10_000_000_000L;
+
+  PublicQueueDraw {
+    draws = List.copyOf(draws);
+    batches = List.copyOf(batches);
+    entries = List.copyOf(entries);
+  }
+
+  /**
+   * One draw.
+   *
+   * @param batches how many batches had joined when it closed
+   * @param people how many the node says are in it
+   * @param milestones the way to the seed; empty while it is worked out, or for nobody
+   */
+  record Draw(
+      int firstBatch,
+      int batches,
+      long people,
+      Bytes line,
+      Bytes milestones,
+      long closedAtMillis,
+      @Nullable Mixed mixed) {
+
+    boolean awaitsSeed() {
+      return people > 0 && milestones.length() == 0;
+    }
+
+    /** Where the way to the seed begins. */
+    byte[] start() {
+      return DrawSeedChain.start(
+          line.toArray(), mixed == null ? new byte[0] : mixed.value().toArray());
+    }
+  }
+
+  /**
+   * What a beacon is to add.
+   *
+   * @param value empty where it has not
+   */
+  record Mixed(DrandBeacon beacon, long round, Bytes value) {}
+
+  /** Somebody who was let in. */
+  sealed interface Entry {}
+
+  /** Somebody who came past the line. */
+  record Guest() implements Entry {}
+
+  /** A slip, and where it says it is in line. */
+  record Place(Bytes slip, int batch, int leaf, Bytes path) implements Entry {}
+
+  /** The draw that a batch is in; null where its people stand in order of coming. */
+  @Nullable Draw drawOf(int batch) {
+    return draws.stream()
+        .filter(draw -> draw.firstBatch <= batch && batch < draw.batches)
+        .findFirst()
+        .orElse(null);
+  }
+
+  /**
+   * Whether a batch is not in a further draw that is still open; once people are called, none is.
+   */
+  boolean isDecided(int batch) {
+    return !open || called > 0 || batch < draws.getLast().batches;
+  }
+
+  /** Whether the published key has signed a receipt. */
+  boolean hasSigned(JoinBatchReceipt receipt, Bytes signature) {
+    try {
+      return receipt.isSigned(
+          KeyFactory.getInstance("EC").generatePublic(new X509EncodedKeySpec(key.toArray())),
+          signature);
+    } catch (GeneralSecurityException _) {
+      return false;
+    }
+  }
+
+  /**
+   * Reads what a node has answered.
+   *
+   * @param data the event, and the node's answers under {@code draw}, {@code batches} and {@code
+   *     entries}
+   * @throws QueueDrawUnavailableException when it is something else, or the draw has not closed
+   */
+  static PublicQueueDraw of(JsonObject data) throws QueueDrawUnavailableException {
+    try {
+      JsonObject shown = object(data, "draw");
+      if (shown.getValue("line") == null) {
+        throw new QueueDrawUnavailableException(
+            "The draw has not closed. Check it when the sale has opened, or be its witness with"
+                + " --watch.");
+      }
+      return new PublicQueueDraw(
+          text(data, "event"),
+          HashEncoding.bytes(text(shown, "puzzle"), QueueDrawHasher.SECRET_BYTES),
+          number(shown, "chainSteps", Limits.CHAIN_STEPS),
+          bytes(shown, "key"),
+          draws(shown),
+          shown.getBoolean("open", false),
+          number(shown, "called", Long.MAX_VALUE),
+          QueueDrawResponseFields.batches(data, "batches"),
+          items(data, "entries").stream().map(PublicQueueDraw::entry).toList());
+    } catch (ClassCastException | IllegalArgumentException | DecodeException e) {
+      throw new QueueDrawUnavailableException(
+          "The data is not a waiting room draw: " + e.getMessage(), e);
+    }
+  }
+
+  /** The draws that have closed, by a node's answer. */
+  static List<Draw> draws(JsonObject shown) {
+    List<JsonObject> later = shown.getValue("later") == null ? List.of() : items(shown, "later");
+    return shown.getValue("line") == null
+        ? List.of()
+        : Stream.concat(Stream.of(shown), later.stream()).map(PublicQueueDraw::draw).toList();
+  }
+
+  private static Draw draw(JsonObject draw) {
+    return new Draw(
+        draw.getValue("firstBatch") == null
+            ? 0
+            : (int) number(draw, "firstBatch", Integer.MAX_VALUE),
+        (int) number(draw, "drawnBatches", Integer.MAX_VALUE),
+        number(draw, "drawnPeople", Long.MAX_VALUE),
+        hash(draw, "line"),
+        draw.getValue("milestones") == null
+            ? Bytes.EMPTY
+            : HashEncoding.bytes(
+                text(draw, "milestones"), DrawSeedChain.MILESTONES * QueueDrawHasher.BYTES),
+        draw.getValue("closedAtMillis") == null ? 0 : millis(draw, "closedAtMillis"),
+        draw.getValue("mixed") == null ? null : mixed(object(draw, "mixed")));
+  }
+
+  private static Mixed mixed(JsonObject mixed) {
+    JsonObject beacon = object(mixed, "beacon");
+    return new Mixed(
+        new DrandBeacon(
+            text(beacon, "url"),
+            text(beacon, "publicKey"),
+            number(beacon, "genesisSeconds", LAST_GENESIS_SECONDS),
+            (int) Math.max(1, number(beacon, "periodSeconds", Short.MAX_VALUE))),
+        number(mixed, "round", Long.MAX_VALUE),
+        bytes(mixed, "value"));
+  }
+
+  private static Entry entry(JsonObject entry) {
+    return entry.getBoolean("guest", false)
+        ? new Guest()
+        : new Place(
+            hash(entry, "slip"),
+            (int) number(entry, "batch", Integer.MAX_VALUE),
+            (int) number(entry, "leaf", Integer.MAX_VALUE),
+            HashEncoding.bytes(text(entry, "path")));
+  }
+}

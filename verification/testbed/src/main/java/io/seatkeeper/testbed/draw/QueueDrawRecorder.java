@@ -1,0 +1,121 @@
+package io.seatkeeper.testbed.draw;
+
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.server.json.Base64Url;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Records a queue while people join it, until its draws have their seeds. */
+final class QueueDrawRecorder {
+
+  private static final long EVERY_MILLIS = 1000;
+
+  private final PublicQueueDrawClient client;
+  private final Consumer<String> progress;
+  private final JsonArray pages = new JsonArray();
+  private final JsonArray closes = new JsonArray();
+  private final JsonObject seen = new JsonObject().put("pages", pages).put("closes", closes);
+  private final Set<Bytes> closed = new HashSet<>();
+  private long batches;
+  private boolean sawOpen;
+
+  /** Keeps a record while it grows: a node that is found out may answer no more. */
+  @FunctionalInterface
+  interface Keeper {
+    void keep(JsonObject seen) throws QueueDrawUnavailableException;
+  }
+
+  QueueDrawRecorder(PublicQueueDrawClient client, Consumer<String> progress) {
+    this.client = client;
+    this.progress = progress;
+  }
+
+  /**
+   * Watches. Once the node has answered, it may be away for any time.
+   *
+   * @return what {@link RecordedDrawCheck} reads
+   */
+  JsonObject watch(Keeper keeper) throws QueueDrawUnavailableException, InterruptedException {
+    boolean done = look();
+    progress.accept("Watching until the draw has its seed ...");
+    String trouble = "";
+    int kept = -1;
+    while (true) {
+      if (kept != pages.size() + closes.size()) {
+        kept = pages.size() + closes.size();
+        keeper.keep(seen);
+      }
+      if (done) {
+        return seen;
+      }
+      Thread.sleep(EVERY_MILLIS);
+      try {
+        done = look();
+        trouble = "";
+      } catch (QueueDrawUnavailableException e) {
+        if (!trouble.equals(e.getMessage())) {
+          trouble = String.valueOf(e.getMessage());
+          progress.accept(trouble + " Watching on ...");
+        }
+      }
+    }
+  }
+
+  /** Whether there is nothing more to see. */
+  private boolean look() throws QueueDrawUnavailableException, InterruptedException {
+    try {
+      JsonObject shown = client.get("draw");
+      if (shown.getValue("key") == null) {
+        throw new QueueDrawUnavailableException(
+            "This node is of an earlier release: it signs nothing.");
+      }
+      // An organiser may change the steps until somebody joins.
+      if (batches == 0) {
+        Stream.of("key", "puzzle", "chainSteps")
+            .forEach(field -> seen.put(field, shown.getValue(field)));
+      }
+      List<PublicQueueDraw.Draw> draws = PublicQueueDraw.draws(shown);
+      draws.stream()
+          .filter(draw -> draw.people() > 0 && closed.add(draw.line()))
+          .forEach(this::noteClose);
+      sawOpen = shown.getBoolean("open", false);
+      long joined = QueueDrawResponseFields.number(shown, "batches", Integer.MAX_VALUE);
+      boolean grows = true;
+      while (batches < joined && grows) {
+        grows = readPage();
+      }
+      return !sawOpen && draws.stream().noneMatch(PublicQueueDraw.Draw::awaitsSeed);
+    } catch (ClassCastException | IllegalArgumentException e) {
+      throw new QueueDrawUnavailableException(
+          "The data is not a waiting room draw: " + e.getMessage(), e);
+    }
+  }
+
+  private void noteClose(PublicQueueDraw.Draw draw) {
+    closes.add(
+        new JsonObject()
+            .put("line", Base64Url.of(draw.line()))
+            .put("seenAtMillis", System.currentTimeMillis())
+            .put("watched", sawOpen)
+            .put("beaconKey", draw.mixed() == null ? null : draw.mixed().beacon().publicKey())
+            .put("round", draw.mixed() == null ? null : draw.mixed().round()));
+    progress.accept("A draw has closed with the hash " + draw.line());
+  }
+
+  /** Whether the page had anything: a cache may be behind. */
+  private boolean readPage() throws QueueDrawUnavailableException, InterruptedException {
+    JsonObject page = client.get("batches?after=" + batches);
+    int more = QueueDrawResponseFields.batches(page, "items").size();
+    if (more > 0) {
+      page.remove("next");
+      pages.add(page.put("first", batches));
+      batches += more;
+    }
+    return more > 0;
+  }
+}

@@ -1,0 +1,51 @@
+package io.seatkeeper.testbed.load;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.List;
+
+/** An event on sale in an overload test, whose seats are sold in adjacent pairs. */
+final class OverloadTestEvent {
+  private final String event;
+  private final byte[] path;
+  private final List<byte[]> pairs;
+
+  /**
+   * An event.
+   *
+   * @param pairs what can be had, in the order in which it goes: labels as JSON strings with a
+   *     comma between them
+   */
+  OverloadTestEvent(String event, List<byte[]> pairs) {
+    this.event = event;
+    this.path = ("/v1/events/" + event).getBytes(UTF_8);
+    this.pairs = pairs;
+  }
+
+  /** The event's key. */
+  String event() {
+    return event;
+  }
+
+  /** Two of its seats. */
+  Pair pair(int number) {
+    return new Pair(this, number);
+  }
+
+  /**
+   * Two seats next to each other.
+   *
+   * @param number in the order in which they go
+   */
+  record Pair(OverloadTestEvent show, int number) {
+    /** The event's path, for a request. */
+    byte[] path() {
+      return show.path;
+    }
+
+    /** The seats' labels, for a request. */
+    byte[] labels() {
+      return show.pairs.get(number);
+    }
+  }
+}
