@@ -103,7 +103,13 @@ class FirstTicketTest {
   private Program type(List<String> commands, String url) throws IOException {
     String script = here(String.join("", commands)).replace("http://localhost:8080", url);
     return Program.run(
-        List.of("sh", "-euc", "cd ..; export PORT=0\n" + script), folder.resolve("shop"));
+        List.of(
+            "sh",
+            "-euc",
+            "cd \"$1\"; export PORT=0\n" + script,
+            "sh",
+            Repository.root().toString()),
+        folder.resolve("shop"));
   }
 
   private String here(String commands) {

@@ -61,7 +61,8 @@ class PaymentProviderExampleTest {
     String path = "/v1/events/gala/orders/" + order.getString("order");
     client.post(
         path + "/payment",
-        JsonObject.of("key", order.getString("key"), "card", JsonObject.of("number", "1"))
+        JsonObject.of(
+                "key", order.getString("key"), "card", JsonObject.of("number", "4242424242424242"))
             .encode());
     return client.get(path);
   }
