@@ -60,7 +60,7 @@ public record RestorePoint(
         (found.isEmpty()
                 ? folder + " does not cover this point in time: "
                 : "The backups of several clusters cover this point in time. Specify the folder of"
-                      + " one: ")
+                    + " one: ")
             + String.join("; ", newest)
             + ".");
   }

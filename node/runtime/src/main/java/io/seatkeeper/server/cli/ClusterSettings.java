@@ -46,7 +46,7 @@ final class ClusterSettings {
           plainText
               ? "cannot be combined with 'cluster.tls': set it to false, or remove 'cluster.tls'"
               : "is missing: set 'certificate', 'key' and 'authorities'. Or set 'plain-text: true',"
-                    + " which lets anyone who can reach the address read and change everything");
+                  + " which lets anyone who can reach the address read and change everything");
     }
     ClusterConfig config =
         new ClusterConfig(

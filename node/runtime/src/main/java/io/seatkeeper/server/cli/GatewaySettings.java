@@ -78,7 +78,7 @@ final class GatewaySettings {
           plainText
               ? "cannot be combined with 'gateway.tls': set it to false, or remove 'gateway.tls'"
               : "is missing: set 'certificate', 'key' and 'authorities'. Or set 'plain-text: true'"
-                    + " if the data nodes do, which sends keys in plain text");
+                  + " if the data nodes do, which sends keys in plain text");
     }
     GatewayConfig config =
         new GatewayConfig(

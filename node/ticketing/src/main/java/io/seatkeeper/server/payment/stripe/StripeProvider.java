@@ -128,7 +128,7 @@ public final class StripeProvider implements PaymentProvider {
     return card.number().startsWith(TOKEN)
         ? null
         : "Card payments are made on the order's page. Send the token that Stripe's script created"
-              + " there, never the card number.";
+            + " there, never the card number.";
   }
 
   @Override

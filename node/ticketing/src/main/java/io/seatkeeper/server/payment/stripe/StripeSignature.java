@@ -55,7 +55,7 @@ final class StripeSignature {
     }
     if (!right) {
       return "The signature matches none of this node's signing secrets, or the body was changed in"
-                 + " transit.";
+          + " transit.";
     }
     return nowSeconds - Long.parseLong(time) > MAX_AGE_SECONDS
         ? "The message was signed more than five minutes ago. Check this node's clock."
