@@ -873,7 +873,7 @@
         </dependency>
       </dependencies>
     </profile>
-    <!-- Error Prone, NullAway and the format check take a third of a build's time, so they run only in CI and with -Plint. -->
+    <!-- Error Prone, NullAway and the format check more than double the time of mvn test, so they run only in CI and with -Plint. -->
     <profile>
       <id>lint</id>
       <activation>
