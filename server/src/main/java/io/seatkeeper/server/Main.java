@@ -1,5 +1,6 @@
 package io.seatkeeper.server;
 
+import org.slf4j.LoggerFactory;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.slf4j.bridge.SLF4JBridgeHandler;
@@ -13,10 +14,18 @@ public final class Main {
 
   /** Runs the command that the arguments name and exits with its code. */
   public static void main(String[] arguments) {
+    NameResolution.configure();
     // Libraries that log another way: one log, in one format.
     SLF4JBridgeHandler.removeHandlersForRootLogger();
     SLF4JBridgeHandler.install();
     TRANSPORT.setLevel(Level.WARNING);
-    System.exit(CommandLineFactory.seatkeeper().execute(arguments));
+    int exitCode = 1;
+    try {
+      exitCode = CommandLineFactory.seatkeeper().execute(arguments);
+    } catch (Error e) {
+      // Left uncaught, it would end this thread only, and the process would linger.
+      LoggerFactory.getLogger(Main.class).error("Seatkeeper failed", e);
+    }
+    System.exit(exitCode);
   }
 }

@@ -94,6 +94,15 @@ public final class ClusterSetup implements AutoCloseable {
   }
 
   /**
+   * Tells the other seeds that this node is empty, and asks them the same.
+   *
+   * @throws IOException when the peer port cannot be bound
+   */
+  public EmptySeeds emptySeeds() throws IOException {
+    return new EmptySeeds(cluster, peers, tls);
+  }
+
+  /**
    * Makes the empty data directory a further node's of the cluster that the seeds belong to.
    *
    * @throws PeerUnreachableException when no seed answers; nothing was written

@@ -54,7 +54,9 @@ public enum PeerMethod {
   /** Do I get your vote. */
   VOTE(23, Lane.SHORT),
   /** Ask to be elected now: the leader hands over. */
-  STAND(24, Lane.SHORT);
+  STAND(24, Lane.SHORT),
+  /** Confirm that your data directory is empty. Only a node that waits for a cluster responds. */
+  EMPTY(25, Lane.OTHER);
 
   private static final Map<Byte, PeerMethod> BY_NUMBER =
       Stream.of(values()).collect(Collectors.toUnmodifiableMap(PeerMethod::number, each -> each));

@@ -89,6 +89,7 @@ public final class PeerCertificates implements AutoCloseable {
    * @throws TlsFileException when the files are not right
    */
   public static PeerCertificates ofNode(TlsFiles files, String host) throws TlsFileException {
+    NativeTlsLibrary.require();
     PeerCertificates certificates = open(files);
     String complaint = CertificateHost.complaint(certificates.loaded.contents(), host);
     if (complaint != null) {
@@ -104,8 +105,11 @@ public final class PeerCertificates implements AutoCloseable {
    * @throws TlsFileException when they are not right, or other nodes would refuse them
    */
   public static void check(TlsFiles files, @Nullable String host) throws TlsFileException {
-    TlsContents contents = TlsContents.read(files);
-    TlsMaterial.of(contents, TimeSource.SYSTEM.instant());
+    if (host != null) {
+ NativeTlsLibrary.require();
+}
+TlsContents contents = TlsContents.read(files);
+ TlsMaterial.of(contents, TimeSource.SYSTEM.instant());
     String complaint = host == null ? null : CertificateHost.complaint(contents, host);
     if (complaint != null) {
       throw new TlsFileException(complaint);

@@ -1,5 +1,8 @@
 package io.seatkeeper.server.gateway;
 
+import io.vertx.core.net.SocketAddress;
+import io.vertx.core.http.RequestOptions;
+import io.vertx.core.http.HttpMethod;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
@@ -7,10 +10,15 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** A gateway's view of a data node. */
 final class DataNode {
+  /** Unanswered health checks in a row, about two seconds, after which a node counts as down. */
+  private static final int DOWN_CHECKS = 2;
+
   private final String address;
   private final String host;
   private final int port;
   private final Map<TrafficClass, AtomicInteger> underWay = new EnumMap<>(TrafficClass.class);
+  private final AtomicInteger unansweredChecks = new AtomicInteger();
+  private volatile SocketAddress server;
   private volatile boolean ready;
   private volatile boolean suspect;
 
@@ -21,6 +29,7 @@ final class DataNode {
     String name = address.substring(0, colon);
     this.host = name.startsWith("[") ? name.substring(1, name.length() - 1) : name;
     this.port = Integer.parseInt(address.substring(colon + 1));
+    this.server = SocketAddress.inetSocketAddress(port, host);
     for (TrafficClass trafficClass : TrafficClass.values()) {
       underWay.put(trafficClass, new AtomicInteger());
     }
@@ -34,9 +43,32 @@ final class DataNode {
     return host;
   }
 
-  int port() {
-    return port;
+  /** Sends further requests to this IP address. */
+  void connectTo(String ipAddress) {
+    server = SocketAddress.inetSocketAddress(port, ipAddress);
   }
+
+  /** A request to its current address. The certificate is verified against the host name. */
+  RequestOptions request(HttpMethod method, String uri, boolean tls) {
+    return new RequestOptions()
+        .setMethod(method)
+        .setServer(server)
+        .setHost(host)
+        .setPort(port)
+        .setSsl(tls)
+        .setURI(uri);
+  }
+
+  /** Records whether a health check got any response. */
+  void responded(boolean responded) {
+    unansweredChecks.updateAndGet(count -> responded ? 0 : Math.min(count + 1, DOWN_CHECKS));
+  }
+
+  /** Whether it has stopped responding, as after a power failure. */
+  boolean isDown() {
+    return unansweredChecks.get() == DOWN_CHECKS;
+  }
+
 
   /** Whether it said lately that it takes requests. */
   boolean isReady() {

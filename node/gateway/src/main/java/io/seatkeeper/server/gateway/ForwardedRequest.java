@@ -15,7 +15,7 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
-import io.vertx.core.http.RequestOptions;
+
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ForwardedRequest {
   private static final int MAX_ATTEMPTS = 3;
+  private static final long CHECK_MILLIS = 250;
   private static final int OK = 200;
   private static final int UNAVAILABLE = 503;
   private static final int TOO_MANY = 429;
@@ -164,7 +165,7 @@ final class ForwardedRequest {
   }
 
   private void attempt() {
-    DataNode next = tried.size() < MAX_ATTEMPTS && !isLate() ? choose() : null;
+    DataNode next = tried.size() < MAX_ATTEMPTS && !isLate(beganNanos) ? choose() : null;
     if (left) {
       end();
       return;
@@ -179,16 +180,9 @@ final class ForwardedRequest {
     tried.add(next);
     node = next;
     next.begin(trafficClass);
-    RequestOptions options =
-        new RequestOptions()
-            .setMethod(request.method())
-            .setHost(next.host())
-            .setPort(next.port())
-            .setSsl(requestHandler.tls())
-            .setURI(request.uri());
     requestHandler
         .client(trafficClass)
-        .request(options)
+        .request(next.request(request.method(), request.uri(), requestHandler.tls()))
         .onSuccess(asked -> step(() -> send(next, asked)))
         .onFailure(
             _ ->
@@ -201,10 +195,25 @@ final class ForwardedRequest {
                     }));
   }
 
-  private boolean isLate() {
-    return EventLoopMailbox.nanos() - beganNanos
-        > TimeUnit.MILLISECONDS.toNanos(requestHandler.answerMillis());
+  private boolean isLate(long sinceNanos) {
+    return EventLoopMailbox.nanos() - sinceNanos
+        >= TimeUnit.MILLISECONDS.toNanos(requestHandler.answerMillis());
   }
+
+  /** A crashed machine closes no connections, so its requests would wait for their timeout. */
+  private boolean canFailOver(DataNode from) {
+    return from.isDown()
+        && isRepeatable()
+        && tried.size() < MAX_ATTEMPTS
+        && requestHandler.nodes().choose(trafficClass, tried) != null;
+  }
+
+  private boolean isRepeatable() {
+    return isSafe()
+        || IDEMPOTENT.contains(request.method())
+        || request.headers().contains(IDEMPOTENCY_KEY);
+  }
+
 
   private void send(DataNode to, HttpClientRequest asked) {
     current = asked;
@@ -216,14 +225,17 @@ final class ForwardedRequest {
       return;
     }
     requestHandler.headers(request, asked);
+    long sentNanos = EventLoopMailbox.nanos();
     long timer =
         requestHandler
             .vertx()
-            .setTimer(
-                requestHandler.answerMillis(),
+            .setPeriodic(
+                Math.min(CHECK_MILLIS, requestHandler.answerMillis()),
                 _ -> {
-                  timedOut = true;
-                  var _ = asked.reset();
+                  timedOut = isLate(sentNanos);
+                  if (timedOut || canFailOver(to)) {
+                    var _ = asked.reset();
+                  }
                 });
     (body == null ? asked.send() : asked.send(body))
         .onSuccess(
@@ -244,13 +256,10 @@ final class ForwardedRequest {
     if (!left && !timedOut) {
       by.suspect();
     }
-    HttpMethod method = request.method();
     uncertain |= !isSafe();
-    boolean repeatable =
-        isSafe() || IDEMPOTENT.contains(method) || request.headers().contains(IDEMPOTENCY_KEY);
     if (left) {
       end();
-    } else if (repeatable && !timedOut) {
+    } else if (isRepeatable() && !timedOut) {
       attempt();
     } else {
       giveUp();

@@ -1,5 +1,8 @@
 package io.seatkeeper.server.cli;
 
+import java.util.List;
+import java.io.IOException;
+import io.seatkeeper.replication.cluster.EmptySeeds;
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.peer.PeerUnreachableException;
 import io.seatkeeper.replication.storage.NodeIdentity;
@@ -23,12 +26,14 @@ import picocli.CommandLine.Option;
       "An initialised directory is left unchanged. An empty one joins the cluster of the first seed"
           + " that responds. If none responds in time, the exit code is 1 and nothing is written.",
       "Only the node named by --founder bootstraps a cluster, and only if no seed responds. Remove"
-          + " that option once the cluster exists: otherwise that node bootstraps a second cluster"
-          + " if it loses its directory and cannot reach any seed."
+          + " that option once the cluster exists, or use --require-empty-seeds: otherwise that"
+          + " node bootstraps a second cluster if it loses its directory and cannot reach any seed."
     })
 final class ClusterAutoJoinCommand extends AdminCommand.Order {
   /** How often a node is asked for, between two times that nobody answered. */
   private static final long PAUSE_MILLIS = 500;
+
+  private static final long REMINDER_NANOS = TimeUnit.SECONDS.toNanos(15);
 
   private static final int LONGEST_SECONDS = 86_400;
 
@@ -53,6 +58,15 @@ final class ClusterAutoJoinCommand extends AdminCommand.Order {
               + " of that.")
   private int seconds;
 
+  @Option(
+      names = "--require-empty-seeds",
+      defaultValue = "${env:SEATKEEPER_REQUIRE_EMPTY_SEEDS:-false}",
+      description =
+          "Bootstraps only when every seed confirms that it is empty, and waits without a time"
+              + " limit. Pass it on all nodes (or set SEATKEEPER_REQUIRE_EMPTY_SEEDS=true), and"
+              + " start them together.")
+  private boolean requireEmptySeeds;
+
   @Override
   public Integer call() {
     NumberBounds.check("--shards", shards, 1, NodeIdentity.MAX_SHARDS);
@@ -61,27 +75,73 @@ final class ClusterAutoJoinCommand extends AdminCommand.Order {
   }
 
   private int enter(ClusterSetup setup) {
+    if (setup.isNodes()) {
+      System.out.println("The directory is a node's already.");
+    } else if (requireEmptySeeds) {
+      enterWhenConfirmed(setup);
+    } else {
+      enterInTime(setup);
+    }
+    return ExitCode.WELL;
+  }
+
+  private void enterInTime(ClusterSetup setup) {
     boolean founds = setup.name().equals(founder);
     long patience = TimeUnit.SECONDS.toNanos(seconds) / (founds ? 4 : 1);
     long began = TimeSource.SYSTEM.nanos();
-    while (!setup.isNodes()) {
-      try {
-        System.out.println("Joined cluster " + setup.join().cluster() + ".");
-        return ExitCode.WELL;
-      } catch (PeerUnreachableException e) {
-        if (TimeSource.SYSTEM.nanos() - began < patience) {
-          pause();
-        } else if (founds) {
-          System.out.println("Founded cluster " + setup.init(shards).cluster() + ".");
-          return ExitCode.WELL;
-        } else {
-          throw e;
-        }
+    for (var failure = join(setup); failure != null; failure = join(setup)) {
+      if (TimeSource.SYSTEM.nanos() - began < patience) {
+        pause();
+      } else if (founds) {
+        bootstrap(setup);
+        return;
+      } else {
+        throw failure;
       }
     }
-    System.out.println("The directory is a node's already.");
-    return ExitCode.WELL;
   }
+
+  private void enterWhenConfirmed(ClusterSetup setup) {
+    long reminded = TimeSource.SYSTEM.nanos() - REMINDER_NANOS;
+    try (EmptySeeds seeds = setup.emptySeeds()) {
+      for (var failure = join(setup); failure != null; failure = join(setup)) {
+        String status = "Waiting for a cluster. " + failure.getMessage();
+        if (setup.name().equals(founder)) {
+          List<String> unconfirmed = seeds.unconfirmed();
+          if (unconfirmed.isEmpty()) {
+            bootstrap(setup);
+            return;
+          }
+          status =
+              "Not bootstrapping: %s may hold a cluster's data. %s"
+                  .formatted(String.join(", ", unconfirmed), status);
+        }
+        if (TimeSource.SYSTEM.nanos() - reminded >= REMINDER_NANOS) {
+          reminded = TimeSource.SYSTEM.nanos();
+          System.out.println(status);
+        }
+        pause();
+      }
+    } catch (IOException e) {
+      throw new CommandException(
+          ExitCode.USAGE, e.getMessage() + ". Check 'cluster.address' and 'cluster.listen'.", e);
+    }
+  }
+
+  /** Returns null once it has joined, or else why no seed responds. */
+  private static @Nullable PeerUnreachableException join(ClusterSetup setup) {
+    try {
+      System.out.println("Joined cluster " + setup.join().cluster() + ".");
+      return null;
+    } catch (PeerUnreachableException e) {
+      return e;
+    }
+  }
+
+  private void bootstrap(ClusterSetup setup) {
+    System.out.println("Founded cluster " + setup.init(shards).cluster() + ".");
+  }
+
 
   private static void pause() {
     try {

@@ -1,0 +1,138 @@
+package io.seatkeeper.server.gateway;
+
+import io.vertx.core.AsyncResult;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientRequest;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.HttpMethod;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.List;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Resolves one data node's host name and checks its health. Confined to one event loop.
+ *
+ * <p>The gateway connects by IP address, because the HTTP client would cache a name's addresses for
+ * five minutes, and a restarted pod has a new one.
+ */
+final class DataNodeMonitor {
+  private static final Logger LOG = LoggerFactory.getLogger(DataNodeMonitor.class);
+  private static final long TIMEOUT_MILLIS = 1_000;
+  private static final int SERVING = 200;
+  private static final int NOT_SERVING = 503;
+
+  /** How often the reason is logged again while a node is not ready. */
+  private static final long REMINDER_CHECKS = 60;
+
+  private final Vertx vertx;
+  private final HttpClient client;
+  private final boolean tls;
+  private final DataNode node;
+  private List<String> addresses = List.of();
+  private int chosen;
+  private boolean resolving;
+  private boolean checking;
+  private long failedChecks;
+
+  DataNodeMonitor(Vertx vertx, HttpClient client, boolean tls, DataNode node) {
+    this.vertx = vertx;
+    this.client = client;
+    this.tls = tls;
+    this.node = node;
+  }
+
+  /** Starts a lookup and a health check, unless they are in progress. Neither delays the other. */
+  void poll() {
+    if (!resolving) {
+      resolving = true;
+      vertx.executeBlocking(this::lookUp, false).onComplete(this::resolved);
+    }
+    check();
+  }
+
+  private List<String> lookUp() throws UnknownHostException {
+    return Stream.of(InetAddress.getAllByName(node.host()))
+        .map(InetAddress::getHostAddress)
+        .toList();
+  }
+
+  /** A failed lookup keeps the last addresses: sales continue while DNS is down. */
+  private void resolved(AsyncResult<List<String>> lookup) {
+    resolving = false;
+    if (lookup.failed()) {
+      if (addresses.isEmpty()) {
+        notReady("its host name cannot be resolved: " + lookup.cause().getMessage());
+      }
+      return;
+    }
+    List<String> previous = addresses;
+    addresses = lookup.result();
+    chosen = previous.isEmpty() ? -1 : addresses.indexOf(previous.get(chosen));
+    if (chosen < 0) {
+      if (!previous.isEmpty()) {
+        LOG.info("Data node {} has moved from {} to {}", node.address(), previous, addresses);
+      }
+      choose(0);
+      check();
+    }
+  }
+
+  private void choose(int index) {
+    chosen = index;
+    node.connectTo(addresses.get(index));
+  }
+
+  private void check() {
+    if (checking || addresses.isEmpty()) {
+      return;
+    }
+    checking = true;
+    String address = addresses.get(chosen);
+    // Older builds have only /health/ready, which is stricter.
+    status("/health/serving")
+        .compose(
+            status ->
+                status == SERVING || status == NOT_SERVING
+                    ? Future.succeededFuture(status)
+                    : status("/health/ready"))
+        .onComplete(response -> checked(address, response));
+  }
+
+  private Future<Integer> status(String path) {
+    return client
+        .request(node.request(HttpMethod.GET, path, tls).setTimeout(TIMEOUT_MILLIS))
+        .compose(HttpClientRequest::send)
+        .map(HttpClientResponse::statusCode);
+  }
+
+  private void checked(String address, AsyncResult<Integer> response) {
+    checking = false;
+    node.responded(response.succeeded());
+    if (response.failed()) {
+      notReady("no response from " + address + ": " + response.cause().getMessage());
+      if (address.equals(addresses.get(chosen))) {
+        choose((chosen + 1) % addresses.size());
+      }
+    } else if (response.result() != SERVING) {
+      notReady("its health check returns " + response.result());
+    } else {
+      if (!node.isReady()) {
+        LOG.info("Data node {} is ready", node.address());
+      }
+      failedChecks = 0;
+      node.ready(true);
+    }
+  }
+
+  private void notReady(String reason) {
+    if (failedChecks++ % REMINDER_CHECKS == 0) {
+      LOG.info("Data node {} is not ready: {}", node.address(), reason);
+    }
+    node.ready(false);
+  }
+}
