@@ -3,6 +3,7 @@ package io.seatkeeper.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.NodeConfig;
+import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.cli.Configuration;
@@ -63,6 +64,28 @@ class EnterCommandTest {
     NodeConfig other = Configuration.read(yaml("n2")).node();
     try (Node node = Node.open(other, (stop, _) -> errors.append(String.valueOf(stop)))) {
       assertThat(enter("n1", "--founder n1")).isEqualTo(ExitCode.WELL);
+
+      assertThat(Files.readString(data("n1").resolve("node.id.new")))
+          .contains(node.identity().cluster().toString());
+    }
+  }
+
+  @Test
+  void shouldBootstrapWhenTheOtherSeedConfirmsThatItIsEmpty() throws IOException {
+    try (ClusterSetup other = new ClusterSetup(Configuration.read(yaml("n2")).node());
+        var _ = other.emptySeeds()) {
+      assertThat(enter("n1", "--founder n1 --require-empty-seeds")).isEqualTo(ExitCode.WELL);
+    }
+
+    assertThat(identity("n1")).isNotEmpty();
+  }
+
+  @Test
+  void shouldJoinARunningSeedWhenEmptySeedsAreRequired() throws IOException {
+    assertThat(enter("n2", "--founder n2")).isEqualTo(ExitCode.WELL);
+    NodeConfig other = Configuration.read(yaml("n2")).node();
+    try (Node node = Node.open(other, (stop, _) -> errors.append(String.valueOf(stop)))) {
+      assertThat(enter("n1", "--founder n1 --require-empty-seeds")).isEqualTo(ExitCode.WELL);
 
       assertThat(Files.readString(data("n1").resolve("node.id.new")))
           .contains(node.identity().cluster().toString());

@@ -19,7 +19,7 @@ public record MemberNetwork(
     ClusterConfig cluster, PeerChannels peers, PeerService service, @Nullable PeerTls tls) {
 
   /** Begins to listen. */
-  public PeerPort listen() throws IOException {
+  PeerPort listen() throws IOException {
     String host = cluster.listenHost();
     return new PeerPort(
         host.isEmpty()

@@ -6,14 +6,17 @@ import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** A server on a port of its own that says it is ready and treats requests as a test wants. */
 final class FakeDataNode implements AutoCloseable {
   private final List<String> asked = new CopyOnWriteArrayList<>();
+  private final AtomicInteger ignoredChecks = new AtomicInteger();
   private final HttpServer server;
   private volatile Handler<HttpServerRequest> treatment = request -> request.response().end("well");
   private volatile int serving = 200;
   private volatile int ready = 200;
+  private volatile boolean silent;
 
   FakeDataNode(Vertx vertx) {
     server =
@@ -28,6 +31,10 @@ final class FakeDataNode implements AutoCloseable {
 
   private void handle(HttpServerRequest request) {
     if (request.path().startsWith("/health/")) {
+      if (silent) {
+        ignoredChecks.incrementAndGet();
+        return;
+      }
       int status = request.path().equals("/health/serving") ? serving : ready;
       request.response().setStatusCode(status).end();
       return;
@@ -55,6 +62,16 @@ final class FakeDataNode implements AutoCloseable {
   /** It takes a request and is gone without a word. */
   FakeDataNode dying() {
     return treating(request -> request.connection().close());
+  }
+
+  /** Responds to nothing any more, but closes no connection, as after a power failure. */
+  void silence() {
+    treatment = _ -> {};
+    silent = true;
+  }
+
+  int ignoredChecks() {
+    return ignoredChecks.get();
   }
 
   List<String> asked() {

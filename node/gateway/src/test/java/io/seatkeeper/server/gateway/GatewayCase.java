@@ -50,7 +50,7 @@ abstract class GatewayCase {
                 0,
                 List.of(first.address(), second.address()),
                 null,
-                ANSWER_MILLIS,
+                answerMillis(),
                 2,
                 HttpBounds.DEFAULT,
                 new Rate(1, 3),
@@ -64,6 +64,10 @@ abstract class GatewayCase {
     gateway.close();
     client.shutdownNow();
     vertx.close().toCompletionStage().toCompletableFuture().join();
+  }
+
+  long answerMillis() {
+    return ANSWER_MILLIS;
   }
 
   Socket say(String text) throws IOException {

@@ -1,13 +1,13 @@
 package io.seatkeeper.server.cli;
 
-import java.util.List;
-import java.io.IOException;
-import io.seatkeeper.replication.cluster.EmptySeeds;
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.peer.PeerUnreachableException;
+import io.seatkeeper.replication.raft.EmptySeeds;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.replication.time.TimeSource;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -61,6 +61,8 @@ final class ClusterAutoJoinCommand extends AdminCommand.Order {
   @Option(
       names = "--require-empty-seeds",
       defaultValue = "${env:SEATKEEPER_REQUIRE_EMPTY_SEEDS:-false}",
+      // Without it, picocli takes the option to mean the opposite of the variable.
+      fallbackValue = "true",
       description =
           "Bootstraps only when every seed confirms that it is empty, and waits without a time"
               + " limit. Pass it on all nodes (or set SEATKEEPER_REQUIRE_EMPTY_SEEDS=true), and"

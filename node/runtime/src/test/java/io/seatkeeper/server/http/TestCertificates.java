@@ -22,11 +22,17 @@ public final class TestCertificates {
   /** Makes the files in a folder, with the JDK's keytool. */
   public static TlsFiles in(Path folder)
       throws IOException, GeneralSecurityException, InterruptedException {
+    return in(folder, "localhost");
+  }
+
+  /** The same for another host name. */
+  public static TlsFiles in(Path folder, String host)
+      throws IOException, GeneralSecurityException, InterruptedException {
     Files.createDirectories(folder);
     Path store = folder.resolve("keys.p12");
     keytool(store, "-alias", "ca", "-dname", "CN=ca", "-ext", "bc:c", "-ext", "ku=keyCertSign");
     keytool(
-        store, "-alias", "node", "-signer", "ca", "-dname", "CN=node", "-ext", "san=dns:localhost");
+        store, "-alias", "node", "-signer", "ca", "-dname", "CN=node", "-ext", "san=dns:" + host);
     KeyStore keys = KeyStore.getInstance(store.toFile(), PASSWORD.toCharArray());
     TlsFiles files =
         new TlsFiles(

@@ -51,6 +51,9 @@ public final class SmtpClient implements AutoCloseable {
   /** Servers may look at a letter for that long before they say whether they take it. */
   private static final long ANSWER_SECONDS = 600;
 
+  /** Short: a pooled connection to an address that has gone silent stalls the next email. */
+  private static final int KEEP_ALIVE_SECONDS = 5;
+
   /** Some servers write whole pages. */
   private static final int MAX_REASON = 500;
 
@@ -100,6 +103,7 @@ public final class SmtpClient implements AutoCloseable {
             .setLogin(settings.user().isEmpty() ? LoginOption.DISABLED : LoginOption.REQUIRED)
             .setAuthMethods(settings.tokenFile() == null ? PASSWORD_METHODS : TOKEN_METHOD)
             .setMaxPoolSize(AT_ONCE)
+            .setKeepAliveTimeout(KEEP_ALIVE_SECONDS)
             .setUserAgent("Seatkeeper");
     config.setConnectTimeout(CONNECT_MILLIS);
     config.setIdleTimeout((int) ANSWER_SECONDS);

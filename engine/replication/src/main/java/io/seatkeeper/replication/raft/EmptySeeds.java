@@ -1,12 +1,10 @@
-package io.seatkeeper.replication.cluster;
+package io.seatkeeper.replication.raft;
 
 import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.replication.peer.PeerChannels;
 import io.seatkeeper.replication.peer.PeerMethod;
 import io.seatkeeper.replication.peer.PeerPort;
 import io.seatkeeper.replication.peer.PeerService;
-import io.seatkeeper.replication.raft.MemberNetwork;
-import io.seatkeeper.replication.raft.PeerTls;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -25,7 +23,8 @@ public final class EmptySeeds implements AutoCloseable {
   private final PeerPort port;
 
   /** Confirms on the peer port that this node is empty, until it is closed. */
-  EmptySeeds(ClusterConfig cluster, PeerChannels peers, @Nullable PeerTls tls) throws IOException {
+  public EmptySeeds(ClusterConfig cluster, PeerChannels peers, @Nullable PeerTls tls)
+      throws IOException {
     PeerService service = new PeerService();
     service.handle(PeerMethod.EMPTY, _ -> CompletableFuture.completedFuture(new byte[0]));
     this.seeds = cluster.seeds().stream().filter(seed -> !seed.equals(cluster.address())).toList();
