@@ -4,7 +4,7 @@
 # Installs the programs that integration tests use. From then on a test whose program is missing fails instead of being skipped.
 install_programs() {
   packages=(chromium-headless-shell chromium fonts-dejavu-core util-linux iproute2 nftables faketime haproxy nginx systemd
-    bubblewrap curl git prometheus prometheus-alertmanager podman runc postgresql redis-server pebble)
+    bubblewrap curl git prometheus prometheus-alertmanager podman runc postgresql redis-server pebble shellcheck)
   command -v npm >/dev/null || packages+=(npm)
 
   missing=()

@@ -19,10 +19,12 @@ for (const file of fresh) {
 }
 complaints.forEach((complaint) => console.error(complaint));
 
-const read = [...fresh, ...find('examples'), ...find('checks'), ...find('verification/system-tests/src/test')];
+const read = [...fresh, ...find('examples'), ...find('checks'), ...find('verification/system-tests/src/test'),
+  ...find('verification/orchestrators')];
 // A name that nothing has is a fault in older modules, too: only somebody who opens that very page would meet it.
 const named = run('eslint', '--no-config-lookup', '--config', 'checks/names.config.js', ...older);
-const well = [named, run('eslint', '--config', 'checks/eslint.config.js', ...read), run('tsc', '--project', 'checks')];
+const well = [named, run('eslint', '--config', 'checks/eslint.config.js', ...read), run('tsc', '--project', 'checks'),
+  run('tsc', '--project', 'checks/tsconfig.node.json')];
 console.log(`${fresh.length} new modules of the page, ${read.length - fresh.length} other files`);
 process.exitCode = complaints.length === 0 && well.every(Boolean) ? 0 : 1;
 

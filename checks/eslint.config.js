@@ -14,7 +14,7 @@ export default [
     },
   },
   { files: ['**/resources/page/**'], languageOptions: { globals: { ...globals.browser, ...globals.worker } } },
-  { files: ['examples/**', 'checks/**', '**/*.test.js'], languageOptions: { globals: globals.node } },
+  { files: ['examples/**', 'checks/**', 'verification/orchestrators/**', '**/*.test.js'], languageOptions: { globals: globals.node } },
   { files: ['examples/**/public/**'], languageOptions: { globals: globals.browser } },
   // What a reader of an example is to fill in names what it will get.
   { files: ['examples/**'], rules: { 'no-unused-vars': ['error', { args: 'none' }] } },

@@ -1,5 +1,5 @@
 # A node or a gateway of Seatkeeper, by its configuration. Build it from the root of the project, after `mvn package`:
-#   docker build -f deploy/image/Dockerfile -t seatkeeper .
+#   DOCKER_BUILDKIT=1 docker build -f deploy/image/Dockerfile -t seatkeeper .
 # Nothing is written but the data (/var/lib/seatkeeper) and what the libraries unpack (/tmp, from which code is loaded:
 # not noexec). Run it with --read-only and volumes for both.
 # Java 25.0.5 by its digest, so that builds repeat. docs/operators/install.md says how to take a newer one.

@@ -1,4 +1,4 @@
-# Gateways in front of the nodes, which keep nothing and scale with the crowd.
+# Stateless gateways in front of the nodes (docs/operators/nomad.md). Run it with -preserve-counts, which keeps their number.
 
 variable "image" {
   type    = string
@@ -14,6 +14,12 @@ variable "nodes" {
 # The load balancers in front, by address or network. Without them all buyers are one address to the rate limits.
 variable "trusted_proxies" {
   type = list(string)
+}
+
+# Docker rejects more than the daemon's own limit, unless it may raise that.
+variable "open_files" {
+  type    = number
+  default = 131072
 }
 
 job "seatkeeper-gateway" {
@@ -79,7 +85,7 @@ job "seatkeeper-gateway" {
         type      = "http"
         path      = "/health/ready"
         interval  = "2s"
-        timeout   = "2s"
+        timeout   = "10s"
         on_update = "require_healthy"
       }
 
@@ -87,11 +93,12 @@ job "seatkeeper-gateway" {
         name     = "live"
         type     = "http"
         path     = "/health/live"
-        interval = "5s"
-        timeout  = "3s"
+        interval = "15s"
+        timeout  = "15s"
 
+        # Three minutes without a response: restarting a gateway that is merely busy overloads the others.
         check_restart {
-          limit = 3
+          limit = 12
           grace = "2m"
         }
       }
@@ -119,12 +126,20 @@ job "seatkeeper-gateway" {
         }
 
         ulimit {
-          nofile = "131072:131072"
+          nofile = "${var.open_files}:${var.open_files}"
         }
 
         mount {
           type   = "tmpfs"
           target = "/tmp"
+        }
+
+        # Where the manual's commands expect it.
+        mount {
+          type     = "bind"
+          source   = "local/seatkeeper.yaml"
+          target   = "/etc/seatkeeper/seatkeeper.yaml"
+          readonly = true
         }
       }
 

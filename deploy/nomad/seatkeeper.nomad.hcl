@@ -1,5 +1,4 @@
-# The nodes of a cluster: `nomad job run -var image=... -var 'seeds=["10.0.0.1:7101", ...]' seatkeeper.nomad.hcl`, the
-# first time with -var founder=n0 (docs/operators/install.md, Nomad).
+# The nodes of a cluster (docs/operators/nomad.md). Run it with safe-run: `nomad job run` stops a node although another is down.
 #
 # One group, so that an update takes one node at a time: several groups would be updated at the same time. Allocation i is
 # node n<i> and always runs where the client has the host volume seatkeeper[i], which is node n<i>'s disk. Clients need
@@ -17,7 +16,7 @@ variable "seeds" {
   default = ["10.0.0.1:7101", "10.0.0.2:7101", "10.0.0.3:7101"]
 }
 
-# The node that founds the cluster when nobody answers it: n0 at the very first run, and nobody ever after.
+# The node that bootstraps a cluster once all seeds confirm that they are empty: n0 at the first run.
 variable "founder" {
   type    = string
   default = ""
@@ -45,6 +44,24 @@ variable "count" {
   default = 3
 }
 
+# A host volume on every client, on shared storage, with a folder `continuous` for the continuous backup. Empty for none.
+variable "backup_volume" {
+  type    = string
+  default = ""
+}
+
+# How long an updated node may take to become ready before Nomad rolls back.
+variable "ready_seconds" {
+  type    = number
+  default = 900
+}
+
+# Docker rejects more than the daemon's own limit, unless it may raise that.
+variable "open_files" {
+  type    = number
+  default = 131072
+}
+
 job "seatkeeper" {
   datacenters = ["*"]
   type        = "service"
@@ -64,8 +81,8 @@ job "seatkeeper" {
       max_parallel      = 1
       health_check      = "checks"
       min_healthy_time  = "15s"
-      healthy_deadline  = "15m"
-      progress_deadline = "20m"
+      healthy_deadline  = "${var.ready_seconds}s"
+      progress_deadline = "${var.ready_seconds + 300}s"
       auto_revert       = true
     }
 
@@ -74,7 +91,7 @@ job "seatkeeper" {
       max_parallel     = 1
       health_check     = "checks"
       min_healthy_time = "15s"
-      healthy_deadline = "15m"
+      healthy_deadline = "${var.ready_seconds}s"
     }
 
     # A node that ends itself starts again where its disk is, for ever.
@@ -107,6 +124,15 @@ job "seatkeeper" {
       read_only = false
     }
 
+    dynamic "volume" {
+      for_each = compact([var.backup_volume])
+      labels   = ["backup"]
+      content {
+        type   = "host"
+        source = volume.value
+      }
+    }
+
     network {
       mode = "host"
       port "http" {
@@ -133,26 +159,21 @@ job "seatkeeper" {
         type      = "http"
         path      = "/health/ready"
         interval  = "2s"
-        timeout   = "2s"
+        timeout   = "10s"
         on_update = "require_healthy"
       }
 
+      # No check_restart: under load it would restart several voters at once. A node that is stuck exits by itself.
       check {
         name     = "live"
         type     = "http"
         path     = "/health/live"
         interval = "5s"
-        timeout  = "3s"
-
-        check_restart {
-          limit = 3
-          # A node that replays its log and is killed begins anew. One that is stuck ends itself.
-          grace = "2h"
-        }
+        timeout  = "10s"
       }
     }
 
-    # An empty directory joins the cluster; the founder's founds it where nobody answers. Later it does nothing.
+    # An empty node joins the cluster. The founder bootstraps one only if all seeds confirm that they are empty too.
     task "enter" {
       driver = "docker"
       user   = "10001:10001"
@@ -183,6 +204,9 @@ job "seatkeeper" {
       # Code is loaded from what the libraries unpack, which a tmpfs of Docker does not allow.
       env {
         JDK_JAVA_OPTIONS = "-XX:MaxRAMPercentage=60 -XX:+ExitOnOutOfMemoryError -Djava.io.tmpdir=/local"
+
+        # Not an argument, which older images would reject.
+        SEATKEEPER_REQUIRE_EMPTY_SEEDS = "true"
       }
 
       volume_mount {
@@ -253,12 +277,20 @@ EOT
         }
 
         ulimit {
-          nofile = "131072:131072"
+          nofile = "${var.open_files}:${var.open_files}"
         }
 
         mount {
           type   = "tmpfs"
           target = "/tmp"
+        }
+
+        # Where the manual's commands expect it.
+        mount {
+          type     = "bind"
+          source   = "local/seatkeeper.yaml"
+          target   = "/etc/seatkeeper/seatkeeper.yaml"
+          readonly = true
         }
       }
 
@@ -270,6 +302,14 @@ EOT
       volume_mount {
         volume      = "data"
         destination = "/var/lib/seatkeeper"
+      }
+
+      dynamic "volume_mount" {
+        for_each = compact([var.backup_volume])
+        content {
+          volume      = "backup"
+          destination = "/mnt/backup"
+        }
       }
 
       template {
@@ -295,6 +335,7 @@ cluster:
 http:
   drain-millis: 5000
   trusted-proxies: ${jsonencode(var.trusted_proxies)}
+${var.backup_volume == "" ? "" : "backup: {folder: /mnt/backup/continuous}"}
 EOT
       }
 

@@ -1,5 +1,5 @@
 # What differs from these defaults goes into a file of your own: helm install sk deploy/helm/seatkeeper -f FILE.
-# values.schema.json refuses what does not exist or has the wrong type. docs/operators/install.md says how to install.
+# values.schema.json refuses what does not exist or has the wrong type. docs/operators/kubernetes.md says how to install.
 
 image:
   # Build it with deploy/image/Dockerfile and push it where the cluster finds it.
@@ -22,8 +22,8 @@ nodes:
   replicas: 3
   # How many of them vote, at most. Four nodes with three voters repair themselves when a machine is lost.
   voters: 3
-  # true at the installation only: the first node founds the cluster when nobody answers it. An upgrade refuses it. Where
-  # charts are rendered without an installation (GitOps), take it out as soon as `admin members` lists the nodes.
+  # true at the installation only: the first node bootstraps a cluster once all seeds confirm that they are empty. An upgrade
+  # rejects it.
   found: false
   # How many shards the founder makes, for good.
   shards: 1
@@ -69,6 +69,8 @@ gateways:
   targetMemory: 40
   # Watchers a pod instead of memory, where an adapter shows Kubernetes Prometheus' seatkeeper_watchers. 0 for none.
   targetWatchers: 0
+  # How long the load must stay low before gateways are removed, one a minute.
+  scaleDownDelaySeconds: 600
   resources:
     requests:
       cpu: "1"
@@ -129,8 +131,18 @@ backup:
     limits:
       memory: 1Gi
 
+# Only for `helm template`, which then renders a Job that restores a backup (docs/operators/kubernetes.md).
+restore:
+  # continuous, latest (the newest full backup), or a full backup's name.
+  from: ""
+  # With continuous: the point in time, such as 2026-12-18T20:15:30Z. The default is the latest.
+  until: ""
+
 service:
   type: ClusterIP
+  # true keeps the nodes in the Service next to the gateways. Helm does that by itself until a gateway is ready; set it while you
+  # enable gateways with a GitOps tool, which renders the chart without looking at the cluster.
+  includeNodes: false
   # With NodePort or LoadBalancer: Local keeps the buyers' addresses, where Kubernetes else shows one of its own machines' for
   # all of them, and leaves out machines without a pod. Cluster, its default, where nothing is said.
   externalTrafficPolicy: ""

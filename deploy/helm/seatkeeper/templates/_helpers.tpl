@@ -87,9 +87,7 @@ cluster:
   seeds:
     {{- include "seatkeeper.seeds" .root | nindent 4 }}
   voters: {{ int .root.Values.nodes.voters }}
-  {{- if .root.Values.gateways.enabled }}
   gateway-port: {{ int .root.Values.ports.gateway }}
-  {{- end }}
   {{- include "seatkeeper.tlsSettings" .root | nindent 2 }}
 http:
   drain-millis: {{ int .root.Values.drainMillis }}
@@ -132,96 +130,17 @@ http:
 {{ include "seatkeeper.name" . }}-gateways-{{ include "seatkeeper.gatewayConfiguration" . | sha256sum | trunc 10 }}
 {{- end -}}
 
-{{/* Whom nobody named is not let in: an upgrade of a release that went by the former default must not shut its buyers out. */}}
-{{- define "seatkeeper.checkIngress" -}}
-{{- if kindIs "invalid" .Values.networkPolicy.ingressFrom -}}
-{{- $former := ternary " Until now it was ingress-nginx: name that to leave all as it is." "" .Release.IsUpgrade -}}
-{{- fail (printf "networkPolicy.ingressFrom: name the namespace that buyers come from, that of your ingress controller: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: NAMESPACE}}}].%s" $former) -}}
+{{/* "true" if the Service includes the nodes. An upgrade that enables gateways keeps them in it until a gateway is ready. */}}
+{{- define "seatkeeper.nodesServeClients" -}}
+{{- if or (not .Values.gateways.enabled) .Values.service.includeNodes -}}
+true
+{{- else if .Release.IsUpgrade -}}
+{{- $name := include "seatkeeper.name" . -}}
+{{- $service := lookup "v1" "Service" .Release.Namespace $name -}}
+{{- $switched := eq "gateway" (dig "spec" "selector" "app.kubernetes.io/component" "" $service) -}}
+{{- $gateways := lookup "apps/v1" "Deployment" .Release.Namespace (printf "%s-gateway" $name) -}}
+{{- if and $service (not $switched) (not (dig "status" "readyReplicas" 0 $gateways)) -}}
+true
 {{- end -}}
 {{- end -}}
-
-{{/* Behind a proxy that it does not know, a live workspace takes all buyers for one address and refuses most of them. */}}
-{{- define "seatkeeper.checkProxies" -}}
-{{- $config := ternary .Values.gateways.config .Values.nodes.config .Values.gateways.enabled -}}
-{{- $live := eq "live" (dig "workspace" "mode" "test" .Values.nodes.config) -}}
-{{- $behindIngress := and .Values.networkPolicy.enabled .Values.networkPolicy.ingressFrom -}}
-{{- if and $live $behindIngress (not (dig "http" "trusted-proxies" list $config)) -}}
-{{- $where := ternary "gateways" "nodes" .Values.gateways.enabled -}}
-{{- fail (printf "%s.config.http.trusted-proxies: name the network of the ingress controller's pods, such as [\"10.244.0.0/16\"]. Without it all buyers are one address to the rate limits." $where) -}}
-{{- end -}}
-{{- end -}}
-
-{{/* Kubernetes begins an update although a node is down, and stops another one: of three voters one would be left. */}}
-{{- define "seatkeeper.checkAllReady" -}}
-{{- $nodes := lookup "apps/v1" "StatefulSet" .Release.Namespace (include "seatkeeper.name" .) -}}
-{{- if and $nodes .Release.IsUpgrade (not .Values.nodes.updateWhileDown) -}}
-{{- $ready := dig "status" "readyReplicas" 0 $nodes | int -}}
-{{- $all := dig "spec" "replicas" 0 $nodes | int -}}
-{{- if lt $ready $all -}}
-{{- fail (printf "%d of %d nodes are ready, and an upgrade may stop one more. Bring them back first; where this upgrade is what mends them: --set nodes.updateWhileDown=true." $ready $all) -}}
-{{- end -}}
-{{- end -}}
-{{- end -}}
-
-{{/* An update would stop nodes that cannot start again: each is on another machine, and all mount this claim. */}}
-{{- define "seatkeeper.checkBackupClaim" -}}
-{{- $name := .Values.nodes.backup.existingClaim -}}
-{{- $nodes := lookup "apps/v1" "StatefulSet" .Release.Namespace (include "seatkeeper.name" .) -}}
-{{- if and $name $nodes .Release.IsUpgrade (gt (int .Values.nodes.replicas) 1) -}}
-{{- $claim := lookup "v1" "PersistentVolumeClaim" .Release.Namespace $name -}}
-{{- if not (has "ReadWriteMany" (dig "spec" "accessModes" list $claim)) -}}
-{{- fail (printf "nodes.backup.existingClaim: %s has no claim %s that several machines can write to (ReadWriteMany). Nodes would not start again." .Release.Namespace $name) -}}
-{{- end -}}
-{{- end -}}
-{{- end -}}
-
-{{- define "seatkeeper.podSecurityContext" -}}
-runAsNonRoot: true
-runAsUser: 10001
-runAsGroup: 10001
-fsGroup: 10001
-fsGroupChangePolicy: OnRootMismatch
-seccompProfile:
-  type: RuntimeDefault
-{{- end -}}
-
-{{- define "seatkeeper.securityContext" -}}
-allowPrivilegeEscalation: false
-readOnlyRootFilesystem: true
-privileged: false
-capabilities:
-  drop: [ALL]
-{{- end -}}
-
-{{- define "seatkeeper.environment" -}}
-- name: JDK_JAVA_OPTIONS
-  value: {{ printf "-XX:MaxRAMPercentage=60 -XX:+ExitOnOutOfMemoryError %s" .Values.jvmOptions | trim | quote }}
-{{- if .Values.logLevel }}
-- name: SEATKEEPER_LOG_LEVEL
-  value: {{ .Values.logLevel | quote }}
-{{- end }}
-{{- end -}}
-
-{{- define "seatkeeper.probes" -}}
-startupProbe:
-  httpGet:
-    path: /health/live
-    port: http
-  periodSeconds: 5
-  timeoutSeconds: 3
-  failureThreshold: {{ mul (int .Values.startupMinutes) 12 }}
-livenessProbe:
-  httpGet:
-    path: /health/live
-    port: http
-  periodSeconds: 5
-  timeoutSeconds: 3
-  failureThreshold: 3
-readinessProbe:
-  httpGet:
-    path: /health/ready
-    port: http
-  periodSeconds: 1
-  timeoutSeconds: 2
-  failureThreshold: 2
 {{- end -}}

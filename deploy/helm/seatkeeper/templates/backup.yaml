@@ -1,3 +1,19 @@
+{{- define "seatkeeper.backupVolumePod" -}}
+{{ include "seatkeeper.jobPod" . }}
+containers:
+  - name: check
+    {{- include "seatkeeper.jobContainer" . | nindent 4 }}
+    command: [test, -w, /backup]
+    resources:
+      {{- toYaml .Values.backup.resources | nindent 6 }}
+    volumeMounts:
+      - name: backup
+        mountPath: /backup
+volumes:
+  - name: backup
+    persistentVolumeClaim:
+      claimName: {{ include "seatkeeper.name" . }}-backups
+{{- end -}}
 {{- if .Values.backup.enabled }}
 {{- $name := include "seatkeeper.name" . }}
 apiVersion: v1
@@ -37,19 +53,10 @@ spec:
           labels:
             {{- include "seatkeeper.backupSelectorLabels" . | nindent 12 }}
         spec:
-          restartPolicy: Never
-          automountServiceAccountToken: false
-          enableServiceLinks: false
-          securityContext:
-            {{- include "seatkeeper.podSecurityContext" . | nindent 12 }}
-          {{- with .Values.image.pullSecrets }}
-          imagePullSecrets:
-            {{- toYaml . | nindent 12 }}
-          {{- end }}
+          {{- include "seatkeeper.jobPod" . | nindent 10 }}
           containers:
             - name: backup
-              image: {{ include "seatkeeper.image" . }}
-              imagePullPolicy: {{ .Values.image.pullPolicy }}
+              {{- include "seatkeeper.jobContainer" . | nindent 14 }}
               # Old ones go only when a new one is whole.
               command:
                 - sh
@@ -59,36 +66,32 @@ spec:
                   find /backup -mindepth 1 -maxdepth 1 -name '20*' -mtime +{{ int .Values.backup.keepDays }} -exec rm -rf {} +
               resources:
                 {{- toYaml .Values.backup.resources | nindent 16 }}
-              securityContext:
-                {{- include "seatkeeper.securityContext" . | nindent 16 }}
               volumeMounts:
                 - name: backup
                   mountPath: /backup
-                - name: tmp
-                  mountPath: /tmp
-                - name: config
-                  mountPath: /etc/seatkeeper/seatkeeper.yaml
-                  subPath: {{ $name }}-0.yaml
-                  readOnly: true
-                {{- if .Values.tls.enabled }}
-                - name: tls
-                  mountPath: /etc/seatkeeper/tls
-                  readOnly: true
-                {{- end }}
+                {{- include "seatkeeper.adminMounts" . | nindent 16 }}
           volumes:
             - name: backup
               persistentVolumeClaim:
                 claimName: {{ $name }}-backups
-            - name: tmp
-              emptyDir:
-                sizeLimit: 512Mi
-            - name: config
-              configMap:
-                name: {{ include "seatkeeper.nodeConfigMap" . }}
-            {{- if .Values.tls.enabled }}
-            - name: tls
-              secret:
-                secretName: {{ include "seatkeeper.tlsSecret" . }}
-                defaultMode: 288 # 0440
-            {{- end }}
+            {{- include "seatkeeper.nodeVolumes" . | nindent 12 }}
+{{- $claim := lookup "v1" "PersistentVolumeClaim" .Release.Namespace (printf "%s-backups" $name) }}
+{{- if ne "Bound" (dig "status" "phase" "" $claim) }}
+{{- $pod := include "seatkeeper.backupVolumePod" . }}
+---
+# WaitForFirstConsumer storage binds a claim only when a pod uses it. Until then `helm upgrade --wait` would wait, and fail.
+apiVersion: batch/v1
+kind: Job
+metadata:
+  # A Job's pod cannot be changed.
+  name: {{ $name }}-backup-volume-{{ $pod | sha256sum | trunc 10 }}
+  labels:
+    {{- include "seatkeeper.labels" . | nindent 4 }}
+    app.kubernetes.io/component: backup
+spec:
+  backoffLimit: 0
+  template:
+    spec:
+      {{- $pod | nindent 6 }}
+{{- end }}
 {{- end }}

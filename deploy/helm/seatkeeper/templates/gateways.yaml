@@ -72,6 +72,14 @@ spec:
             - name: http
               containerPort: {{ int .Values.ports.http }}
           {{- include "seatkeeper.probes" . | nindent 10 }}
+          # Three minutes without a response: restarting a gateway that is merely busy overloads the others.
+          livenessProbe:
+            httpGet:
+              path: /health/live
+              port: http
+            periodSeconds: 15
+            timeoutSeconds: 15
+            failureThreshold: 12
           resources:
             {{- toYaml .Values.gateways.resources | nindent 12 }}
           securityContext:
@@ -148,7 +156,7 @@ spec:
           value: 100
           periodSeconds: 15
     scaleDown:
-      stabilizationWindowSeconds: 600
+      stabilizationWindowSeconds: {{ dig "scaleDownDelaySeconds" 600 .Values.gateways | int }}
       policies:
         - type: Pods
           value: 1

@@ -33,7 +33,8 @@ spec:
       ports:
         - protocol: TCP
           port: gateway
-    {{- else if .Values.networkPolicy.ingressFrom }}
+    {{- end }}
+    {{- if and (include "seatkeeper.nodesServeClients" .) .Values.networkPolicy.ingressFrom }}
     - from:
         {{- toYaml .Values.networkPolicy.ingressFrom | nindent 8 }}
       ports:

@@ -21,7 +21,7 @@ spec:
       targetPort: gateway
     {{- end }}
 ---
-# Where clients are served: by the gateways, or by every node where there are none.
+# Where clients are served: by the nodes, by the gateways, or by both while gateways are being enabled.
 apiVersion: v1
 kind: Service
 metadata:
@@ -41,10 +41,13 @@ spec:
   externalTrafficPolicy: {{ . }}
   {{- end }}
   selector:
-    {{- if .Values.gateways.enabled }}
-    {{- include "seatkeeper.gatewaySelectorLabels" . | nindent 4 }}
-    {{- else }}
+    {{- if not .Values.gateways.enabled }}
     {{- include "seatkeeper.nodeSelectorLabels" . | nindent 4 }}
+    {{- else if include "seatkeeper.nodesServeClients" . }}
+    app.kubernetes.io/name: seatkeeper
+    app.kubernetes.io/instance: {{ .Release.Name }}
+    {{- else }}
+    {{- include "seatkeeper.gatewaySelectorLabels" . | nindent 4 }}
     {{- end }}
   ports:
     - name: http

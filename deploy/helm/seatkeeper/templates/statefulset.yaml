@@ -20,8 +20,13 @@ spec:
   podManagementPolicy: Parallel
   updateStrategy:
     type: RollingUpdate
+    {{- if or .Values.nodes.updatePartition (semverCompare "<4.0.0-0" .Capabilities.HelmVersion.Version) }}
     rollingUpdate:
       partition: {{ int .Values.nodes.updatePartition }}
+    {{- else }}
+    # No partition: Helm 4 would own the field, and conflict with whoever pauses an update by patching it.
+    rollingUpdate: {}
+    {{- end }}
   minReadySeconds: 10
   revisionHistoryLimit: 10
   persistentVolumeClaimRetentionPolicy:
@@ -46,17 +51,7 @@ spec:
       imagePullSecrets:
         {{- toYaml . | nindent 8 }}
       {{- end }}
-      {{- with .Values.nodes.priorityClassName }}
-      priorityClassName: {{ . }}
-      {{- end }}
-      {{- with .Values.nodes.nodeSelector }}
-      nodeSelector:
-        {{- toYaml . | nindent 8 }}
-      {{- end }}
-      {{- with .Values.nodes.tolerations }}
-      tolerations:
-        {{- toYaml . | nindent 8 }}
-      {{- end }}
+      {{- include "seatkeeper.nodeScheduling" . | trim | nindent 6 }}
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
@@ -72,7 +67,7 @@ spec:
             matchLabels:
               {{- include "seatkeeper.nodeSelectorLabels" . | nindent 14 }}
       initContainers:
-        # An empty directory joins the cluster; the founder's founds it where nobody answers. Later it does nothing.
+        # An empty node joins the cluster. The founder bootstraps one only if all seeds confirm that they are empty too.
         - name: enter
           image: {{ include "seatkeeper.image" . }}
           imagePullPolicy: {{ .Values.image.pullPolicy }}
@@ -93,6 +88,9 @@ spec:
                 fieldRef:
                   fieldPath: metadata.name
             {{- include "seatkeeper.environment" . | nindent 12 }}
+            # Not an argument, which older images would reject.
+            - name: SEATKEEPER_REQUIRE_EMPTY_SEEDS
+              value: "true"
           resources:
             {{- toYaml .Values.nodes.resources | nindent 12 }}
           securityContext:
@@ -131,10 +129,10 @@ spec:
               containerPort: {{ int .Values.ports.http }}
             - name: peer
               containerPort: {{ int .Values.ports.peer }}
-            {{- if .Values.gateways.enabled }}
+            # Open without gateways too, so that enabling them restarts no node.
             - name: gateway
               containerPort: {{ int .Values.ports.gateway }}
-            {{- end }}
+          # No liveness probe: under load it would restart several voters at once. A node that is stuck exits by itself.
           {{- include "seatkeeper.probes" . | nindent 10 }}
           lifecycle:
             preStop:
@@ -152,19 +150,7 @@ spec:
             {{- include "seatkeeper.securityContext" . | nindent 12 }}
           volumeMounts: *mounts
       volumes:
-        - name: tmp
-          emptyDir:
-            sizeLimit: 512Mi
-        - name: config
-          # A changed configuration is a new version: it rolls out, and rolls back, as an image does.
-          configMap:
-            name: {{ include "seatkeeper.nodeConfigMap" . }}
-        {{- if .Values.tls.enabled }}
-        - name: tls
-          secret:
-            secretName: {{ include "seatkeeper.tlsSecret" . }}
-            defaultMode: 288 # 0440
-        {{- end }}
+        {{- include "seatkeeper.nodeVolumes" . | nindent 8 }}
         {{- with .Values.nodes.backup.existingClaim }}
         - name: backup
           persistentVolumeClaim:
@@ -174,10 +160,4 @@ spec:
     - metadata:
         name: data
       spec:
-        accessModes: [ReadWriteOnce]
-        {{- with .Values.nodes.storage.className }}
-        storageClassName: {{ . }}
-        {{- end }}
-        resources:
-          requests:
-            storage: {{ .Values.nodes.storage.size }}
+        {{- include "seatkeeper.dataClaim" . | nindent 8 }}

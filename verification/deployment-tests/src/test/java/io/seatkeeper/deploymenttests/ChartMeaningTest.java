@@ -123,7 +123,11 @@ class ChartMeaningTest {
     JsonNode paths = api().path("paths");
     List<Manifest> manifests = new Chart(folder).render(values);
     for (Manifest workload : concat(manifests, "StatefulSet", "Deployment")) {
-      for (String probe : List.of("startupProbe", "livenessProbe", "readinessProbe")) {
+      List<String> probes =
+          workload.kind().equals("Deployment")
+              ? List.of("startupProbe", "livenessProbe", "readinessProbe")
+              : List.of("startupProbe", "readinessProbe");
+      for (String probe : probes) {
         JsonNode asked = workload.at(CONTAINER).path(probe).path("httpGet");
         assertThat(paths.has(asked.path("path").asText())).as("%s of %s", probe, workload).isTrue();
         assertThat(port(workload, CONTAINER, asked.path("port").asText())).isPositive();

@@ -1,5 +1,7 @@
 package io.seatkeeper.deploymenttests;
 
+import io.kubernetes.client.openapi.models.V1Job;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.MapperFeature;
@@ -55,6 +57,7 @@ final class StrictCheck {
           Map.entry("apps/v1/Deployment", Deployment.class),
           Map.entry("autoscaling/v2/HorizontalPodAutoscaler", HorizontalPodAutoscaler.class),
           Map.entry("batch/v1/CronJob", CronJob.class),
+ Map.entry("batch/v1/Job", Job.class),
           Map.entry("policy/v1/PodDisruptionBudget", PodDisruptionBudget.class),
           Map.entry("networking.k8s.io/v1/NetworkPolicy", NetworkPolicy.class),
           Map.entry("cert-manager.io/v1/Certificate", Certificate.class),
@@ -69,6 +72,7 @@ final class StrictCheck {
           "apps/v1/Deployment", V1Deployment::validateJsonElement,
           "autoscaling/v2/HorizontalPodAutoscaler", V2HorizontalPodAutoscaler::validateJsonElement,
           "batch/v1/CronJob", V1CronJob::validateJsonElement,
+          "batch/v1/Job", V1Job::validateJsonElement,
           "policy/v1/PodDisruptionBudget", V1PodDisruptionBudget::validateJsonElement,
           "networking.k8s.io/v1/NetworkPolicy", V1NetworkPolicy::validateJsonElement);
 

@@ -38,6 +38,7 @@ final class DataNodeMonitor {
   private boolean resolving;
   private boolean checking;
   private long failedChecks;
+  private String lastReason = "";
 
   DataNodeMonitor(Vertx vertx, HttpClient client, boolean tls, DataNode node) {
     this.vertx = vertx;
@@ -66,7 +67,7 @@ final class DataNodeMonitor {
     resolving = false;
     if (lookup.failed()) {
       if (addresses.isEmpty()) {
-        notReady("its host name cannot be resolved: " + lookup.cause().getMessage());
+        notReady("its host name cannot be resolved", ": " + lookup.cause().getMessage());
       }
       return;
     }
@@ -114,12 +115,12 @@ final class DataNodeMonitor {
     checking = false;
     node.responded(response.succeeded());
     if (response.failed()) {
-      notReady("no response from " + address + ": " + response.cause().getMessage());
+      notReady("no response", " from " + address + ": " + response.cause().getMessage());
       if (address.equals(addresses.get(chosen))) {
         choose((chosen + 1) % addresses.size());
       }
     } else if (response.result() != SERVING) {
-      notReady("its health check returns " + response.result());
+      notReady("its health check returns " + response.result(), "");
     } else {
       if (!node.isReady()) {
         LOG.info("Data node {} is ready", node.address());
@@ -129,10 +130,11 @@ final class DataNodeMonitor {
     }
   }
 
-  private void notReady(String reason) {
-    if (failedChecks++ % REMINDER_CHECKS == 0) {
-      LOG.info("Data node {} is not ready: {}", node.address(), reason);
+  private void notReady(String reason, String detail) {
+    if (failedChecks++ % REMINDER_CHECKS == 0 || !reason.equals(lastReason)) {
+      LOG.info("Data node {} is not ready: {}{}", node.address(), reason, detail);
     }
+    lastReason = reason;
     node.ready(false);
   }
 }
