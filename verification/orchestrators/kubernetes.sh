@@ -185,7 +185,7 @@ step_enable_gateways() {
 
 step_autoscale() {
   begin
-  set_values '.gateways += {maxReplicas: 3, targetCpu: 30, scaleDownDelaySeconds: 15}'
+  set_values '.gateways += {maxReplicas: 3, scaleDownDelaySeconds: 15}'
   helm_manual kubernetes-upgrade
   await 120 prints 2 field deployment/sk-gateway .status.readyReplicas
   buyers rate/100

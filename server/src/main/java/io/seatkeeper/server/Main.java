@@ -1,8 +1,8 @@
 package io.seatkeeper.server;
 
-import org.slf4j.LoggerFactory;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import org.slf4j.LoggerFactory;
 import org.slf4j.bridge.SLF4JBridgeHandler;
 
 /** The {@code seatkeeper} program. */

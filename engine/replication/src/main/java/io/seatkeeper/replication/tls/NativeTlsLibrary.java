@@ -6,14 +6,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.OpenSsl;
 
-
 /**
  * The bundled BoringSSL, which TLS between nodes needs. There is no fallback to the JDK's TLS,
  * whose session resumption {@link TlsSessionLimiter} does not limit.
  */
 final class NativeTlsLibrary {
-  private static final Pattern SYSTEM_LIBRARY =
-      Pattern.compile("(lib[\\w+.-]+\\.so\\.\\d+): ");
+  private static final Pattern SYSTEM_LIBRARY = Pattern.compile("(lib[\\w+.-]+\\.so\\.\\d+): ");
 
   private NativeTlsLibrary() {}
 
@@ -47,8 +45,8 @@ final class NativeTlsLibrary {
 
   private static Stream<String> messages(Throwable failure) {
     return Stream.concat(
-            Stream.of(String.valueOf(failure.getMessage())),
-            Stream.concat(Stream.of(failure.getSuppressed()), Stream.ofNullable(failure.getCause()))
-                .flatMap(NativeTlsLibrary::messages));
+        Stream.of(String.valueOf(failure.getMessage())),
+        Stream.concat(Stream.of(failure.getSuppressed()), Stream.ofNullable(failure.getCause()))
+            .flatMap(NativeTlsLibrary::messages));
   }
 }

@@ -106,10 +106,10 @@ public final class PeerCertificates implements AutoCloseable {
    */
   public static void check(TlsFiles files, @Nullable String host) throws TlsFileException {
     if (host != null) {
- NativeTlsLibrary.require();
-}
-TlsContents contents = TlsContents.read(files);
- TlsMaterial.of(contents, TimeSource.SYSTEM.instant());
+      NativeTlsLibrary.require();
+    }
+    TlsContents contents = TlsContents.read(files);
+    TlsMaterial.of(contents, TimeSource.SYSTEM.instant());
     String complaint = host == null ? null : CertificateHost.complaint(contents, host);
     if (complaint != null) {
       throw new TlsFileException(complaint);

@@ -1,8 +1,8 @@
 package io.seatkeeper.server.gateway;
 
-import io.vertx.core.net.SocketAddress;
-import io.vertx.core.http.RequestOptions;
 import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.RequestOptions;
+import io.vertx.core.net.SocketAddress;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
@@ -68,7 +68,6 @@ final class DataNode {
   boolean isDown() {
     return unansweredChecks.get() == DOWN_CHECKS;
   }
-
 
   /** Whether it said lately that it takes requests. */
   boolean isReady() {

@@ -115,7 +115,12 @@ final class DataNodeMonitor {
     checking = false;
     node.responded(response.succeeded());
     if (response.failed()) {
-      notReady("no response", " from " + address + ": " + response.cause().getMessage());
+      if (node.isReady() && !node.isDown()) {
+        // One late response is often just load, which slows all nodes at once.
+        node.suspect();
+      } else {
+        notReady("no response", " from " + address + ": " + response.cause().getMessage());
+      }
       if (address.equals(addresses.get(chosen))) {
         choose((chosen + 1) % addresses.size());
       }

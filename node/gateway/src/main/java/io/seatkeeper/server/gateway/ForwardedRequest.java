@@ -15,7 +15,6 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
-
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -213,7 +212,6 @@ final class ForwardedRequest {
         || IDEMPOTENT.contains(request.method())
         || request.headers().contains(IDEMPOTENCY_KEY);
   }
-
 
   private void send(DataNode to, HttpClientRequest asked) {
     current = asked;

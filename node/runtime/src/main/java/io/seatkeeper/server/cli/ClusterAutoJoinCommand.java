@@ -144,7 +144,6 @@ final class ClusterAutoJoinCommand extends AdminCommand.Order {
     System.out.println("Founded cluster " + setup.init(shards).cluster() + ".");
   }
 
-
   private static void pause() {
     try {
       TimeSource.SYSTEM.sleep(Duration.ofMillis(PAUSE_MILLIS));
