@@ -41,11 +41,15 @@ step_run() {
 step_missing_library() {
   printf 'FROM seatkeeper:current\nUSER 0\nRUN rm /usr/lib/*/libgcc_s.so.1\n' | docker build --quiet --network none --tag seatkeeper:no-libgcc -
   certificate n1 IP:127.0.0.1
-  echo '{data: /tmp/data, node: {name: n1}, cluster: {address: "127.0.0.1:7101", seeds: ["127.0.0.1:7101"],
+  echo '{data: /var/lib/seatkeeper/data, node: {name: n1}, cluster: {address: "127.0.0.1:7101", seeds: ["127.0.0.1:7101"],
     tls: {certificate: /lab/n1.pem, key: /lab/n1.key, authorities: /lab/ca.pem}}}' >tls.yaml
-  for command in serve 'admin init'; do
+  local options=(--rm --network none -v "$LAB:/lab:ro" -v tls-node:/var/lib/seatkeeper)
+  chown 10001 n1.key
+  docker run "${options[@]}" seatkeeper:current admin init --config /lab/tls.yaml
+  for command in serve 'serve --check' 'admin members'; do
     # shellcheck disable=SC2086 # one or two words
-    ! on hub timeout 20 docker run --rm --network none -v "$LAB:/lab:ro" seatkeeper:no-libgcc $command --config /lab/tls.yaml &>output
+    on hub timeout 20 docker run "${options[@]}" seatkeeper:no-libgcc $command --config /lab/tls.yaml &>output && code=0 || code=$?
+    expect test "$code" = 2 -o "$code" = 3
     expect grep 'needs the system library libgcc_s.so.1' output
     expect test "$(wc -l <output)" -le 5
   done

@@ -55,6 +55,7 @@ class ChartTest {
             "CronJob",
             "Deployment",
             "HorizontalPodAutoscaler",
+            "Job",
             "NetworkPolicy",
             "PersistentVolumeClaim",
             "PodDisruptionBudget",

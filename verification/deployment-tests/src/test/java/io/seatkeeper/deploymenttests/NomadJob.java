@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * A job for Nomad, as a parser of its language reads it. There is no Nomad to ask what a job means:
- * the keys that its documentation has for each block are listed here, as far as these jobs use
+ * A job for Nomad, as a parser of its language reads it. Only {@code .ci/orchestrators} asks Nomad,
+ * so the keys that its documentation has for each block are listed here, as far as these jobs use
  * blocks.
  */
 record NomadJob(JsonNode tree) {
@@ -22,7 +22,10 @@ record NomadJob(JsonNode tree) {
           Map.entry("", Set.of("variable", "job")),
           Map.entry("variable", Set.of("type", "default", "description")),
           Map.entry(
-              "job", Set.of("datacenters", "type", "priority", "group", "namespace", "region")),
+              "job",
+              Set.of(
+                  "datacenters", "type", "priority", "group", "namespace", "region", "periodic")),
+          Map.entry("periodic", Set.of("crons", "prohibit_overlap", "time_zone")),
           Map.entry(
               "group",
               Set.of(
@@ -39,7 +42,8 @@ record NomadJob(JsonNode tree) {
                   "service",
                   "task",
                   "scaling",
-                  "spread")),
+                  "spread",
+                  "dynamic")),
           Map.entry("constraint", Set.of("attribute", "operator", "value")),
           Map.entry("spread", Set.of("attribute", "weight", "target")),
           Map.entry("scaling", Set.of("enabled", "min", "max", "policy")),
@@ -103,7 +107,8 @@ record NomadJob(JsonNode tree) {
                   "env",
                   "volume_mount",
                   "template",
-                  "resources")),
+                  "resources",
+                  "dynamic")),
           Map.entry("lifecycle", Set.of("hook", "sidecar")),
           Map.entry("volume_mount", Set.of("volume", "destination", "read_only")),
           Map.entry(

@@ -29,11 +29,13 @@ class NomadJobTest {
   private static final Path JOBS = Repository.path("deploy/nomad");
   private static final String NODES = "seatkeeper.nomad.hcl";
   private static final String GATEWAYS = "seatkeeper-gateway.nomad.hcl";
+  private static final String BACKUP = "seatkeeper-backup.nomad.hcl";
+  private static final String RESTORE = "seatkeeper-restore.nomad.hcl";
 
   @TempDir private Path folder;
 
   @ParameterizedTest
-  @ValueSource(strings = {NODES, GATEWAYS})
+  @ValueSource(strings = {NODES, GATEWAYS, BACKUP, RESTORE})
   void shouldHaveNoKeyThatNomadDoesNotKnow(String file) throws Exception {
     assertThat(NomadJob.parse(text(file)).unknownKeys()).isEmpty();
   }
@@ -45,7 +47,7 @@ class NomadJobTest {
           """
           auto_revert       = true | auto_reverts      = true | /job/seatkeeper/group/node/update/auto_reverts
           kill_timeout =           | kill_after =             | /job/seatkeeper/group/node/task/node/kill_after
-          check_restart {          | restart_check {          | /job/seatkeeper/group/node/service/check/restart_check
+          on_update =              | on_upgrade =             | /job/seatkeeper/group/node/service/check/on_upgrade
           shutdown_delay =         | drain_delay =            | /job/seatkeeper/group/node/drain_delay
           """)
   void shouldFindAKeyThatNomadDoesNotKnow(String good, String bad, String place) throws Exception {
@@ -127,7 +129,7 @@ class NomadJobTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {NODES, GATEWAYS})
+  @ValueSource(strings = {NODES, GATEWAYS, BACKUP, RESTORE})
   void shouldRunWithoutRightsOnAReadOnlyRoot(String file) throws Exception {
     for (JsonNode task : NomadJob.parse(text(file)).group().path("task")) {
       assertThat(task.path("user").asText()).isEqualTo("10001:10001");
@@ -150,6 +152,18 @@ class NomadJobTest {
     assertThat(configuration.node().dataDirectory())
         .startsWithRaw(
             Path.of(group.path("task").path(task).at("/volume_mount/destination").asText()));
+  }
+
+  @Test
+  void shouldNotRestartANodeBecauseACheckTimesOut() throws Exception {
+    assertThat(NomadJob.parse(text(NODES)).group().findValues("check_restart")).isEmpty();
+  }
+
+  @Test
+  void shouldBootstrapOnlyWhenAllSeedsAreEmpty() throws Exception {
+    JsonNode variables = NomadJob.parse(text(NODES)).group().at("/task/enter/env");
+
+    assertThat(variables.path("SEATKEEPER_REQUIRE_EMPTY_SEEDS").asText()).isEqualTo("true");
   }
 
   @Test
@@ -191,6 +205,7 @@ class NomadJobTest {
             .replace("{{ env \"NOMAD_PORT_http\" }}", "8080")
             .replace("{{ env \"NOMAD_PORT_gateway\" }}", "7201")
             .replace("${var.mode}", mode)
+            .replaceAll("\\$\\{var.backup_volume == \"\" \\? \"\" : \"(.*)\"}", "$1")
             .replace("${jsonencode(var.trusted_proxies)}", "[\"10.0.0.100\"]")
             .replace("${jsonencode(var.seeds)}", "[\"10.0.0.1:7101\",\"10.0.0.3:7101\"]")
             .replace("${jsonencode(var.nodes)}", "[\"10.0.0.1:7201\"]");
