@@ -7,14 +7,13 @@ import io.seatkeeper.server.http.HttpsSettings;
 import io.seatkeeper.server.listener.ConnectionLimits;
 import io.seatkeeper.server.listener.HttpsPort;
 import io.seatkeeper.server.listener.Listeners;
+import io.seatkeeper.server.listener.MutualTls;
 import io.seatkeeper.server.listener.TlsPort;
 import io.seatkeeper.server.metrics.MetricRegistry;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.PoolOptions;
-import io.vertx.core.net.KeyCertOptions;
-import io.vertx.core.net.TrustOptions;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -138,11 +137,7 @@ public final class GatewayServer implements AutoCloseable {
             .setMaxHeaderSize(Listeners.MAX_HEADER_BYTES)
             .setTcpNoDelay(true);
     if (certificates != null) {
-      options
-          .setSsl(true)
-          .setVerifyHost(true)
-          .setKeyCertOptions(KeyCertOptions.wrap(certificates.keyManager()))
-          .setTrustOptions(TrustOptions.wrap(certificates.trustManager()));
+      MutualTls.configure(options.setVerifyHost(true), certificates);
     }
     return vertx.createHttpClient(
         options,

@@ -1,11 +1,10 @@
 package io.seatkeeper.server.http;
 
 import io.seatkeeper.replication.tls.PeerCertificates;
+import io.seatkeeper.server.listener.MutualTls;
 import io.seatkeeper.server.listener.TlsPort;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.core.http.HttpServerOptions;
-import io.vertx.core.net.KeyCertOptions;
-import io.vertx.core.net.TrustOptions;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,12 +18,9 @@ record GatewayPort(String host, int port, @Nullable PeerCertificates certificate
     implements TlsPort {
   @Override
   public HttpServerOptions secured(HttpServerOptions options) {
-    return certificates == null
-        ? options
-        : options
-            .setSsl(true)
-            .setClientAuth(ClientAuth.REQUIRED)
-            .setKeyCertOptions(KeyCertOptions.wrap(certificates.keyManager()))
-            .setTrustOptions(TrustOptions.wrap(certificates.trustManager()));
+    if (certificates != null) {
+      MutualTls.configure(options.setClientAuth(ClientAuth.REQUIRED), certificates);
+    }
+    return options;
   }
 }

@@ -1,15 +1,25 @@
 package io.seatkeeper.testbed.cli;
 
+import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.replication.NodeConfig;
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.peer.FreePort;
+import io.seatkeeper.replication.tls.TlsFiles;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.charts.BenchmarkVenue;
 import io.seatkeeper.server.cli.CommandException;
 import io.seatkeeper.server.cli.ExitCode;
+import io.seatkeeper.server.exchange.AllowedOrigins;
+import io.seatkeeper.server.exchange.HttpBounds;
+import io.seatkeeper.server.exchange.RateLimits;
+import io.seatkeeper.server.exchange.TrustedProxies;
+import io.seatkeeper.server.gateway.GatewayConfig;
+import io.seatkeeper.server.gateway.GatewayServer;
+import io.seatkeeper.server.http.RetryMemory;
 import io.seatkeeper.server.http.SeatkeeperServer;
 import io.seatkeeper.server.http.ServerConfig;
+import io.seatkeeper.server.telemetry.Telemetry;
 import io.seatkeeper.testbed.cluster.TemporaryFolder;
 import io.seatkeeper.testbed.load.EventSetup;
 import io.seatkeeper.testbed.load.LoadReport;
@@ -25,9 +35,9 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 
 /**
- * The training run for the JDK's AOT cache. Sells a small venue on an in-process node, so that the
- * JDK can cache the code that a node and its simulated buyers use. The {@code seatkeeper} script
- * runs it after a build.
+ * The training run for the JDK's AOT cache. Sells a small venue in this process, so that the JDK
+ * can cache the classes that nodes, gateways and simulated buyers use. The {@code seatkeeper}
+ * script and the image's build run it.
  */
 @Command(
     name = "prepare",
@@ -36,6 +46,7 @@ import picocli.CommandLine.Command;
     description = "Sells a small venue in this process, as a training run for the JDK's AOT cache.")
 public final class AotTrainingCommand implements Callable<Integer> {
   private static final String NAME = "training";
+  private static final String HOST = ServerConfig.HOST;
   private static final int FANS = 50;
   private static final int MAX_SECONDS = 60;
   private static final int CONNECTIONS = 16;
@@ -54,25 +65,27 @@ public final class AotTrainingCommand implements Callable<Integer> {
 
   private static boolean sellAlone(Path data)
       throws IOException, OnSaleException, InterruptedException {
-    try (SeatkeeperServer server = start(NodeConfig.in(data))) {
-      return sell(List.of(server));
+    try (SeatkeeperServer server = start(NodeConfig.in(data), 0)) {
+      return sell(server, List.of(server.port()));
     }
   }
 
-  /** What nodes do for each other is used too: forwarding, catching up, handing over. */
+  /** A cluster as in production: with TLS, and with a gateway in front of the first node. */
   private static boolean sellTogether(Path folder)
       throws IOException, OnSaleException, InterruptedException {
+    TlsFiles tls = SelfSignedCertificate.write(folder, HOST);
     List<String> addresses = new ArrayList<>();
     for (int node = 0; node < NODES; node++) {
-      addresses.add("127.0.0.1:" + FreePort.any());
+      addresses.add(HOST + ":" + FreePort.any());
     }
+    int gatewayPort = FreePort.any();
     List<SeatkeeperServer> servers = new ArrayList<>();
     try {
       for (int node = 0; node < NODES; node++) {
         String name = "n" + (node + 1);
         NodeConfig config =
             NodeConfig.in(folder.resolve(name))
-                .inCluster(ClusterConfig.of(name, addresses.get(node), addresses));
+                .inCluster(ClusterConfig.of(name, addresses.get(node), addresses).withTls(tls));
         try (ClusterSetup setup = new ClusterSetup(config)) {
           if (node == 0) {
             setup.init(SHARDS);
@@ -80,26 +93,55 @@ public final class AotTrainingCommand implements Callable<Integer> {
             setup.join();
           }
         }
-        servers.add(start(config));
+        servers.add(start(config, node == 0 ? gatewayPort : 0));
       }
-      return sell(servers);
+      try (GatewayServer gateway = startGateway(gatewayPort, tls)) {
+        List<Integer> ports = new ArrayList<>();
+        servers.forEach(server -> ports.add(server.port()));
+        ports.add(gateway.port());
+        return sell(servers.getFirst(), ports);
+      }
     } finally {
       servers.forEach(SeatkeeperServer::close);
     }
   }
 
-  private static SeatkeeperServer start(NodeConfig node) throws IOException {
+  private static SeatkeeperServer start(NodeConfig node, int gatewayPort) throws IOException {
     return SeatkeeperServer.start(
-        ServerConfig.in(node.dataDirectory(), (stop, _) -> System.err.println(stop.line()))
-            .withNode(node)
-            .onPort(0));
+        new ServerConfig(
+            node,
+            HOST,
+            0,
+            ServerConfig.WORKSPACE,
+            Mode.TEST,
+            HttpBounds.DEFAULT,
+            RateLimits.DEFAULT,
+            AllowedOrigins.ALL,
+            RetryMemory.DEFAULT,
+            Telemetry.DEFAULT,
+            (stop, _) -> System.err.println(stop.line()),
+            gatewayPort));
   }
 
-  private static boolean sell(List<SeatkeeperServer> servers)
+  private static GatewayServer startGateway(int nodePort, TlsFiles tls) throws IOException {
+    return GatewayServer.start(
+        new GatewayConfig(
+            HOST,
+            0,
+            List.of(HOST + ":" + nodePort),
+            tls,
+            GatewayConfig.ANSWER_MILLIS,
+            FANS,
+            HttpBounds.DEFAULT,
+            RateLimits.DEFAULT.admission(),
+            TrustedProxies.NONE,
+            AllowedOrigins.ALL));
+  }
+
+  private static boolean sell(SeatkeeperServer first, List<Integer> ports)
       throws OnSaleException, InterruptedException {
-    List<URI> urls =
-        servers.stream().map(server -> URI.create("http://localhost:" + server.port())).toList();
-    WorkspaceKeys keys = servers.getFirst().freshKeys();
+    List<URI> urls = ports.stream().map(port -> URI.create("http://localhost:" + port)).toList();
+    WorkspaceKeys keys = first.freshKeys();
     if (keys == null) {
       throw new IllegalStateException("a new data directory has new keys");
     }
