@@ -1,20 +1,15 @@
 package io.seatkeeper.server.certificate;
 
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.certificate.CertificateRequestException.Cause;
 import io.seatkeeper.server.certificate.StoredCertificate.Issued;
 import io.seatkeeper.server.certificate.StoredCertificate.Proof;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.StringWriter;
-import java.net.http.HttpClient;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
-import java.security.KeyStore;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
 import java.security.spec.PKCS8EncodedKeySpec;
@@ -23,23 +18,26 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.Objects;
 import java.util.Optional;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
+import org.jspecify.annotations.Nullable;
 import org.shredzone.acme4j.AccountBuilder;
 import org.shredzone.acme4j.Authorization;
 import org.shredzone.acme4j.Certificate;
 import org.shredzone.acme4j.Order;
+import org.shredzone.acme4j.OrderBuilder;
 import org.shredzone.acme4j.Problem;
 import org.shredzone.acme4j.Session;
 import org.shredzone.acme4j.Status;
 import org.shredzone.acme4j.challenge.Http01Challenge;
-import org.shredzone.acme4j.connector.NetworkSettings;
 import org.shredzone.acme4j.exception.AcmeException;
 import org.shredzone.acme4j.exception.AcmeServerException;
-import org.shredzone.acme4j.provider.GenericAcmeProvider;
 
-/** One ACME order, from the account to the certificate. */
-record AcmeOrder(AcmeSettings settings, String accountKey, String name) {
+/**
+ * One ACME order, from the account to the certificate.
+ *
+ * @param replaces the certificate that it renews, which exempts it from rate limits; may be null
+ */
+record AcmeOrder(
+    AcmeSettings settings, String accountKey, String name, @Nullable X509Certificate replaces) {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
   /** Has all nodes answer a proof from now on. */
@@ -76,31 +74,39 @@ record AcmeOrder(AcmeSettings settings, String accountKey, String name) {
         keys.generatePrivate(new PKCS8EncodedKeySpec(Base64.getDecoder().decode(parts[0]))));
   }
 
-  Issued place(Prover prover) throws CertificateRequestException, InterruptedException {
-    try (HttpClient client = client()) {
-      Order order =
-          new AccountBuilder()
-              .agreeToTermsOfService()
-              .useKeyPair(account())
-              .create(session(client))
-              .newOrder()
-              .domain(name)
-              .create();
-      for (Authorization authorization : order.getAuthorizations()) {
-        if (authorization.getStatus() != Status.VALID) {
-          prove(authorization, prover);
-        }
+  Issued place(Prover prover, TimeSource time)
+      throws CertificateRequestException, InterruptedException {
+    try (AcmeConnection connection = new AcmeConnection(settings, time)) {
+      try {
+        return place(connection.session(), prover);
+      } catch (AcmeException e) {
+        throw fault(e).after(connection.retryAfter());
       }
-      return finish(order);
-    } catch (AcmeServerException e) {
-      throw new CertificateRequestException(Cause.AUTHORITY, e.getProblem().toString());
-    } catch (AcmeException | IOException | GeneralSecurityException e) {
-      if (Thread.interrupted()) {
-        throw new InterruptedException();
-      }
-      throw new CertificateRequestException(
-          Cause.AUTHORITY, String.valueOf(Objects.requireNonNullElse(e.getCause(), e)));
+    } catch (IOException | GeneralSecurityException e) {
+      throw fault(e);
     }
+  }
+
+  private Issued place(Session session, Prover prover)
+      throws AcmeException,
+          CertificateRequestException,
+          GeneralSecurityException,
+          IOException,
+          InterruptedException {
+    OrderBuilder builder =
+        new AccountBuilder()
+            .agreeToTermsOfService()
+            .useKeyPair(account())
+            .create(session)
+            .newOrder()
+            .domain(name);
+    Order order = (replaces == null ? builder : builder.replaces(replaces)).create();
+    for (Authorization authorization : order.getAuthorizations()) {
+      if (authorization.getStatus() != Status.VALID) {
+        prove(authorization, prover);
+      }
+    }
+    return finish(order);
   }
 
   private static void prove(Authorization authorization, Prover prover)
@@ -146,41 +152,20 @@ record AcmeOrder(AcmeSettings settings, String accountKey, String name) {
         own.getNotAfter().toInstant().toEpochMilli());
   }
 
+  private static CertificateRequestException fault(Exception e) throws InterruptedException {
+    if (Thread.interrupted()) {
+      throw new InterruptedException();
+    }
+    Object detail =
+        e instanceof AcmeServerException said
+            ? said.getProblem()
+            : Objects.requireNonNullElse(e.getCause(), e);
+    return new CertificateRequestException(Cause.AUTHORITY, detail.toString());
+  }
+
   private static CertificateRequestException fault(Optional<Problem> said) {
     return said.map(CertificateRequestException::of)
         .orElseGet(() -> new CertificateRequestException(Cause.AUTHORITY, "It gave no reason."));
-  }
-
-  private Session session(HttpClient client) {
-    return new Session(
-        settings.directory(),
-        new GenericAcmeProvider() {
-          @Override
-          public HttpClient createHttpClient(NetworkSettings unused) {
-            return client;
-          }
-        });
-  }
-
-  private HttpClient client() throws IOException, GeneralSecurityException {
-    HttpClient.Builder client = HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(30));
-    Path file = settings.authorities();
-    if (file == null) {
-      return client.build();
-    }
-    KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
-    trusted.load(null, null);
-    try (InputStream pem = Files.newInputStream(file)) {
-      for (var each : CertificateFactory.getInstance("X.509").generateCertificates(pem)) {
-        trusted.setCertificateEntry("authority-" + trusted.size(), each);
-      }
-    }
-    TrustManagerFactory trust =
-        TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-    trust.init(trusted);
-    SSLContext tls = SSLContext.getInstance("TLS");
-    tls.init(null, trust.getTrustManagers(), null);
-    return client.sslContext(tls).build();
   }
 
   /** Keeps the key out of logs. */

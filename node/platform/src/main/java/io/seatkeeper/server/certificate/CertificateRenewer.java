@@ -5,8 +5,11 @@ import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.certificate.StoredCertificate.Failure;
 import io.seatkeeper.server.certificate.StoredCertificate.Issued;
 import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.retry.RetryPolicy;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,8 +22,16 @@ import org.slf4j.LoggerFactory;
 public final class CertificateRenewer {
   private static final Logger LOG = LoggerFactory.getLogger(CertificateRenewer.class);
 
-  /** Let's Encrypt takes five failed proofs an hour for a name. */
-  private static final long PAUSE_MILLIS = Duration.ofMinutes(15).toMillis();
+  /** Let's Encrypt allows five failures an hour, and suspends a name that keeps failing. */
+  private static final RetryPolicy RETRIES =
+      new RetryPolicy(Duration.ofMinutes(15), Duration.ofDays(1));
+
+  /** For an order that ended because the log did not accept its challenge. */
+  private static final RetryPolicy STORE_RETRIES =
+      new RetryPolicy(Duration.ofSeconds(2), RETRIES.first());
+
+  /** An authority that wants every new certificate replaced must not cause a loop. */
+  private static final long EARLY_RENEWAL_GAP_MILLIS = Duration.ofDays(1).toMillis();
 
   private final TimeSource time;
   private final AcmeSettings settings;
@@ -28,6 +39,15 @@ public final class CertificateRenewer {
 
   /** Why this node's ports are not open; empty when they are, null before it has tried. */
   private volatile @Nullable String portFault;
+
+  private @Nullable RenewalAdvice advice;
+  private long nextEarlyRenewalMillis;
+
+  /** The result of an order, until the log has accepted it. */
+  private @Nullable StoredCertificate unsaved;
+
+  private int storeFailures;
+  private long storeRetryMillis;
 
   /**
    * What is asked for.
@@ -83,48 +103,79 @@ public final class CertificateRenewer {
     Wish wish = store.wish();
     String port = portFault;
     if (port != null && !port.isEmpty()) {
-      return new Failure(wish.word(), CertificateRequestException.Cause.PORT.word(), port, 0);
+      return new Failure(wish.word(), CertificateRequestException.Cause.PORT.word(), port, 0, 0, 0);
     }
     Failure last = store.kept().failure();
     return last != null && last.wish().equals(wish.word()) ? last : null;
   }
 
-  /** Asks the authority, if that is due. */
+  /** Contacts the authority, if that is due. Confined to one thread. */
   public void look() throws InterruptedException {
     Wish wish = store.wish();
     if (wish.name().isEmpty() || !store.leads() || !"".equals(portFault)) {
+      unsaved = null;
       return;
     }
-    long now = time.millis();
-    StoredCertificate kept = store.kept();
-    Issued issued = kept.issued();
-    Failure failure = failure();
-    boolean due = issued == null || !issued.name().equals(wish.name()) || issued.isDue(now);
-    if (due && (failure == null || now - failure.wallMillis() > PAUSE_MILLIS)) {
-      order(wish, kept);
+    if (unsaved == null && mayOrder() && isDue(wish)) {
+      unsaved = order(wish, store.kept());
+    }
+    if (unsaved != null) {
+      store.keep(unsaved);
+      unsaved = null;
+      storeFailures = 0;
     }
   }
 
-  private void order(Wish wish, StoredCertificate before) throws InterruptedException {
+  private boolean mayOrder() {
+    Failure failure = failure();
+    return time.millis() >= Math.max(storeRetryMillis, failure == null ? 0 : failure.retryMillis());
+  }
+
+  private boolean isDue(Wish wish) {
+    Issued issued = store.kept().issued();
+    if (issued == null || !issued.name().equals(wish.name())) {
+      advice = null;
+      return true;
+    }
+    if (advice == null || !advice.isAbout(issued)) {
+      advice = new RenewalAdvice(settings, issued, time);
+    }
+    return (advice.saysRenew() && time.millis() >= nextEarlyRenewalMillis)
+        || issued.isDue(time.millis());
+  }
+
+  private StoredCertificate order(Wish wish, StoredCertificate before) throws InterruptedException {
     String account =
         before.accountKey().isEmpty() ? AcmeOrder.newAccountKey() : before.accountKey();
+    Failure last = failure();
+    // The authority rejects a second order that replaces the same certificate.
+    X509Certificate replaces = advice == null || before.failure() != null ? null : advice.known();
     try {
-      Issued issued = place(new AcmeOrder(settings, account, wish.name()), before);
-      store.keep(new StoredCertificate(account, issued, null, null));
+      Issued issued = place(new AcmeOrder(settings, account, wish.name(), replaces), before);
       LOG.info(
           "Obtained a certificate for {}, valid until {}",
           wish.name(),
           Instant.ofEpochMilli(issued.untilMillis()));
+      nextEarlyRenewalMillis = advice == null ? 0 : time.millis() + EARLY_RENEWAL_GAP_MILLIS;
+      return new StoredCertificate(account, issued, null, null);
     } catch (CertificateRequestException fault) {
+      int attempts = last == null ? 1 : last.attempts() + 1;
+      Instant retry = time.instant().plus(RETRIES.delay(attempts, fault.retryAfter()));
       LOG.warn(
-          "Could not obtain a certificate for {}. {} Will retry in 15 minutes",
+          "Could not obtain a certificate for {}. {} Will retry at {}",
           wish.name(),
-          fault.advice());
+          fault.advice(),
+          retry.truncatedTo(ChronoUnit.SECONDS));
       Failure failure =
           new Failure(
-              wish.word(), fault.kind().word(), String.valueOf(fault.getMessage()), time.millis());
+              wish.word(),
+              fault.kind().word(),
+              String.valueOf(fault.getMessage()),
+              time.millis(),
+              attempts,
+              retry.toEpochMilli());
       // Another leader may have got one meanwhile.
-      store.keep(new StoredCertificate(account, store.kept().issued(), null, failure));
+      return new StoredCertificate(account, store.kept().issued(), null, failure);
     }
   }
 
@@ -136,8 +187,10 @@ public final class CertificateRenewer {
           proof ->
               store.keep(
                   new StoredCertificate(
-                      order.accountKey(), store.kept().issued(), proof, before.failure())));
+                      order.accountKey(), store.kept().issued(), proof, before.failure())),
+          time);
     } catch (ProblemException | ShardException e) {
+      storeRetryMillis = time.millis() + STORE_RETRIES.delay(++storeFailures).toMillis();
       throw e;
     } catch (RuntimeException e) {
       throw new CertificateRequestException(

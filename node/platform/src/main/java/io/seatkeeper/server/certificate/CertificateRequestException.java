@@ -1,11 +1,13 @@
 package io.seatkeeper.server.certificate;
 
+import java.time.Duration;
 import java.util.Locale;
 import org.shredzone.acme4j.Problem;
 
 /** A failure to obtain a certificate, with its cause. */
 public final class CertificateRequestException extends Exception {
   private final Cause kind;
+  private final Duration retryAfter;
 
   /** What somebody has to look at. */
   public enum Cause {
@@ -39,8 +41,22 @@ public final class CertificateRequestException extends Exception {
   }
 
   CertificateRequestException(Cause kind, String detail) {
+    this(kind, detail, Duration.ZERO);
+  }
+
+  private CertificateRequestException(Cause kind, String detail, Duration retryAfter) {
     super(detail);
     this.kind = kind;
+    this.retryAfter = retryAfter;
+  }
+
+  /** The same, where the authority asked not to be contacted for so long. */
+  CertificateRequestException after(Duration delay) {
+    return new CertificateRequestException(kind, String.valueOf(getMessage()), delay);
+  }
+
+  Duration retryAfter() {
+    return retryAfter;
   }
 
   /** What an authority means by one of the errors of RFC 8555, section 6.7. */

@@ -1,6 +1,12 @@
 package io.seatkeeper.server.certificate;
 
 import io.avaje.jsonb.Json;
+import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,9 +30,20 @@ public record StoredCertificate(
    */
   @Json
   public record Issued(String name, String chain, String key, long fromMillis, long untilMillis) {
-    /** A third of its life is left to find out what is wrong. */
+    private static final long SHORT_LIFE_MILLIS = Duration.ofDays(10).toMillis();
+
+    /** A third of its life is left to find out what is wrong, or half of a short one. */
     boolean isDue(long wallMillis) {
-      return wallMillis > untilMillis - (untilMillis - fromMillis) / 3;
+      long lifeMillis = untilMillis - fromMillis;
+      return wallMillis > untilMillis - lifeMillis / (lifeMillis < SHORT_LIFE_MILLIS ? 2 : 3);
+    }
+
+    /** The first certificate of the chain. */
+    X509Certificate leaf() throws CertificateException {
+      return (X509Certificate)
+          CertificateFactory.getInstance("X.509")
+              .generateCertificate(
+                  new ByteArrayInputStream(chain.getBytes(StandardCharsets.US_ASCII)));
     }
 
     /** Keeps the key out of logs. */
@@ -46,9 +63,12 @@ public record StoredCertificate(
    * @param wish names what was asked for: when that changes, the next try does not wait
    * @param cause a {@link CertificateRequestException.Cause} as the API has it
    * @param detail what the authority or the system said, in English
+   * @param attempts consecutive failures; 0 if an earlier release stored it
+   * @param retryMillis when the next attempt is due; 0 likewise
    */
   @Json
-  public record Failure(String wish, String cause, String detail, long wallMillis) {}
+  public record Failure(
+      String wish, String cause, String detail, long wallMillis, int attempts, long retryMillis) {}
 
   /** Keeps the keys out of logs. */
   @Override

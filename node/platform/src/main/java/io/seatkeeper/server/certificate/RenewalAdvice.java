@@ -1,0 +1,90 @@
+package io.seatkeeper.server.certificate;
+
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.certificate.AcmeConnection.Window;
+import io.seatkeeper.server.certificate.StoredCertificate.Issued;
+import io.seatkeeper.server.retry.RetryPolicy;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
+import org.shredzone.acme4j.exception.AcmeException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Polls the authority for when one certificate should be renewed (ARI, RFC 9773). That is how it
+ * announces a revocation. Nothing is stored: a new leader asks again. Confined to one thread.
+ */
+final class RenewalAdvice {
+  private static final Logger LOG = LoggerFactory.getLogger(RenewalAdvice.class);
+
+  private static final Duration USUAL_INTERVAL = Duration.ofHours(6);
+  private static final Duration SHORTEST_INTERVAL = Duration.ofMinutes(1);
+  private static final RetryPolicy RETRIES = new RetryPolicy(Duration.ofMinutes(2), USUAL_INTERVAL);
+
+  private final AcmeSettings settings;
+  private final TimeSource time;
+  private final Issued issued;
+  private @Nullable X509Certificate known;
+  private long renewMillis = Long.MAX_VALUE;
+  private long pollMillis;
+  private int failures;
+
+  RenewalAdvice(AcmeSettings settings, Issued issued, TimeSource time) {
+    this.settings = settings;
+    this.issued = issued;
+    this.time = time;
+  }
+
+  boolean isAbout(Issued other) {
+    return issued.equals(other);
+  }
+
+  /** The certificate, if the authority has renewal information on it; otherwise null. */
+  @Nullable X509Certificate known() {
+    return known;
+  }
+
+  /** Whether the authority wants it renewed by now. Polls if that is due. */
+  boolean saysRenew() {
+    if (time.millis() >= pollMillis) {
+      pollMillis = time.millis() + poll().toMillis();
+    }
+    return time.millis() >= renewMillis;
+  }
+
+  /** Returns the delay before the next poll. */
+  private Duration poll() {
+    try (AcmeConnection connection = new AcmeConnection(settings, time)) {
+      try {
+        X509Certificate leaf = issued.leaf();
+        connection.renewalWindow(leaf).ifPresent(window -> follow(leaf, window));
+      } catch (AcmeException | RuntimeException e) {
+        return failed(e, connection.retryAfter());
+      }
+      failures = 0;
+      Duration asked = connection.retryAfter();
+      return asked.isZero()
+          ? USUAL_INTERVAL
+          : asked.compareTo(SHORTEST_INTERVAL) < 0 ? SHORTEST_INTERVAL : asked;
+    } catch (IOException | GeneralSecurityException e) {
+      return failed(e, Duration.ZERO);
+    }
+  }
+
+  /** A random time in the window spreads the authority's load. An empty window is invalid. */
+  private void follow(X509Certificate leaf, Window window) {
+    renewMillis =
+        ThreadLocalRandom.current()
+            .nextLong(window.start().toEpochMilli(), window.end().toEpochMilli());
+    known = leaf;
+  }
+
+  private Duration failed(Exception e, Duration retryAfter) {
+    LOG.info("Could not read the renewal information for {}: {}", issued.name(), e.toString());
+    return RETRIES.delay(++failures, retryAfter);
+  }
+}
