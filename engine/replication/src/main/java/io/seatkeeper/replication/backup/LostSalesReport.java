@@ -16,6 +16,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +47,11 @@ public final class LostSalesReport {
     Map<Name, Sale> last = new HashMap<>();
     for (Map.Entry<String, BackedUpLog> log : point.copies().entrySet()) {
       if (!log.getKey().equals(NodeIdentity.PEOPLE)) {
-        look(log.getValue(), point.wallMillis(), before, last);
+        BackedUpLog furthest =
+            Objects.requireNonNull(RestorePoint.furthest(point.cluster(), log.getKey()));
+        soldAt(log.getValue(), point.wallMillis())
+            .forEach((name, sale) -> before.put(name, sale.places));
+        last.putAll(soldAt(furthest, Long.MAX_VALUE));
       }
     }
     List<Sale> later = new ArrayList<>();
@@ -69,30 +74,18 @@ public final class LostSalesReport {
     return has > had ? has - had : null;
   }
 
-  private static void look(
-      BackedUpLog copy,
-      long wallMillis,
-      Map<Name, Map<String, Integer>> before,
-      Map<Name, Sale> last)
+  private static Map<Name, Sale> soldAt(BackedUpLog copy, long wallMillis)
       throws IOException, InterruptedException {
     try (OfflineState offlineState = copy.replay(SeatEngineStateMachine.FACTORY, null)) {
-      boolean[] passed = {false};
       copy.each(
           entry -> {
-            if (!passed[0] && entry.wallMillis() > wallMillis) {
-              passed[0] = true;
-              offlineState
-                  .read(LostSalesReport::sold)
-                  .forEach((name, sale) -> before.put(name, sale.places));
+            boolean wanted = entry.wallMillis() <= wallMillis;
+            if (wanted) {
+              offlineState.apply(entry.place(), entry.bytes());
             }
-            offlineState.apply(entry.place(), entry.bytes());
-            return true;
+            return wanted;
           });
-      Map<Name, Sale> sold = offlineState.read(LostSalesReport::sold);
-      if (!passed[0]) {
-        sold.forEach((name, sale) -> before.put(name, sale.places));
-      }
-      last.putAll(sold);
+      return offlineState.read(LostSalesReport::sold);
     }
   }
 

@@ -65,6 +65,11 @@ public record RestorePoint(
             + ".");
   }
 
+  /** Up to when all sales are backed up. Nothing is known of later ones. */
+  public long endWallMillis() throws IOException, InterruptedException {
+    return newestOf(cluster);
+  }
+
   /** The same cluster at another moment, which must be there. */
   RestorePoint at(long otherWallMillis) throws IOException, InterruptedException {
     Map<String, BackedUpLog> others = copiesTo(cluster, otherWallMillis);
@@ -109,7 +114,7 @@ public record RestorePoint(
       }
       copies.put(group, copy);
     }
-    BackedUpLog people = newestPeople(cluster);
+    BackedUpLog people = furthest(cluster, NodeIdentity.PEOPLE);
     if (people != null) {
       copies.put(NodeIdentity.PEOPLE, people);
     }
@@ -129,12 +134,13 @@ public record RestorePoint(
     return null;
   }
 
-  private static @Nullable BackedUpLog newestPeople(ClusterBackupFolder cluster)
+  /** The backup of a log that reaches furthest: a node's ends where that node stopped. */
+  static @Nullable BackedUpLog furthest(ClusterBackupFolder cluster, String group)
       throws IOException, InterruptedException {
     BackedUpLog newest = null;
     long reached = -1;
     for (Path node : cluster.nodes()) {
-      LogBackupFolder folder = cluster.log(node, NodeIdentity.PEOPLE);
+      LogBackupFolder folder = cluster.log(node, group);
       for (BackedUpLog copy : BackedUpLog.in(folder, cluster.incarnation())) {
         long reach = copy.reach(Long.MAX_VALUE);
         if (reach > reached) {

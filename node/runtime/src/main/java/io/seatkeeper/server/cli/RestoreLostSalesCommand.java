@@ -44,8 +44,13 @@ final class RestoreLostSalesCommand implements Callable<Integer> {
         TimestampArgument.read(
             Objects.requireNonNull(after), ZoneId.systemDefault(), TimeSource.SYSTEM.instant());
     try {
-      RestoreLostSalesCsv.write(
-          RestorePoint.find(Objects.requireNonNull(folder), moment.toEpochMilli()), System.out);
+      RestorePoint point = RestorePoint.find(Objects.requireNonNull(folder), moment.toEpochMilli());
+      RestoreLostSalesCsv.write(point, System.out);
+      System.err.println(
+          "The list is complete up to "
+              + TimestampArgument.show(
+                  Instant.ofEpochMilli(point.endWallMillis()), ZoneId.systemDefault())
+              + ". For later sales, check the payment provider.");
       return ExitCode.WELL;
     } catch (StorageException e) {
       throw new CommandException(ExitCode.BROKEN, String.valueOf(e.getMessage()), e);

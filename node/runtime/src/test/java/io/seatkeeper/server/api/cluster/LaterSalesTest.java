@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.backup.BackupSettings;
 import io.seatkeeper.replication.backup.RestorePoint;
+import io.seatkeeper.replication.storage.DurableFiles;
 import io.seatkeeper.server.api.salesrules.RestoreLostSalesCsv;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestShop;
@@ -14,9 +15,11 @@ import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
 import io.seatkeeper.testsupport.Until;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,7 +34,7 @@ class LaterSalesTest {
     Opened deleted;
     long moment;
     try (TestServer server = TestServer.start(directory.resolve("data"))) {
-      server.server().backUp(new BackupSettings(copies, 50, BackupSettings.KEEP_MILLIS), "n1");
+      backUp(server, copies);
       TestShop gala = TestShop.open(server, "gala");
       TestShop over = TestShop.open(server, "over");
       buy(gala, "Ada", "Stalls-A-1");
@@ -60,6 +63,42 @@ class LaterSalesTest {
                 assertThat(row)
                     .startsWith("over," + deleted.order() + ",Stalls-A-1,67.50,EUR,")
                     .endsWith("Z,Bob,buyer@example.org"));
+  }
+
+  @Test
+  void shouldReadTheBackupThatReachesFurthest() throws Exception {
+    Path copies = Files.createDirectory(directory.resolve("copies"));
+    Opened later;
+    long moment;
+    TestServer first = TestServer.start(directory.resolve("data"));
+    try (TestServer server = first) {
+      backUp(server, copies);
+      TestShop.open(server, "gala");
+      moment = server.shard().read(ShardView::wallMillis);
+      Until.holds("time goes on", () -> server.shard().read(ShardView::wallMillis) > moment);
+    }
+    // A node that stopped here, and whose folder sorts first.
+    Path node = only(only(copies));
+    DurableFiles.copyTree(node, node.resolveSibling("a-stopped-node"));
+    try (TestServer server = first.joinedBy(TestServer.config(directory.resolve("data")))) {
+      backUp(server, copies);
+      later = buy(TestShop.open(server, "later"), "Ada", "Stalls-A-1");
+    }
+
+    ByteArrayOutputStream table = new ByteArrayOutputStream();
+    RestoreLostSalesCsv.write(RestorePoint.find(copies, moment), table);
+
+    assertThat(table.toString(UTF_8)).contains(later.order());
+  }
+
+  private static Path only(Path folder) throws IOException {
+    try (Stream<Path> files = Files.list(folder)) {
+      return files.findFirst().orElseThrow();
+    }
+  }
+
+  private static void backUp(TestServer server, Path copies) {
+    server.server().backUp(new BackupSettings(copies, 50, BackupSettings.KEEP_MILLIS), "n1");
   }
 
   private static Opened buy(TestShop shop, String name, String... seats) {
