@@ -4,6 +4,8 @@ import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.json.ApiDoc;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.Stream;
 import org.bouncycastle.crypto.bls.BLS12_381G1;
 import org.bouncycastle.crypto.bls.BLS12_381G2;
 import org.bouncycastle.crypto.bls.BLS12_381G2Point;
@@ -35,6 +37,10 @@ public record DrandBeacon(
           1_692_803_367,
           3);
 
+  /** Other operators' relays come first: they fail independently. */
+  private static final List<String> OTHER_RELAYS =
+      List.of("drand.cloudflare.com", "api2.drand.sh", "api3.drand.sh");
+
   /** So long after a draw's close its hash has reached everybody, also through a CDN. */
   private static final long LEAD_MILLIS = 10_000;
 
@@ -53,6 +59,15 @@ public record DrandBeacon(
   /** How a room names it. */
   public String name() {
     return url + " " + publicKey + " " + genesisSeconds + " " + periodSeconds;
+  }
+
+  /** The base URLs to try in turn. A configured mirror is the only one that nodes contact. */
+  List<String> relays() {
+    Stream<String> others =
+        url.equals(QUICKNET.url)
+            ? OTHER_RELAYS.stream().map(host -> url.replace("api.drand.sh", host))
+            : Stream.empty();
+    return Stream.concat(Stream.of(url), others).toList();
   }
 
   /** The round that is mixed into the seed of a draw. */

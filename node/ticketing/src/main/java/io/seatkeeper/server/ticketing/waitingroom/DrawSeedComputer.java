@@ -39,7 +39,11 @@ final class DrawSeedComputer implements AutoCloseable {
         byte[] value =
             beacon == null
                 ? new byte[0]
-                : beacons.await(beacon, beacon.roundAfter(draw.closedWallMillis()), () -> wanted);
+                : beacons.await(
+                    beacon,
+                    beacon.relays(),
+                    beacon.roundAfter(draw.closedWallMillis()),
+                    () -> wanted);
         if (value != null) {
           byte[] made =
               DrawSeedChain.milestones(
