@@ -144,6 +144,9 @@ export class Till {
       } else if (this.endsSoon) {
         throw new Refusal(409, { code: 'ORDER_ENDS_SOON' });
       } else if (cards && order.total > 0) {
+        const token = cards.token();
+        // Its failure does not matter if the order has ended.
+        token.catch(() => {});
         const known = (await this.desk.read(pathWithKey(order), 1)) ?? order;
         if (known.state !== 'open') {
           await this.became(known);
@@ -151,7 +154,7 @@ export class Till {
         }
         this.order = known;
         requireTime(known);
-        this.token = await cards.token();
+        this.token = await token;
         await this.settle(known, { card: { number: this.token } });
       } else {
         await this.settle(order, number ? { card: { number } } : {});

@@ -84,14 +84,14 @@ export class CardForm {
     this.elements.create('payment').mount(place);
   }
 
-  /** What stands for the card that was typed; it works once. */
+  /** A single-use token for the card. Call it before awaiting anything: Apple Pay opens only during the buyer's click. */
   async token() {
-    const stripe = await this.load();
     const { elements } = this;
     if (!elements) {
       throw new Refusal(400, { detail: text('cardFormMissing', { host: new URL(this.script).host }) });
     }
     const checked = await elements.submit();
+    const stripe = await this.load();
     const { confirmationToken: made, error } = checked.error
       ? { confirmationToken: undefined, ...checked }
       : await stripe.createConfirmationToken({ elements, params: { return_url: location.href } });

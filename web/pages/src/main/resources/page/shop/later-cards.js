@@ -17,12 +17,14 @@ export function dropBankWords() {
 export function laterCards(make) {
   /** @type {ReturnType<typeof make> | undefined} */
   let made;
-  const form = () => (made ??= make());
+  /** @type {import('./card-form.js').CardForm | undefined} */
+  let loaded;
+  const form = () => (made ??= make().then((it) => (loaded = it)));
   dropBankWords();
   return {
     leastMillis: LEAST_MILLIS,
     show: async (/** @type {import('./card-form.js').Payable} */ order) => (await form()).show(order),
-    token: async () => (await form()).token(),
+    token: async () => (loaded ?? await form()).token(),
     approve: async (/** @type {string} */ secret) => (await form()).approve(secret),
   };
 }

@@ -33,6 +33,15 @@ public final class NotDoneException extends RuntimeException {
             + " shop: its nodes' logs say what to correct.");
   }
 
+  /** The provider does not know the token that stands for the card. */
+  public static NotDoneException unknownToken() {
+    return new NotDoneException(
+        ProblemCode.PROVIDER_REFUSES,
+        "The payment provider does not know this card token, so the card was not charged. If the"
+            + " token came from the order's page, tell the shop: its publishable key and its secret"
+            + " key belong to different accounts.");
+  }
+
   /** The buyer's bank is reclaiming the money in a dispute. */
   public static NotDoneException disputed() {
     return new NotDoneException(

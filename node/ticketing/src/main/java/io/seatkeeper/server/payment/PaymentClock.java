@@ -1,6 +1,7 @@
 package io.seatkeeper.server.payment;
 
 import io.seatkeeper.replication.time.TimeSource;
+import java.time.Instant;
 
 /** The clock that paces queued payments. */
 public final class PaymentClock {
@@ -22,6 +23,11 @@ public final class PaymentClock {
   /** Nanoseconds since an arbitrary origin. */
   public long nanos() {
     return (time.nanos() - startNanos) * speed;
+  }
+
+  /** The wall clock, which is never sped up. */
+  public Instant instant() {
+    return time.instant();
   }
 
   /** Waits for the given time; returns immediately if it is negative. */

@@ -7,6 +7,7 @@ import static io.seatkeeper.testbed.stripe.FakeStripeResponse.refused;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,7 @@ final class FakeStripeAccount {
   private final boolean live;
   private final Map<String, FakePaymentIntent> payments = new LinkedHashMap<>();
   private final Map<String, FakeStripeCard> tokens = new HashMap<>();
+  private final Set<String> usedTokens = new HashSet<>();
   private final FakeStripeEvents events;
   private int made;
   private long least = 1;
@@ -117,8 +119,12 @@ final class FakeStripeAccount {
     if (!intent.isOneOf("requires_payment_method")) {
       return late(intent);
     }
-    FakeStripeCard card = tokens.remove(form.getOrDefault("confirmation_token", ""));
+    String token = form.getOrDefault("confirmation_token", "");
+    FakeStripeCard card = tokens.get(token);
     if (card == null) {
+      return invalid("resource_missing");
+    }
+    if (!usedTokens.add(token)) {
       return invalid("confirmation_token_already_used");
     }
     intent.card = card;
@@ -268,7 +274,8 @@ final class FakeStripeAccount {
       return late(intent);
     }
     if (intent.disputed) {
-      return invalid("charge_disputed");
+      // Stripe documents both codes, so a client has to know both.
+      return invalid(form.containsKey("amount") ? "refund_disputed_payment" : "charge_disputed");
     }
     long left = intent.amount - intent.returned();
     long amount = form.containsKey("amount") ? Long.parseLong(form.get("amount")) : left;

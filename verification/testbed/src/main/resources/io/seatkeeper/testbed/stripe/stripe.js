@@ -17,6 +17,15 @@
     question?.();
   });
 
+  // Like Apple Pay, submit() works only in the task that handles the buyer's click or key.
+  let inGesture = false;
+  for (const type of ['click', 'keypress']) {
+    addEventListener(type, () => {
+      inGesture = true;
+      setTimeout(() => (inGesture = false));
+    }, true);
+  }
+
   globalThis.Stripe = () => ({
     elements(options) {
       if (options.mode !== 'payment' || options.captureMethod !== 'manual' || !Number.isInteger(options.amount)) {
@@ -27,7 +36,7 @@
       const ask = (question) => told(card, () => card.contentWindow.postMessage(question, home));
       return {
         create: () => ({ mount: (place) => place.append(card) }),
-        submit: () => ask('check'),
+        submit: () => (inGesture ? ask('check') : Promise.reject(new Error('Call submit() before anything asynchronous.'))),
         token: () => ask('token'),
       };
     },

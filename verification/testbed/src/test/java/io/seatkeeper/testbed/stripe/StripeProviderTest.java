@@ -288,4 +288,49 @@ class StripeProviderTest {
     assertThat(provider.find(charge("charge-17"))).isEqualTo(new Unknown());
     assertThat(fakeStripeServer.calls()).isEmpty();
   }
+
+  private void payWithForeignToken(String order) {
+    Charge charge =
+        new Charge(new OrderName("gala", order), Mode.LIVE, "id-" + order, "EUR", 4500, "", 60_000);
+    assertThatThrownBy(() -> provider.authorise(charge, new Card("ctoken_foreign")))
+        .isInstanceOf(NotDoneException.class)
+        .hasMessageContaining("different accounts");
+  }
+
+  @Test
+  void shouldCountKeysOfTwoAccountsFromTheThirdOrder() {
+    List.of("A", "A", "A", "B").forEach(this::payWithForeignToken);
+    assertThat(provider.refused()).isZero();
+
+    payWithForeignToken("C");
+
+    assertThat(provider.refused()).isEqualTo(1);
+  }
+
+  @Test
+  void shouldNotCountInventedTokensOnceTheKeysHaveWorked() throws InterruptedException {
+    reserved();
+
+    List.of("A", "B", "C", "D").forEach(this::payWithForeignToken);
+
+    assertThat(provider.refused()).isZero();
+  }
+
+  @Test
+  void shouldAcceptAValidTokenAfterAnUnknownOne() throws InterruptedException {
+    assertThatThrownBy(() -> provider.authorise(charge(""), new Card("ctoken_foreign")))
+        .isInstanceOf(NotDoneException.class);
+
+    assertThat(pay(FakeStripeCard.GOOD)).isInstanceOf(Authorised.class);
+  }
+
+  @Test
+  void shouldReportADisputeUnderEitherErrorCode() throws InterruptedException {
+    Charge charge = charge(((Authorised) pay(FakeStripeCard.DISPUTED)).payment());
+    provider.capture(charge);
+
+    assertThatThrownBy(() -> provider.refund(charge)).hasMessageContaining("disputing");
+    assertThatThrownBy(() -> provider.refundPart(charge, 1000, Set.of()))
+        .hasMessageContaining("disputing");
+  }
 }

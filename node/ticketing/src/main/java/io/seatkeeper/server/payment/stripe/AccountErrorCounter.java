@@ -6,6 +6,8 @@ import com.stripe.exception.StripeException;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.payment.OrderName;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,9 +22,14 @@ final class AccountErrorCounter {
   /** Every call may meet the same fault, and one line says it as well as a thousand. */
   private static final long QUIET_NANOS = Duration.ofMinutes(1).toNanos();
 
+  /** Anybody can invent a token, so a single order's proves nothing. */
+  private static final int UNKNOWN_TOKEN_ORDERS = 3;
+
   private final TimeSource time;
   private final AtomicLong count = new AtomicLong();
   private final AtomicLong toldNanos;
+  private final Set<OrderName> unknownTokenOrders = new HashSet<>();
+  private volatile boolean keysMatch;
 
   AccountErrorCounter(TimeSource time) {
     this.time = time;
@@ -43,11 +50,32 @@ final class AccountErrorCounter {
         e);
   }
 
+  /** Stripe recognised a token, so the publishable key and the secret key are of one account. */
+  void knownToken() {
+    keysMatch = true;
+  }
+
+  /** Stripe did not know a token. Counts only if it has known none, in several orders. */
+  synchronized void unknownToken(OrderName order, StripeException e) {
+    if (unknownTokenOrders.size() < UNKNOWN_TOKEN_ORDERS) {
+      unknownTokenOrders.add(order);
+    }
+    if (!keysMatch && unknownTokenOrders.size() == UNKNOWN_TOKEN_ORDERS) {
+      tell(
+          "Stripe does not know the card tokens, so nobody can pay by card. The publishable key and"
+              + " the secret key probably belong to different accounts: copy both again",
+          e);
+    }
+  }
+
   /** A payment could not even be begun. */
   void payment(InvalidRequestException e) {
     tell(
-        "Stripe rejects a payment request as invalid, regardless of the buyer. Its minimum amount"
-            + " depends on the account's payout currency: correct the prices",
+        "Stripe rejects a payment request as invalid, regardless of the buyer. "
+            + ("testmode_charges_only".equals(e.getCode())
+                ? "Activate the account in Stripe's Dashboard"
+                : "Its minimum amount depends on the account's payout currency: correct the"
+                    + " prices"),
         e);
   }
 

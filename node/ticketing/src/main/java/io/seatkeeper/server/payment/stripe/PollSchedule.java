@@ -4,6 +4,7 @@ import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.payment.Lookout;
 import io.seatkeeper.server.payment.PaymentProvider.Listening;
+import io.seatkeeper.server.retry.RetryPolicy;
 import java.time.Duration;
 import java.util.function.Supplier;
 
@@ -12,10 +13,8 @@ import java.util.function.Supplier;
  * and 500 per payment. Confined to one thread.
  */
 final class PollSchedule {
-  /** After a fault; then twice as long each time. */
-  private static final Duration SOON = Duration.ofSeconds(30);
-
-  private static final int MAX_DOUBLINGS = 10;
+  private static final RetryPolicy RETRIES =
+      new RetryPolicy(Duration.ofSeconds(30), Duration.ofHours(4));
 
   private final TimeSource time;
   private final Duration every;
@@ -24,6 +23,7 @@ final class PollSchedule {
   private boolean asked;
   private long askedNanos;
   private int faults;
+  private Duration retryDelay = Duration.ZERO;
 
   /**
    * Rounds of which the first is due at once.
@@ -50,7 +50,7 @@ final class PollSchedule {
 
   /** How often to check whether a round is due. */
   Duration pollInterval() {
-    return shorter(every, SOON);
+    return shorter(every, RETRIES.first());
   }
 
   /** Ends a task without waiting for it: an interrupt does not end a call to Stripe. */
@@ -64,13 +64,14 @@ final class PollSchedule {
       return false;
     }
     Duration usual = now.isBusy() ? every : whenIdle;
-    Duration pause = faults == 0 ? usual : shorter(usual, SOON.multipliedBy(1L << (faults - 1)));
+    Duration pause = faults == 0 ? usual : shorter(usual, retryDelay);
     return !asked || time.nanos() - askedNanos >= pause.toNanos();
   }
 
   /** Says whether all went well, or the same is to be asked soon. */
   void ended(boolean well) {
-    faults = well ? 0 : Math.min(faults + 1, MAX_DOUBLINGS);
+    faults = well ? 0 : faults + 1;
+    retryDelay = RETRIES.delay(faults);
   }
 
   private static Duration shorter(Duration one, Duration other) {

@@ -9,7 +9,9 @@ import com.stripe.exception.RateLimitException;
 import com.stripe.exception.StripeException;
 import com.stripe.model.PaymentIntent;
 import com.stripe.model.Refund;
+import com.stripe.model.StripeError;
 import com.stripe.model.StripeSearchResult;
+import com.stripe.net.StripeResponse;
 import com.stripe.param.EventListParams;
 import com.stripe.param.PaymentIntentCancelParams;
 import com.stripe.param.PaymentIntentCancelParams.CancellationReason;
@@ -24,6 +26,8 @@ import com.stripe.service.PaymentIntentService;
 import com.stripe.service.RefundService;
 import io.seatkeeper.server.payment.Charge;
 import io.seatkeeper.server.payment.PaymentClock;
+import io.seatkeeper.server.retry.RetryAfter;
+import io.seatkeeper.server.retry.RetryPolicy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -33,7 +37,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -52,7 +55,13 @@ final class StripeApiClient {
   private static final Duration READ = Duration.ofSeconds(20);
   private static final long PAGE = 100;
   private static final int TRIES = 6;
-  private static final long PAUSE_MILLIS = 200;
+  private static final RetryPolicy RETRIES =
+      new RetryPolicy(Duration.ofMillis(500), Duration.ofSeconds(8));
+
+  /** Another call about the same payment ends in a moment. */
+  private static final RetryPolicy LOCK_RETRIES =
+      new RetryPolicy(Duration.ofMillis(250), Duration.ofMillis(250));
+
   private static final int BUSY = 409;
   private static final String LOCKED = "lock_timeout";
 
@@ -125,26 +134,34 @@ final class StripeApiClient {
     StripeRateLimiter limiter = Objects.requireNonNull(paces.get(kind));
     for (int tried = 1; true; tried++) {
       limiter.await();
-      boolean locked;
+      Duration delay;
       try {
         T answer = call.now();
         limiter.learn(false);
         return answer;
       } catch (StripeException e) {
-        locked = LOCKED.equals(e.getCode());
+        boolean locked = LOCKED.equals(e.getCode());
         boolean tooMany = e instanceof RateLimitException && !locked;
         limiter.learn(tooMany);
         boolean busy = tooMany || locked || Integer.valueOf(BUSY).equals(status(e));
-        if (!busy || tried == TRIES) {
+        delay = (locked ? LOCK_RETRIES : RETRIES).delay(tried, retryAfter(e));
+        // A buyer is waiting. After a longer delay, reconciliation takes over.
+        if (!busy || tried == TRIES || delay.compareTo(RETRIES.longest()) > 0) {
           count(kind, e);
           throw e;
         }
       }
-      // Somebody else's call about the same payment ends in a moment.
-      long pause = locked ? PAUSE_MILLIS : PAUSE_MILLIS << tried;
-      clock.pause(
-          TimeUnit.MILLISECONDS.toNanos(pause / 2 + ThreadLocalRandom.current().nextLong(pause)));
+      clock.pause(delay.toNanos());
     }
+  }
+
+  private Duration retryAfter(StripeException e) {
+    StripeError error = e.getStripeError();
+    StripeResponse response = error == null ? null : error.getLastResponse();
+    return response == null
+        ? Duration.ZERO
+        : RetryAfter.parse(
+            response.headers().firstValue(RetryAfter.HEADER).orElse(null), clock.instant());
   }
 
   private void count(Kind kind, StripeException e) {

@@ -60,7 +60,8 @@ public final class StripeProvider implements PaymentProvider {
   private static final long HURRY_MILLIS = 180_000;
   private static final String TOKEN = "ctoken_";
   private static final String PAYMENT = "pi_";
-  private static final String DISPUTED = "charge_disputed";
+  private static final Set<String> DISPUTED = Set.of("charge_disputed", "refund_disputed_payment");
+  private static final String MISSING = "resource_missing";
   private static final String SECRET = "pi_[0-9A-Za-z]{1,100}_secret_[0-9A-Za-z]{1,100}";
   private static final String UNPAID = "requires_payment_method";
   private static final String UNEXPECTED = "payment_intent_unexpected_state";
@@ -153,7 +154,7 @@ public final class StripeProvider implements PaymentProvider {
     } catch (StripeException e) {
       Known before = known.of(charge.name());
       known.doubt(charge.name(), before == null ? charge.payment() : before.payment());
-      if (DISPUTED.equals(e.getCode())) {
+      if (DISPUTED.contains(String.valueOf(e.getCode()))) {
         throw NotDoneException.disputed();
       }
       throw new UnansweredException(
@@ -237,11 +238,18 @@ public final class StripeProvider implements PaymentProvider {
   private Standing pay(Charge charge, String payment, Card card)
       throws StripeException, InterruptedException {
     try {
-      return learn(charge, client.confirm(payment, card.number()));
+      PaymentIntent confirmed = client.confirm(payment, card.number());
+      counter.knownToken();
+      return learn(charge, confirmed);
     } catch (CardException e) {
+      counter.knownToken();
       LOG.debug("{} was declined: {}", charge.name(), e.getCode());
       return decline(charge, payment);
     } catch (InvalidRequestException e) {
+      if (MISSING.equals(e.getCode())) {
+        counter.unknownToken(charge.name(), e);
+        throw NotDoneException.unknownToken();
+      }
       PaymentIntent told = intentIn(e);
       // Another node may have paid with the same token a moment ago.
       PaymentIntent now = told == null ? client.read(payment) : told;
