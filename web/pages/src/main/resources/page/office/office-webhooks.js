@@ -8,7 +8,8 @@ import { textsOf } from './texts.js';
 /**
  * @typedef {{id: string, type: string, timestamp: string, data: {order?: string, place?: {label: string}}}} Change
  * @typedef {{change: Change, state: string, attempts: number, status: number, fault: string, nextAt?: string}} Delivery
- * @typedef {{name: string, url: string, types: string[], events: string[], paused: boolean, secret: string, deliveries: Delivery[]}} Webhook
+ * @typedef {{name: string, url: string, types: string[], events: string[], paused: boolean, secret: string, previousSecretExpiresAt?: string,
+ *   deliveries: Delivery[]}} Webhook
  */
 
 const words = textsOf('setup');
@@ -102,11 +103,11 @@ export class OfficeWebhooks extends OfficePart {
 
   /** @param {Webhook} hook */
   renderHook(hook) {
-    const { name, url, types, events, paused, secret, deliveries } = hook;
+    const { name, url, types, events, paused, deliveries } = hook;
     const path = `${PATH}/${name}`;
     return html`<section class="card stack" id="hook-${name}"><h2>${url}</h2>
       ${paused ? html`<p>${text('paused')}</p>` : nothing}
-      <details><summary>${text('secret')}</summary><code class="secret">${secret}</code></details>
+      ${this.renderSecret(hook)}
       <div class="line"><button class="test" @click=${() => this.send(hook)}>${text('test')}</button>
         <button class="pause" @click=${() => this.change(() => this.desk.put(path, { url, types, events, paused: !paused }))}>${paused ? text('resume') : text('pause')}</button>
         ${this.removing === name
@@ -114,6 +115,14 @@ export class OfficeWebhooks extends OfficePart {
           : html`<button class="remove" @click=${() => (this.removing = name)}>${text('remove')}</button>`}</div>
       ${deliveries.length === 0 ? html`<p class="hint">${text('nothingYet')}</p>`
         : html`<ul aria-label=${text('deliveries')}>${deliveries.map((delivery) => this.renderDelivery(hook, delivery))}</ul>`}</section>`;
+  }
+
+  /** @param {Webhook} hook */
+  renderSecret({ name, secret, previousSecretExpiresAt: expires }) {
+    const rotate = () => this.change(() => this.desk.post(`${PATH}/${name}/secret-rotations`, {}));
+    return html`<details><summary>${text('secret')}</summary><div class="stack"><code class="secret">${secret}</code>
+      ${expires ? html`<p class="notice" role="status">${text('previousSecret', { time: when(expires) })}</p>`
+        : html`<p class="hint">${text('rotateHint')}</p><div><button class="rotate" ?disabled=${this.busy} @click=${rotate}>${text('rotate')}</button></div>`}</div></details>`;
   }
 
   /**

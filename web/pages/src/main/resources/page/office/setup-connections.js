@@ -5,6 +5,7 @@ import { timeAt } from './formats.js';
 import { OfficePart, pill } from './office-part.js';
 import { office } from './office-style.js';
 import { ownZone } from './office-time.js';
+import './setup-failed-mails.js';
 import './setup-mail.js';
 import { renderSet, text } from './setup-words.js';
 import { linked } from './text-link.js';
@@ -77,6 +78,7 @@ export class SetupConnections extends OfficePart {
       ${state.real && !live ? html`<p class="notice">${text('realElsewhere')}</p>` : nothing}
       <div class="columns"><div class="stack">${this.renderAddress(state.address)} ${this.renderCards(state, live)}</div>
         <setup-mail .desk=${this.desk} .mail=${state.mail}></setup-mail></div>
+      ${state.mail.account ? html`<setup-failed-mails .desk=${this.desk}></setup-failed-mails>` : nothing}
       <div class="card line ends"><span class="hint">${text('thenSell')}</span><a class="button go" id="to-events" href="#/">${text('toEvents')} <span aria-hidden="true">→</span></a></div></div>`;
   }
 

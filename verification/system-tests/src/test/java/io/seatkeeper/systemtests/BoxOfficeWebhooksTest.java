@@ -58,6 +58,12 @@ class BoxOfficeWebhooksTest {
       show.order("S-A-2");
       owner.awaitText("Next attempt");
       owner.show("office-webhooks" + (phone ? "-phone" : ""));
+      String secret = owner.find(".secret").textContent();
+      owner.click("summary:has-text('Show secret')");
+      owner.click(".rotate");
+      owner.awaitText("This is the new secret.");
+      assertThat(owner.find(".secret").textContent()).startsWith("whsec_").isNotEqualTo(secret);
+      owner.show("office-webhook-secret" + (phone ? "-phone" : ""));
       owner.click(".remove");
       owner.click(".sure");
       owner.page().waitForCondition(() -> owner.find(".again").count() == 0);

@@ -1,6 +1,7 @@
 package io.seatkeeper.server.webhook;
 
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.retry.RetryAfter;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -8,12 +9,14 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientRequest;
+import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.net.SocketAddress;
 import java.net.InetAddress;
 import java.net.URI;
+import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -28,6 +31,8 @@ public final class WebhookClient implements AutoCloseable {
   private static final int CONNECT_MILLIS = 5_000;
   private static final long ANSWER_SECONDS = 15;
   private static final int MAX_FETCHED = 16_384;
+  private static final int TOO_MANY_REQUESTS = 429;
+  private static final int UNAVAILABLE = 503;
 
   private final TimeSource time;
   private final WebhookUrlPolicy webhookUrlPolicy;
@@ -45,8 +50,18 @@ public final class WebhookClient implements AutoCloseable {
    * @param status what the receiver answered; 0 when it did not
    * @param fault why it did not: {@code address}, {@code connection}, {@code certificate} or {@code
    *     silence}; otherwise empty
+   * @param retryAfter how long the receiver asked to be left alone; zero if it did not
    */
-  public record Receipt(int status, String fault) {
+  public record Receipt(int status, String fault, Duration retryAfter) {
+    public Receipt(int status, String fault) {
+      this(status, fault, Duration.ZERO);
+    }
+
+    /** Whether the receiver wants no messages at all for now. */
+    public boolean isThrottled() {
+      return status == TOO_MANY_REQUESTS || (status == UNAVAILABLE && retryAfter.isPositive());
+    }
+
     public boolean isDelivered() {
       return status / 100 == 2;
     }
@@ -140,24 +155,30 @@ public final class WebhookClient implements AutoCloseable {
 
   private Receipt send(RequestOptions options, byte[] body) throws InterruptedException {
     Future<HttpClientRequest> asking = client().request(options);
-    Future<Integer> answered =
+    Future<Receipt> answered =
         asking.compose(
             request ->
                 request
                     .exceptionHandler(_ -> {})
                     .send(Buffer.buffer(body))
                     // The body is read and dropped: a receiver can make it as long as it likes.
-                    .compose(answer -> answer.handler(_ -> {}).end().map(answer.statusCode())));
+                    .compose(answer -> answer.handler(_ -> {}).end().map(receipt(answer))));
     try {
-      return new Receipt(
-          answered.toCompletionStage().toCompletableFuture().get(ANSWER_SECONDS, TimeUnit.SECONDS),
-          "");
+      return answered
+          .toCompletionStage()
+          .toCompletableFuture()
+          .get(ANSWER_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException e) {
       return new Receipt(0, e.getCause() instanceof SSLException ? "certificate" : "connection");
     } catch (TimeoutException _) {
       asking.onSuccess(HttpClientRequest::reset);
       return new Receipt(0, "silence");
     }
+  }
+
+  private Receipt receipt(HttpClientResponse response) {
+    Duration retryAfter = RetryAfter.parse(response.getHeader(RetryAfter.HEADER), time.instant());
+    return new Receipt(response.statusCode(), "", retryAfter);
   }
 
   /** Most nodes have no webhooks, and need no thread for them. */

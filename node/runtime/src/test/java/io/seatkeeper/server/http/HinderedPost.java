@@ -25,6 +25,7 @@ public final class HinderedPost implements AutoCloseable {
   /** Whether nobody hears that a letter was received. */
   private final AtomicBoolean mute = new AtomicBoolean();
 
+  private volatile String greeting = "";
   private volatile String refused = "nobody";
   private volatile String refusal = "";
   private volatile String letterRefusal = "";
@@ -44,6 +45,11 @@ public final class HinderedPost implements AutoCloseable {
 
   public int port() {
     return socket.getLocalPort();
+  }
+
+  /** The latest EHLO command. */
+  public String greeting() {
+    return greeting;
   }
 
   /** Keeps its word on letters to itself from now on, or tells it again. */
@@ -90,6 +96,9 @@ public final class HinderedPost implements AutoCloseable {
       boolean refuses = false;
       boolean isIn = login.isEmpty();
       for (String line = asked.readLine(); line != null; line = asked.readLine()) {
+        if (line.startsWith("EHLO")) {
+          greeting = line;
+        }
         if (line.startsWith("AUTH")) {
           isIn = line.equals("AUTH XOAUTH2 " + login);
           write(caller, isIn ? "235 2.7.0 Accepted" : "535 5.7.3 Authentication unsuccessful");
@@ -123,6 +132,10 @@ public final class HinderedPost implements AutoCloseable {
         }
         if (!inLetter || ends) {
           pass(answered, caller);
+        }
+        if (!inLetter && line.equals("QUIT")) {
+          // The client frees its connection only once the server has closed it.
+          return;
         }
         inLetter = inLetter ? !ends : line.equals("DATA");
       }

@@ -125,6 +125,12 @@ final class OrderChecks {
 
   static void webhooks(Run run) {
     for (Workspace workspace : run.node.workspaces) {
+      Fault.requireEqual(
+          "a webhook has the secret of its last rotation",
+          objects(run.read(workspace.owner(), "/v1/webhooks"), "items")
+              .getFirst()
+              .getString("secret"),
+          Objects.requireNonNull(run.webhookSecrets.get(workspace)));
       Collection<JsonObject> delivered =
           run.node.delivered.getOrDefault(
               Organiser.webhookPath(run, workspace), new ArrayDeque<>());

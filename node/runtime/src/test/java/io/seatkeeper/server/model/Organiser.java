@@ -60,6 +60,10 @@ final class Organiser {
             "paused",
             false);
     run.change(workspace.owner(), "PUT" + WEBHOOK, webhook, "shop");
+    JsonObject rotated =
+        run.change(
+            workspace.owner(), "POST" + WEBHOOK + "/secret-rotations", new JsonObject(), "shop");
+    run.webhookSecrets.put(workspace, rotated.getString("secret"));
   }
 
   static String webhookPath(Run run, Workspace workspace) {
@@ -186,6 +190,8 @@ final class Organiser {
               }
               run.ledger.erased.put(order, order.mail);
               order.mail = "";
+              // Resending must reach neither the erased buyer nor anybody who has the email.
+              run.change(owner, "POST /v1/mails/failures/retries", new JsonObject());
             });
   }
 

@@ -37,6 +37,9 @@ final class Run {
   /** Whether an event exists that a Seats.io client creates and deletes. */
   final Map<Workspace, Boolean> imported = new HashMap<>();
 
+  /** The secret that each workspace's webhook got last. */
+  final Map<Workspace, String> webhookSecrets = new HashMap<>();
+
   final List<String> log = new ArrayList<>();
   final Set<String> routes = new TreeSet<>();
 

@@ -245,6 +245,12 @@ final class OrderSkeletons {
     taker.take("POST", order.path + "/mails", tickets, MailRequests.NewMail.class);
     String changed = "{\"kind\":\"changed\"}";
     taker.take("POST", "/v1/events/shop/mails", changed, MailRequests.NewMail.class);
+    taker.take("GET", "/v1/mails/failures", null, null);
+    taker.take(
+        "POST",
+        "/v1/mails/failures/retries",
+        "{\"order\":\"GKY3-AGGH\"}",
+        MailRequests.MailRetry.class);
     taker.take("GET", "/v1/mails/reminder", null, null);
     taker.take("PUT", "/v1/mails/reminder", "{\"hours\":24}", MailRequests.Reminder.class);
     String own = "/v1/events/shop/mails/reminder";

@@ -26,6 +26,11 @@ final class ShopSkeletons {
     change.add("PUT", "/v1/webhooks/shop", hook, WebhookBodies.NewWebhook.class);
     change.add("GET", "/v1/webhooks", null, null);
     change.add("POST", "/v1/webhooks/kept/deliveries", "{}", WebhookBodies.Redelivery.class);
+    change.add(
+        "POST",
+        "/v1/webhooks/kept/secret-rotations",
+        "{\"overlapHours\":1}",
+        WebhookBodies.SecretRotation.class);
     change.add("DELETE", "/v1/webhooks/shop", null, null);
     change.add("GET", "/v1/orders?state=open&reference=a&metadata=a:b&limit=5", null, null);
     change.add("POST", "/v1/baskets", held(), BasketBodies.NewBasket.class);

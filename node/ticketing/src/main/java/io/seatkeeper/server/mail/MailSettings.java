@@ -1,6 +1,8 @@
 package io.seatkeeper.server.mail;
 
 import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,6 +52,9 @@ public record MailSettings(
   /** What a sender may be called. */
   public static final String NAME = "[^\\p{C}<>\"()@]{0,100}";
 
+  private static final Pattern DOMAIN =
+      Pattern.compile("(?i)https?://([a-z0-9.-]+\\.[a-z][a-z0-9-]*)(?:[:/].*)?");
+
   /** How a connection to the mail server is kept private. */
   public enum Security {
     /** It begins in plain text and must change to TLS before anything is said. */
@@ -58,6 +63,15 @@ public record MailSettings(
     TLS,
     /** Everybody on the way can read it. */
     NONE
+  }
+
+  /**
+   * The name by which the node introduces itself: the pages' domain, or else the sender's. Servers
+   * reject a container's name and {@code localhost}.
+   */
+  String ehloName() {
+    Matcher domain = DOMAIN.matcher(pages);
+    return domain.matches() ? domain.group(1) : from.substring(from.lastIndexOf('@') + 1);
   }
 
   /** Without the password: settings are shown in errors. */

@@ -37,8 +37,8 @@ import org.slf4j.LoggerFactory;
 public final class SmtpClient implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SmtpClient.class);
 
-  /** Letters that may be on their way to the server at once. */
-  public static final int AT_ONCE = 4;
+  /** Concurrent connections to the server. Exchange Online rejects a fourth. */
+  public static final int AT_ONCE = 3;
 
   /** Ways to log in with a password; others would fail first, and servers count failures. */
   private static final String PASSWORD_METHODS =
@@ -95,6 +95,7 @@ public final class SmtpClient implements AutoCloseable {
         new MailConfig()
             .setHostname(settings.host())
             .setPort(settings.port())
+            .setOwnHostname(settings.ehloName())
             .setSsl(settings.security() == Security.TLS)
             .setStarttls(
                 settings.security() == Security.STARTTLS

@@ -16,13 +16,19 @@ final class SmtpRejection {
   private static final String OF_DATA = "DATA command not accepted";
   private static final String OF_LETTER = "sending data failed";
 
-  /** 5.1.7 and 5.1.8 speak of the sender's address. */
-  private static final Pattern NO_SUCH_ADDRESS = Pattern.compile("\\b5\\.1\\.(?![78]\\b)\\d");
+  /** The other 5.1 codes are about the sender, or (Exchange's 5.1.90) its daily limit. */
+  private static final Pattern NO_SUCH_ADDRESS = Pattern.compile("\\b5\\.1\\.(?:[0-6]|10)\\b");
+
+  /** Postfix and Exim report a rejected client or sender only at RCPT TO, under any code. */
+  private static final Pattern OUR_FAULT =
+      Pattern.compile(
+          "sender|from address|mail from|\\b(?:helo|ehlo)\\b|client host",
+          Pattern.CASE_INSENSITIVE);
 
   /** A server that refuses an address may mean who sends, a full mailbox, or its own trouble. */
   private static final Pattern NOT_THE_ADDRESS =
       Pattern.compile(
-          "\\b5\\.(1\\.[78]|2\\.2|[3467]\\.\\d)|relay|authenticat|quota|sender",
+          "\\b5\\.(1\\.[7-9]|2\\.2|[3467]\\.\\d)|relay|authenticat|quota|limit|spam|bl[ao]ck.?list",
           Pattern.CASE_INSENSITIVE);
 
   private static final Pattern TOO_LARGE = Pattern.compile("^552|\\b5\\.3\\.4\\b");
@@ -43,6 +49,7 @@ final class SmtpRejection {
     }
     boolean forGood =
         said.isPermanent()
+            && !OUR_FAULT.matcher(words).find()
             && (NO_SUCH_ADDRESS.matcher(words).find()
                 || (ofRecipient && !NOT_THE_ADDRESS.matcher(words).find()));
     return forGood ? Delivery.REFUSED : Delivery.LATER;

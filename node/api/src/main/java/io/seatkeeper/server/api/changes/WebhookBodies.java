@@ -44,6 +44,10 @@ public final class WebhookBodies {
       @ApiDoc("The signing secret. Verify signatures with any Standard Webhooks library.")
           String secret,
       @ApiDoc(
+              value = "During a rotation: when the previous secret stops signing.",
+              format = "date-time")
+          @Nullable String previousSecretExpiresAt,
+      @ApiDoc(
               "Pending deliveries, and the most recent abandoned and successful ones, newest"
                   + " first.")
           List<Delivery> deliveries) {}
@@ -71,6 +75,24 @@ public final class WebhookBodies {
               value = "The time of the next attempt, while the delivery is pending.",
               format = "date-time")
           @Nullable String nextAt) {}
+
+  /** A request to replace a webhook's secret. */
+  @Json
+  @ApiDoc
+  public record SecretRotation(
+      @ApiDoc(
+              "For how many hours deliveries are also signed with the previous secret. Defaults to"
+                  + " 24; 0 revokes it at once.")
+          @FieldLimits(most = 168)
+          @Nullable Integer overlapHours) {}
+
+  /** A webhook's new secret. */
+  @Json
+  @ResponseSchema
+  public record RotatedSecret(
+      @ApiDoc("The new signing secret.") String secret,
+      @ApiDoc(value = "When the previous secret stops signing.", format = "date-time")
+          String previousSecretExpiresAt) {}
 
   /** A delivery to be made once more. */
   @Json

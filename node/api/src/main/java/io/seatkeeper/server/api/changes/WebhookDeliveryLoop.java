@@ -20,9 +20,11 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Delivers one webhook's changes in a loop while this node leads the catalogue. */
 final class WebhookDeliveryLoop {
@@ -60,7 +62,7 @@ final class WebhookDeliveryLoop {
   boolean goRound(Kept<Hook> hook) throws InterruptedException {
     Kept<WebhookProgress> kept = store.progress.of(hook.workspace(), hook.name());
     WebhookProgress before = kept.record();
-    if (before.cursor().isEmpty() || hook.record().paused()) {
+    if (before.cursor().isEmpty() || hook.record().paused() || before.isThrottled(time.millis())) {
       return false;
     }
     if (!feed.knows(ChangeFeedCursor.of(before.cursor()))) {
@@ -136,21 +138,33 @@ final class WebhookDeliveryLoop {
             hook.record().types(), sentence -> Problem.of(ProblemCode.VALUE_INVALID, sentence)));
   }
 
-  /** Sends several at once, but those of one order or place one after the other. */
+  /**
+   * Sends several at once, but those of one order or place one after the other. Sends no more once
+   * the receiver has throttled one.
+   */
   private List<Parcel> send(Kept<Hook> hook, List<Parcel> parcels) throws InterruptedException {
-    WebhookSecret secret = store.secret(hook);
+    WebhookSecret secret = store.secret(hook.workspace(), hook.record());
     Parcel[] tried = new Parcel[parcels.size()];
     Map<Integer, List<Integer>> lanes =
         IntStream.range(0, tried.length)
             .boxed()
             .collect(Collectors.groupingBy(at -> lane(parcels.get(at).change())));
+    AtomicReference<@Nullable Parcel> throttled = new AtomicReference<>();
     List<Callable<Boolean>> work = new ArrayList<>();
     for (List<Integer> lane : lanes.values()) {
       work.add(
           () -> {
             for (int at : lane) {
+              Parcel cause = throttled.get();
+              if (cause != null) {
+                tried[at] = parcels.get(at).postponed(cause);
+                continue;
+              }
               tried[at] = store.send(hook.record(), secret, parcels.get(at));
               failed.add(tried[at].isDelivered() ? 0 : 1);
+              if (tried[at].throttled()) {
+                throttled.set(tried[at]);
+              }
             }
             return true;
           });

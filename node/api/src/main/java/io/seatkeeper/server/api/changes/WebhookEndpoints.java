@@ -8,10 +8,13 @@ import io.seatkeeper.server.api.changes.ChangeBodies.WorkspaceChange;
 import io.seatkeeper.server.api.changes.WebhookBodies.Delivery;
 import io.seatkeeper.server.api.changes.WebhookBodies.NewWebhook;
 import io.seatkeeper.server.api.changes.WebhookBodies.Redelivery;
+import io.seatkeeper.server.api.changes.WebhookBodies.RotatedSecret;
+import io.seatkeeper.server.api.changes.WebhookBodies.SecretRotation;
 import io.seatkeeper.server.api.changes.WebhookBodies.Webhook;
 import io.seatkeeper.server.api.changes.WebhookBodies.WebhookList;
 import io.seatkeeper.server.api.changes.WebhookProgress.Parcel;
 import io.seatkeeper.server.api.changes.WebhookStore.Hook;
+import io.seatkeeper.server.api.changes.WebhookStore.PreviousSecret;
 import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.context.DocumentStore.Kept;
 import io.seatkeeper.server.exchange.ApiResponse;
@@ -24,6 +27,7 @@ import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.webhook.WebhookUrlPolicy;
+import io.vertx.core.http.HttpMethod;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,10 +38,12 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
 
-/** Endpoints that create, read, test and delete webhooks. */
+/** Endpoints that create, read, test and delete webhooks, and rotate their secrets. */
 final class WebhookEndpoints {
   private static final JsonBody<NewWebhook> NEW = JsonBody.of(NewWebhook.class);
   private static final JsonBody<Redelivery> AGAIN = JsonBody.of(Redelivery.class);
+  private static final JsonBody<SecretRotation> ROTATION = JsonBody.of(SecretRotation.class);
+  private static final int OVERLAP_HOURS = 24;
   private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9-]{0,31}");
   private static final int MOST = 20;
   private static final String ONE = "/v1/webhooks/{webhook}";
@@ -63,6 +69,11 @@ final class WebhookEndpoints {
         Route.read("/v1/webhooks", RouteAccess.SECRET, Endpoint.blocking(this::list)),
         Route.put(ONE, RouteAccess.SECRET, Endpoint.blocking(this::set)),
         Route.delete(ONE, RouteAccess.SECRET, Endpoint.blocking(this::remove)),
+        Route.change(
+            HttpMethod.POST,
+            ONE + "/secret-rotations",
+            RouteAccess.SECRET,
+            Endpoint.blocking(this::rotate)),
         Route.ask(ONE + "/deliveries", RouteAccess.SECRET, Endpoint.blocking(this::deliver))
             .replaying(Route.Replay.CACHED));
   }
@@ -100,11 +111,42 @@ final class WebhookEndpoints {
             types,
             Objects.requireNonNullElse(body.events(), List.of()),
             Boolean.TRUE.equals(body.paused()),
-            before == null ? UUID.randomUUID().toString() : before.record().salt());
+            before == null ? UUID.randomUUID().toString() : before.record().salt(),
+            before == null ? null : before.record().previous());
     Reply reply = store.hooks.store(workspace, name, before == null ? 0 : before.revision(), hook);
+    if (before != null && (before.record().paused() || !before.record().url().equals(url))) {
+      store.note(before, WebhookProgress::unthrottled);
+    }
     return CommandDispatcher.stamped(
         ApiResponse.json(200, Json.type(Webhook.class), shown(store.hooks.of(workspace, name))),
         reply);
+  }
+
+  private ApiResponse rotate(Exchange exchange) throws InterruptedException {
+    int hours = Objects.requireNonNullElse(exchange.body(ROTATION).overlapHours(), OVERLAP_HOURS);
+    String workspace = exchange.credential().workspace();
+    Kept<Hook> kept = store.hooks.of(workspace, name(exchange));
+    if (kept.revision() == 0) {
+      throw Problem.of(
+              ProblemCode.WEBHOOK_UNKNOWN, "Unknown webhook. Use one that GET /v1/webhooks lists.")
+          .thrown();
+    }
+    Hook before = kept.record();
+    long untilMillis = time.millis() + Duration.ofHours(hours).toMillis();
+    Hook rotated =
+        new Hook(
+            before.url(),
+            before.types(),
+            before.events(),
+            before.paused(),
+            UUID.randomUUID().toString(),
+            new PreviousSecret(before.salt(), untilMillis));
+    Reply reply = store.hooks.store(workspace, kept.name(), kept.revision(), rotated);
+    RotatedSecret response =
+        new RotatedSecret(
+            store.secret(workspace, rotated).text(), Instant.ofEpochMilli(untilMillis).toString());
+    return CommandDispatcher.stamped(
+        ApiResponse.json(200, Json.type(RotatedSecret.class), response), reply);
   }
 
   private void beginNow(String workspace, String name) throws InterruptedException {
@@ -117,7 +159,7 @@ final class WebhookEndpoints {
     for (Kept<Hook> kept : store.hooks.all(trial).values()) {
       Hook hook = kept.record();
       beginNow(live, kept.name());
-      Hook paused = new Hook(hook.url(), hook.types(), hook.events(), true, hook.salt());
+      Hook paused = new Hook(hook.url(), hook.types(), hook.events(), true, hook.salt(), null);
       store.hooks.store(live, kept.name(), PaperCommand.ANY_REVISION, paused);
     }
   }
@@ -168,7 +210,8 @@ final class WebhookEndpoints {
                   + " use GET /v1/changes.")
           .thrown();
     }
-    Parcel tried = store.send(hook.record(), store.secret(hook), parcel.get());
+    Parcel tried =
+        store.send(hook.record(), store.secret(hook.workspace(), hook.record()), parcel.get());
     if (id != null) {
       store.note(hook, now -> now.after(List.of(tried), now.cursor(), now.deferred()));
     }
@@ -198,7 +241,10 @@ final class WebhookEndpoints {
         hook.types(),
         hook.events(),
         hook.paused(),
-        store.secret(kept).text(),
+        store.secret(kept.workspace(), hook).text(),
+        hook.previousAt(time.millis())
+            .map(previous -> Instant.ofEpochMilli(previous.untilMillis()).toString())
+            .orElse(null),
         deliveries);
   }
 

@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.changes;
 
 import io.avaje.jsonb.Json;
 import io.seatkeeper.server.api.changes.ChangeBodies.WorkspaceChange;
+import io.seatkeeper.server.retry.RetryPolicy;
 import io.seatkeeper.server.webhook.WebhookClient;
 import io.seatkeeper.server.webhook.WebhookClient.Receipt;
 import java.time.Duration;
@@ -49,8 +50,8 @@ record WebhookProgress(
 
   private static final int KEPT_DELIVERED = 20;
   private static final int KEPT_GIVEN_UP = 100;
-  private static final long FIRST_PAUSE_MILLIS = Duration.ofSeconds(5).toMillis();
-  private static final long LONGEST_PAUSE_MILLIS = Duration.ofHours(1).toMillis();
+  private static final RetryPolicy RETRIES =
+      new RetryPolicy(Duration.ofSeconds(5), Duration.ofHours(1));
   private static final long PATIENCE_MILLIS = Duration.ofDays(3).toMillis();
   private static final long PROBE_MILLIS = Duration.ofSeconds(30).toMillis();
 
@@ -59,6 +60,7 @@ record WebhookProgress(
    *
    * @param nextMillis when it is sent again; 0 for never
    * @param hurried whether its pause was cut short once, because the address was back
+   * @param throttled whether the receiver asked for a pause: nothing is sent before this is due
    */
   @Json
   record Parcel(
@@ -69,9 +71,10 @@ record WebhookProgress(
       long firstMillis,
       long triedMillis,
       long nextMillis,
-      boolean hurried) {
+      boolean hurried,
+      boolean throttled) {
     static Parcel of(WorkspaceChange change) {
-      return new Parcel(change, 0, 0, "", 0, 0, 0, false);
+      return new Parcel(change, 0, 0, "", 0, 0, 0, false, false);
     }
 
     boolean waits() {
@@ -85,7 +88,7 @@ record WebhookProgress(
     /** After one more attempt. */
     Parcel tried(Receipt receipt, long nowMillis) {
       long first = attempts == 0 || !waits() ? nowMillis : firstMillis;
-      long pause = Math.min(LONGEST_PAUSE_MILLIS, FIRST_PAUSE_MILLIS << Math.min(attempts, 20));
+      long pause = RETRIES.delay(attempts + 1, receipt.retryAfter()).toMillis();
       boolean over = receipt.isDelivered() || nowMillis - first >= PATIENCE_MILLIS;
       return new Parcel(
           change,
@@ -95,7 +98,15 @@ record WebhookProgress(
           first,
           nowMillis,
           over ? 0 : nowMillis + pause,
-          hurried);
+          hurried,
+          receipt.isThrottled());
+    }
+
+    /** Not sent, because the receiver has just throttled another one. */
+    Parcel postponed(Parcel cause) {
+      long next = Math.max(cause.nextMillis, cause.triedMillis);
+      return new Parcel(
+          change, attempts, cause.status, "", firstMillis, cause.triedMillis, next, hurried, true);
     }
 
     private boolean isRejected() {
@@ -103,13 +114,20 @@ record WebhookProgress(
     }
 
     private Parcel givenUp() {
-      return new Parcel(change, attempts, status, fault, firstMillis, triedMillis, 0, hurried);
+      return dueAt(0, hurried);
     }
 
     private Parcel hurry() {
-      return waits() && !hurried
-          ? new Parcel(change, attempts, status, fault, firstMillis, triedMillis, triedMillis, true)
-          : this;
+      return waits() && !hurried ? dueAt(triedMillis, true) : this;
+    }
+
+    private Parcel unthrottled() {
+      return waits() && throttled ? dueAt(triedMillis, hurried) : this;
+    }
+
+    private Parcel dueAt(long millis, boolean isHurried) {
+      return new Parcel(
+          change, attempts, status, fault, firstMillis, triedMillis, millis, isHurried, false);
     }
   }
 
@@ -132,6 +150,17 @@ record WebhookProgress(
 
   List<Parcel> waiting() {
     return parcels.stream().filter(Parcel::waits).toList();
+  }
+
+  /** Whether the pause that the receiver asked for still lasts. */
+  boolean isThrottled(long nowMillis) {
+    return parcels.stream().anyMatch(each -> each.throttled && each.nextMillis > nowMillis);
+  }
+
+  /** Ends that pause. */
+  WebhookProgress unthrottled() {
+    List<Parcel> freed = parcels.stream().map(Parcel::unthrottled).toList();
+    return new WebhookProgress(cursor, fromMillis, failures, freed, deferred);
   }
 
   /** How many changes go out in one round: an address that fails is not flooded. */

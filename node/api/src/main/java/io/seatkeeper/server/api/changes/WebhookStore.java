@@ -16,7 +16,10 @@ import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.webhook.WebhookClient;
 import io.seatkeeper.server.webhook.WebhookSecret;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stores the webhooks of all workspaces and their progress, as two documents under each webhook's
@@ -33,11 +36,27 @@ final class WebhookStore {
    * A webhook as it is kept.
    *
    * @param salt makes its secret one of its own, also when it has the name of an earlier one
+   * @param previous the secret before the last rotation; null if there was none
    */
   @io.avaje.jsonb.Json
-  record Hook(String url, List<String> types, List<String> events, boolean paused, String salt) {
-    static final Hook NONE = new Hook("", List.of(), List.of(), true, "");
+  record Hook(
+      String url,
+      List<String> types,
+      List<String> events,
+      boolean paused,
+      String salt,
+      @Nullable PreviousSecret previous) {
+    static final Hook NONE = new Hook("", List.of(), List.of(), true, "", null);
+
+    /** The previous secret, while it still signs. */
+    Optional<PreviousSecret> previousAt(long nowMillis) {
+      return Optional.ofNullable(previous).filter(secret -> nowMillis < secret.untilMillis);
+    }
   }
+
+  /** A replaced secret, which also signs for a while so that the receiver can switch over. */
+  @io.avaje.jsonb.Json
+  record PreviousSecret(String salt, long untilMillis) {}
 
   WebhookStore(ApiContext context, WebhookClient webhookClient) {
     this.time = context.time();
@@ -49,15 +68,18 @@ final class WebhookStore {
   }
 
   /** It follows from the workspace's secret: nothing more has to be kept safe. */
-  WebhookSecret secret(Kept<Hook> hook) {
-    WorkspaceView workspace =
+  WebhookSecret secret(String workspace, Hook hook) {
+    WorkspaceView view =
         catalogue.read(ShardView::workspaces).stream()
-            .filter(each -> each.workspace().equals(hook.workspace()))
+            .filter(each -> each.workspace().equals(workspace))
             .findFirst()
             .orElseThrow();
-    HoldTokenSigner signer =
-        new HoldTokenSigner(hook.workspace(), workspace.tokenSecret().toArray());
-    return new WebhookSecret(signer.derive("webhook " + hook.record().salt()));
+    HoldTokenSigner signer = new HoldTokenSigner(workspace, view.tokenSecret().toArray());
+    Function<String, byte[]> derived = salt -> signer.derive("webhook " + salt);
+    byte[] current = derived.apply(hook.salt());
+    return hook.previousAt(time.millis())
+        .map(previous -> new WebhookSecret(current, derived.apply(previous.salt)))
+        .orElseGet(() -> new WebhookSecret(current));
   }
 
   /** Sends a change once. */

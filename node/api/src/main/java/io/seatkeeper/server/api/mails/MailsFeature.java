@@ -44,6 +44,7 @@ public final class MailsFeature extends ApiFeature {
         new EventReminders(
             context.events(), shows.book, shows.calledOff, people, desk, hours, context.time());
     addRoutes(new MailEndpoints(orders, shows.book, desk, reminders).routes());
+    addRoutes(new FailedMailEndpoints(people, book, desk).routes());
     lost = new OrderLinkRecovery(context.shards(), orders, people, book, context.time());
     MailTransport transport =
         new MailTransport(

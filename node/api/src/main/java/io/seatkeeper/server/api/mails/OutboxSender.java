@@ -6,6 +6,7 @@ import io.seatkeeper.server.mail.EmailMessage;
 import io.seatkeeper.server.mail.SmtpClient;
 import io.seatkeeper.server.mail.SmtpClient.Answer;
 import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.retry.RetryPolicy;
 import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
 import io.seatkeeper.server.ticketing.personaldata.MailOutbox;
 import io.seatkeeper.server.ticketing.personaldata.MailOutbox.Waiting;
@@ -33,11 +34,12 @@ import org.slf4j.LoggerFactory;
 public final class OutboxSender implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(OutboxSender.class);
 
-  private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
-  private static final Duration LONGEST_PAUSE = Duration.ofMinutes(5);
+  private static final RetryPolicy RETRIES =
+      new RetryPolicy(Duration.ofSeconds(1), Duration.ofMinutes(5));
 
-  /** A letter that was refused by itself is nothing for which a server wants to be asked often. */
-  private static final Duration LONGEST_PUT_OFF = Duration.ofMinutes(30);
+  /** For a single email that the server defers while it accepts others. */
+  private static final RetryPolicy DEFERRED_RETRIES =
+      new RetryPolicy(RETRIES.first(), Duration.ofMinutes(30));
 
   /** So long at most mails are begun with before somebody looks which others there are. */
   private static final Duration ROUND = Duration.ofSeconds(1);
@@ -102,15 +104,15 @@ public final class OutboxSender implements AutoCloseable {
   /**
    * A pause until a moment of the node's monotonic clock.
    *
-   * @param pause how long it is; the next one is twice as long
+   * @param failures consecutive failed attempts
    * @param refused whether the server refused the mail at the last try
    */
-  private record Rest(long untilNanos, Duration pause, boolean refused) {
-    static final Rest NONE = new Rest(0, FIRST_PAUSE.dividedBy(2), false);
+  private record Rest(long untilNanos, int failures, boolean refused) {
+    static final Rest NONE = new Rest(0, 0, false);
 
     Rest whileOnItsWay(long nowNanos) {
       long never = nowNanos + Duration.ofDays(100_000).toNanos() / 2;
-      return new Rest(never, FIRST_PAUSE, refused);
+      return new Rest(never, failures, refused);
     }
 
     boolean isOver(long nowNanos) {
@@ -118,17 +120,15 @@ public final class OutboxSender implements AutoCloseable {
     }
 
     Rest next(long nowNanos) {
-      return next(nowNanos, LONGEST_PAUSE, refused);
+      return next(nowNanos, RETRIES, refused);
     }
 
     Rest afterRefusal(long nowNanos) {
-      return next(nowNanos, LONGEST_PUT_OFF, true);
+      return next(nowNanos, DEFERRED_RETRIES, true);
     }
 
-    private Rest next(long nowNanos, Duration longest, boolean isRefused) {
-      Duration longer = pause.multipliedBy(2);
-      Duration next = longer.compareTo(longest) > 0 ? longest : longer;
-      return new Rest(nowNanos + next.toNanos(), next, isRefused);
+    private Rest next(long nowNanos, RetryPolicy policy, boolean isRefused) {
+      return new Rest(nowNanos + policy.delay(failures + 1).toNanos(), failures + 1, isRefused);
     }
   }
 
@@ -263,7 +263,7 @@ public final class OutboxSender implements AutoCloseable {
       all = all.next(time.nanos());
       LOG.warn(
           "The mail server is not accepting email; will retry in {} s: {}",
-          all.pause.toSeconds(),
+          Math.ceilDiv(all.untilNanos - time.nanos(), TimeUnit.SECONDS.toNanos(1)),
           withoutAddress(reason));
     }
   }

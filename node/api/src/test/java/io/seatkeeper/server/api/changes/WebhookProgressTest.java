@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class WebhookProgressTest {
   private static final Receipt AWAY = new Receipt(0, "connection");
@@ -48,11 +50,13 @@ class WebhookProgressTest {
     List<Long> pauses = new ArrayList<>();
     Parcel parcel = parcel(1).tried(AWAY, START);
     while (parcel.waits()) {
-      pauses.add((parcel.nextMillis() - parcel.triedMillis()) / 1000);
+      pauses.add(parcel.nextMillis() - parcel.triedMillis());
       parcel = parcel.tried(AWAY, parcel.nextMillis());
     }
 
-    assertThat(pauses).startsWith(5L, 10L, 20L).endsWith(3600L).isSorted();
+    assertThat(pauses.get(0)).isBetween(2_500L, 5_000L);
+    assertThat(pauses.get(2)).isBetween(10_000L, 20_000L);
+    assertThat(pauses.getLast()).isBetween(1_800_000L, 3_600_000L);
     assertThat(Duration.ofMillis(parcel.triedMillis() - START).toHours()).isEqualTo(72);
   }
 
@@ -99,5 +103,38 @@ class WebhookProgressTest {
   @Test
   void shouldGiveUpWhatIsNotWantedAnyMore() {
     assertThat(full().unblocked(interest("scan.in")).waiting()).isEmpty();
+  }
+
+  private static WebhookProgress after(int status, long retryAfterSeconds) {
+    Receipt receipt = new Receipt(status, "", Duration.ofSeconds(retryAfterSeconds));
+    return WebhookProgress.NONE.after(List.of(parcel(1).tried(receipt, START)), "c", Map.of());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {429, 503})
+  void shouldPauseAllDeliveriesUntilRetryAfter(int status) {
+    assertThat(after(status, 120).isThrottled(START + 119_999)).isTrue();
+    assertThat(after(status, 120).isThrottled(START + 120_000)).isFalse();
+  }
+
+  @Test
+  void shouldBackOffAfterTooManyRequestsWithoutRetryAfter() {
+    assertThat(after(429, 0).isThrottled(START + 2_499)).isTrue();
+    assertThat(after(429, 0).isThrottled(START + 5_000)).isFalse();
+  }
+
+  @Test
+  void shouldDelayOnlyTheRejectedChangeByItsRetryAfter() {
+    assertThat(after(409, 120).isThrottled(START)).isFalse();
+    assertThat(after(409, 120).due(START + 119_999)).isEmpty();
+  }
+
+  @Test
+  void shouldKeepAChangeThatWasPostponedBehindOneThatIsGivenUp() {
+    Receipt busy = new Receipt(429, "");
+    Parcel last = parcel(1).tried(busy, START).tried(busy, START + Duration.ofDays(3).toMillis());
+
+    assertThat(last.waits()).isFalse();
+    assertThat(parcel(2).postponed(last).waits()).isTrue();
   }
 }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.server.webhook.WebhookClient;
 import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -41,11 +43,14 @@ class WebhooksTest {
   private volatile Predicate<String> takes = _ -> true;
   private volatile CountDownLatch answering = new CountDownLatch(0);
 
+  private volatile boolean throttles;
+  private final AtomicInteger throttled = new AtomicInteger();
+
   private record Posted(String id, String timestamp, String signature, String body) {}
 
   @BeforeEach
   void start() throws IOException {
-    server = TestServer.start(directory);
+    server = TestServer.start(TestServer.adjustableConfig(directory));
     server.createEvent("gala");
     receiver = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     receiver.setExecutor(Thread::startVirtualThread);
@@ -54,6 +59,13 @@ class WebhooksTest {
         exchange -> {
           String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
           Until.holds("it may answer", () -> answering.getCount() == 0);
+          if (throttles) {
+            throttled.incrementAndGet();
+            exchange.getResponseHeaders().set("Retry-After", "600");
+            exchange.sendResponseHeaders(429, -1);
+            exchange.close();
+            return;
+          }
           boolean wanted = takes.test(body);
           if (wanted) {
             Function<String, String> header =
@@ -104,13 +116,7 @@ class WebhooksTest {
     Until.holds("it is posted", () -> !taken.isEmpty());
 
     Posted posted = taken.getFirst();
-    Mac mac = Mac.getInstance("HmacSHA256");
-    mac.init(
-        new SecretKeySpec(
-            Base64.getDecoder().decode(secret.substring("whsec_".length())), "HmacSHA256"));
-    byte[] signed =
-        mac.doFinal((posted.id + "." + posted.timestamp + "." + posted.body).getBytes(UTF_8));
-    assertThat(posted.signature).isEqualTo("v1," + Base64.getEncoder().encodeToString(signed));
+    assertThat(posted.signature).isEqualTo(signature(posted, secret));
     assertThat(new JsonObject(posted.body).getMap())
         .containsEntry("id", posted.id)
         .containsEntry("type", "place.booked");
@@ -210,5 +216,84 @@ class WebhooksTest {
 
     assertThat(refused.body()).contains("webhooks.own-network");
     assertThat(server.get("/v1/webhooks").list("items")).isEmpty();
+  }
+
+  private static String signature(Posted posted, String secret) throws GeneralSecurityException {
+    Mac mac = Mac.getInstance("HmacSHA256");
+    mac.init(
+        new SecretKeySpec(
+            Base64.getDecoder().decode(secret.substring("whsec_".length())), "HmacSHA256"));
+    byte[] signed =
+        mac.doFinal((posted.id + "." + posted.timestamp + "." + posted.body).getBytes(UTF_8));
+    return "v1," + Base64.getEncoder().encodeToString(signed);
+  }
+
+  private Posted testDelivery() {
+    sound(server.post("/v1/webhooks/shop/deliveries", "{}"));
+    return taken.getLast();
+  }
+
+  private String rotate(String body) {
+    return (String) sound(server.post("/v1/webhooks/shop/secret-rotations", body)).json("secret");
+  }
+
+  @Test
+  void shouldSignWithBothSecretsUntilTheOverlapEnds() throws GeneralSecurityException {
+    String old = (String) set("").json("secret");
+    String fresh = rotate("{}");
+    assertThat(set("").json("secret")).isEqualTo(fresh).isNotEqualTo(old);
+
+    Posted during = testDelivery();
+    server.advance(Duration.ofHours(24));
+    Posted after = testDelivery();
+
+    assertThat(during.signature).isEqualTo(signature(during, fresh) + " " + signature(during, old));
+    assertThat(after.signature).isEqualTo(signature(after, fresh));
+  }
+
+  @Test
+  void shouldRevokeASecretAtOnceWithoutAnOverlap() throws GeneralSecurityException {
+    set("");
+    String fresh = rotate("{\"overlapHours\":0}");
+
+    Posted posted = testDelivery();
+
+    assertThat(posted.signature).isEqualTo(signature(posted, fresh));
+  }
+
+  /** Fifteen changes meet a shop that asks for a pause of ten minutes, and then recovers. */
+  private void throttleABacklog() {
+    throttles = true;
+    set(",\"paused\":true");
+    IntStream.rangeClosed(1, 8).forEach(seat -> book("gala", "Stalls-A-" + seat));
+    IntStream.rangeClosed(1, 7).forEach(seat -> book("gala", "Stalls-B-" + seat));
+    set("");
+    Until.holds("they wait", () -> deliveries("waiting").size() == 15);
+    throttles = false;
+  }
+
+  @Test
+  void shouldSendNothingUntilRetryAfterAndThenEverything() {
+    long beganMillis = server.time().millis();
+    throttleABacklog();
+    book("gala", "Stalls-B-8");
+
+    server.advanceUntil(
+        "all are there",
+        Duration.ofMinutes(1),
+        () -> taken.stream().map(Posted::id).distinct().count() == 16);
+
+    assertThat(throttled.get()).isBetween(1, WebhookClient.AT_ONCE);
+    assertThat(taken).allMatch(each -> Long.parseLong(each.timestamp) >= beganMillis / 1000 + 600);
+  }
+
+  @Test
+  void shouldEndTheShopsPauseWhenTheOwnerResumes() {
+    throttleABacklog();
+
+    set(",\"paused\":true");
+    set("");
+
+    Until.holds("all are there", () -> taken.size() == 15);
   }
 }

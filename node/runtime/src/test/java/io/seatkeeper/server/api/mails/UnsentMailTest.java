@@ -11,7 +11,10 @@ import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
+import io.seatkeeper.server.mail.EmailBody;
+import io.seatkeeper.server.mail.EmailMessage;
 import io.seatkeeper.server.mail.MailSettings;
+import io.seatkeeper.server.mail.SmtpClient;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
@@ -24,12 +27,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Mails that a server does not take, or of which nobody knows whether it has. */
 @Tag("integration")
 class UnsentMailTest {
   private static final String MAIL = "ada@example.org";
+  private static final String FAILURES = "/v1/mails/failures";
   private static final String WAITS = "seatkeeper_mail_waiting 1";
 
   @TempDir private Path directory;
@@ -199,6 +204,49 @@ class UnsentMailTest {
       hindered.refuse("nobody", "");
 
       server.advanceUntil("it is there", Duration.ofSeconds(1), () -> post.letters().size() == 1);
+    }
+  }
+
+  @Test
+  void shouldListFailedEmailsAndResendOneOrAll() throws IOException {
+    try (TestPost post = TestPost.open();
+        HinderedPost hindered = new HinderedPost(post);
+        TestServer server = TestServer.start(config(hindered.port()))) {
+      hindered.refuse("@example.org", "550 5.1.1 No such user here");
+      TestShop shop = TestShop.open(server, "failed");
+      Opened order = bought(shop, "Stalls-A-1", MAIL);
+      bought(shop, "Stalls-A-2", "grace@example.org");
+      bought(shop, "Stalls-A-3", "alan@example.org");
+      Until.holds("all are listed", () -> server.get(FAILURES).number("total") == 3);
+      assertThat(server.get(FAILURES).body()).contains(order.order(), MAIL, "No such user here");
+      hindered.refuse("nobody", "");
+
+      Response one = server.post(FAILURES + "/retries", "{\"order\":\"" + order.order() + "\"}");
+      assertThat(one.number("buyers")).isEqualTo(1);
+      Until.holds("it has arrived", () -> post.letters().size() == 1);
+      assertThat(post.letters().getFirst().header("To")).isEqualTo(MAIL);
+
+      assertThat(server.post(FAILURES + "/retries", "{}").number("buyers")).isEqualTo(2);
+      Until.holds("all have arrived", () -> post.letters().size() == 3);
+      assertThat(server.get(FAILURES).list("items")).isEmpty();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "https://tickets.example:8443, tickets.example",
+    "http://localhost:8080, example.org",
+    "http://192.168.0.7, example.org"
+  })
+  void shouldGreetWithAPublicDomain(String pages, String name) throws Exception {
+    try (TestPost post = TestPost.open();
+        HinderedPost hindered = new HinderedPost(post);
+        SmtpClient client = new SmtpClient(TestPost.settings(hindered.port(), pages))) {
+      client.send(
+          new EmailMessage(
+              "1@example.org", MAIL, "Hello", new EmailBody(), "en", null, "", null, List.of()));
+
+      assertThat(hindered.greeting()).isEqualTo("EHLO " + name);
     }
   }
 }

@@ -40,6 +40,11 @@ public record Buyer(
     return mails.stream().filter(each -> each.kind().equals(kind)).findFirst().orElse(null);
   }
 
+  /** The emails that did not reach this buyer; none if there is no address to resend them to. */
+  public List<BuyerMail> failedMails() {
+    return mail.isEmpty() ? List.of() : mails.stream().filter(BuyerMail::isMissed).toList();
+  }
+
   /** What the buyer knows of money that goes back, in minor units. */
   public long knownMoneyBack() {
     return told == null ? 0 : told.moneyBack();

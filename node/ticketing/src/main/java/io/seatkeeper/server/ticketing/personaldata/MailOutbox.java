@@ -11,6 +11,7 @@ import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.Kept;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,22 +67,44 @@ public final class MailOutbox {
    */
   public boolean announce(String workspace, List<Kept> buyers, String kind, long number)
       throws InterruptedException {
+    BuyerMail mail = new BuyerMail(kind, number, BuyerMail.WAITING, "", "");
+    return queue(workspace, buyers, _ -> List.of(mail));
+  }
+
+  /**
+   * Queues the failed emails of these buyers again.
+   *
+   * @return false when one of them was changed meanwhile, and nothing was done
+   */
+  public boolean requeueFailed(String workspace, List<Kept> buyers) throws InterruptedException {
+    return queue(workspace, buyers, Buyer::failedMails);
+  }
+
+  /** Queues emails of the same kinds and numbers as those given for each buyer. */
+  private boolean queue(String workspace, List<Kept> buyers, Function<Buyer, List<BuyerMail>> mails)
+      throws InterruptedException {
     Instant now = time.instant();
-    BuyerMail mail = new BuyerMail(kind, number, BuyerMail.WAITING, now.toString(), "");
     List<PersonalDataChange> changes = new ArrayList<>();
     for (Kept kept : buyers) {
       Buyer buyer = kept.buyer();
-      QueuedEmail unsent =
-          new QueuedEmail(buyer.event(), buyer.order(), kind, number, now.toEpochMilli());
-      changes.add(PersonalDataStore.storing(workspace, kept, buyer.with(mail, null)));
-      changes.add(
-          PersonalDataChange.store(
-              workspace,
-              UNSENT,
-              key(kind, buyer.order(), kept.group()),
-              PersonalDataChange.ANY_REVISION,
-              kept.endsWallMillis(),
-              WRITTEN.toJsonBytes(unsent)));
+      for (BuyerMail mail : mails.apply(buyer)) {
+        buyer =
+            buyer.with(
+                new BuyerMail(mail.kind(), mail.number(), BuyerMail.WAITING, now.toString(), ""),
+                null);
+        QueuedEmail unsent =
+            new QueuedEmail(
+                buyer.event(), buyer.order(), mail.kind(), mail.number(), now.toEpochMilli());
+        changes.add(
+            PersonalDataChange.store(
+                workspace,
+                UNSENT,
+                key(mail.kind(), buyer.order(), kept.group()),
+                PersonalDataChange.ANY_REVISION,
+                kept.endsWallMillis(),
+                WRITTEN.toJsonBytes(unsent)));
+      }
+      changes.add(PersonalDataStore.storing(workspace, kept, buyer));
     }
     return change(changes);
   }

@@ -4,6 +4,8 @@ import io.avaje.jsonb.Json;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.json.ResponseSchema;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Request and response bodies for emails to buyers. */
 public final class MailRequests {
@@ -31,6 +33,30 @@ public final class MailRequests {
   @ResponseSchema
   public record WrittenTo(
       @ApiDoc("The number of buyers who have received this email or will shortly.") int buyers) {}
+
+  /** An email that did not reach its buyer. */
+  @Json
+  @ResponseSchema
+  public record FailedMail(
+      @ApiDoc("The key of the order's event.") String event,
+      @ApiDoc("The order's reference.") String order,
+      @ApiDoc("The buyer's current email address.") String address,
+      @ApiDoc("The email, with the reason for its failure.") BuyerMail mail) {}
+
+  /** The emails of a workspace that failed. */
+  @Json
+  @ResponseSchema
+  public record FailedMailList(
+      @ApiDoc("The latest 1,000 failed emails, newest first.") List<FailedMail> items,
+      @ApiDoc("The number of failed emails, including those not listed.") int total) {}
+
+  /** A request to resend failed emails. */
+  @Json
+  @ApiDoc
+  public record MailRetry(
+      @ApiDoc("The reference of one order, as listed. Defaults to all orders.")
+          @FieldLimits(least = 1, most = 64)
+          @Nullable String order) {}
 
   /** When buyers are reminded of their show. */
   @Json

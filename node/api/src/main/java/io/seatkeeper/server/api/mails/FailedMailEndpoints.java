@@ -1,0 +1,100 @@
+package io.seatkeeper.server.api.mails;
+
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Endpoint;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
+import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.json.JsonBody;
+import io.seatkeeper.server.ticketing.personaldata.Buyer;
+import io.seatkeeper.server.ticketing.personaldata.MailOutbox;
+import io.seatkeeper.server.ticketing.personaldata.MailRequests.FailedMail;
+import io.seatkeeper.server.ticketing.personaldata.MailRequests.FailedMailList;
+import io.seatkeeper.server.ticketing.personaldata.MailRequests.MailRetry;
+import io.seatkeeper.server.ticketing.personaldata.MailRequests.WrittenTo;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.Kept;
+import io.vertx.core.http.HttpMethod;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Endpoints that list and resend the emails that did not reach their buyers. */
+final class FailedMailEndpoints {
+  private static final String PATH = "/v1/mails/failures";
+  private static final JsonBody<MailRetry> RETRY = JsonBody.of(MailRetry.class);
+  private static final int MAX_LISTED = 1_000;
+
+  /** Buyers per log entry. */
+  private static final int BATCH = 100;
+
+  private final PersonalDataStore people;
+  private final MailOutbox outbox;
+  private final NotificationService service;
+
+  FailedMailEndpoints(PersonalDataStore people, MailOutbox outbox, NotificationService service) {
+    this.people = people;
+    this.outbox = outbox;
+    this.service = service;
+  }
+
+  List<Route> routes() {
+    return List.of(
+        Route.get(PATH, RouteAccess.SECRET, Endpoint.blocking(this::list)).allowing(BOX_OFFICE),
+        Route.change(
+                HttpMethod.POST,
+                PATH + "/retries",
+                RouteAccess.SECRET,
+                Endpoint.blocking(this::retry))
+            .allowing(BOX_OFFICE));
+  }
+
+  private ApiResponse list(Exchange exchange) {
+    List<FailedMail> all = new ArrayList<>();
+    for (Kept kept : people.buyers(exchange.credential().workspace())) {
+      Buyer buyer = kept.buyer();
+      buyer
+          .failedMails()
+          .forEach(
+              mail -> all.add(new FailedMail(buyer.event(), buyer.order(), buyer.mail(), mail)));
+    }
+    all.sort(Comparator.comparing((FailedMail each) -> Instant.parse(each.mail().at())).reversed());
+    FailedMailList list =
+        new FailedMailList(all.subList(0, Math.min(all.size(), MAX_LISTED)), all.size());
+    return ApiResponse.json(200, Json.type(FailedMailList.class), list);
+  }
+
+  private ApiResponse retry(Exchange exchange) throws InterruptedException {
+    String order = exchange.body(RETRY).order();
+    service.requireServer();
+    String workspace = exchange.credential().workspace();
+    List<Kept> failed =
+        people.buyers(workspace).stream()
+            .filter(kept -> order == null || kept.buyer().order().equals(order))
+            .filter(kept -> !kept.buyer().failedMails().isEmpty())
+            .toList();
+    for (int first = 0; first < failed.size(); first += BATCH) {
+      requeue(workspace, failed.subList(first, Math.min(failed.size(), first + BATCH)));
+    }
+    return ApiResponse.json(200, Json.type(WrittenTo.class), new WrittenTo(failed.size()));
+  }
+
+  /** Reads the buyers again whenever one of them has changed meanwhile. */
+  private void requeue(String workspace, List<Kept> batch) throws InterruptedException {
+    List<Kept> current = batch;
+    while (!outbox.requeueFailed(workspace, current)) {
+      current =
+          current.stream()
+              .flatMap(
+                  kept ->
+                      Stream.ofNullable(
+                          people.buyer(workspace, kept.group(), kept.buyer().order())))
+              .toList();
+    }
+  }
+}

@@ -1,0 +1,60 @@
+package io.seatkeeper.systemtests;
+
+import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.server.http.HinderedPost;
+import io.seatkeeper.server.http.TestPost;
+import io.seatkeeper.systemtests.PageVisitor.Look;
+import io.seatkeeper.testsupport.Chromium;
+import io.seatkeeper.testsupport.Until;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The owner sees an email that the mail server rejected, and resends it. */
+@Tag("slow")
+class BoxOfficeFailedMailsTest {
+  private static final String ADDRESS = "ada@example.org";
+
+  @TempDir private Path folder;
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldListAFailedEmailAndResendIt(boolean phone) throws IOException {
+    try (TestPost post = TestPost.open();
+        HinderedPost server = new HinderedPost(post);
+        Chromium chromium = new Chromium();
+        RunningHouse house = new RunningHouse(folder.resolve("house"), Mode.TEST);
+        BoxOfficeClerk owner =
+            new BoxOfficeClerk(chromium.launch(), phone ? Look.PHONE : Look.LIGHT, house)) {
+      server.refuse(ADDRESS, "550 5.1.1 No such user here");
+      house.put(
+          "/v1/connections/address", "{'address':'https://tickets.example','certificate':false}");
+      house.put(
+          "/v1/connections/mail",
+          "{'host':'127.0.0.1','port':"
+              + server.port()
+              + ",'security':'none','from':'tickets@example.org'}");
+      SmallShow show = new SmallShow(house, "gala");
+      show.putOnSale();
+      show.setPrices(4500);
+      String order = show.buy("S-A-1");
+      house.put(
+          "/v1/events/gala/orders/" + order + "/buyer", "{'name':'Ada','mail':'" + ADDRESS + "'}");
+      Until.holds("it has failed", () -> house.get("/v1/mails/failures").contains(order));
+
+      owner.logIn().go("connections");
+      owner.awaitText("No such user here");
+      owner.find("#failed-mails").scrollIntoViewIfNeeded();
+      owner.show("office-failed-mails" + (phone ? "-phone" : ""));
+      server.refuse("nobody", "");
+      owner.click(phone ? ".resend" : "#resend-all");
+
+      Until.holds("it has arrived", () -> post.letters().size() == 1);
+      owner.page().waitForCondition(() -> owner.find("#failed-mails").count() == 0);
+      owner.assertContent();
+    }
+  }
+}
