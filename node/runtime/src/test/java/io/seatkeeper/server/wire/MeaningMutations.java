@@ -9,6 +9,7 @@ import java.net.URLEncoder;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /** Requests in good form that name what there is not, or want what cannot be. */
@@ -29,6 +30,16 @@ final class MeaningMutations {
           "' OR 1=1 --",
           "${jndi:x}",
           "x".repeat(120));
+
+  /** They create what their last parameter names, so only a malformed name is wrong there. */
+  private static final Set<String> CREATING =
+      Set.of(
+          "PUT /v1/webhooks/{webhook}",
+          "PUT /v1/events/{event}/codes/{code}",
+          "PUT /v1/events/{event}/code-lists/{list}");
+
+  private static final List<String> MALFORMED_NAMES =
+      List.of("\u0000", "../..", "%00", "' OR 1=1 --", "${jndi:x}", "x".repeat(120));
   private static final Map<String, List<?>> WRONG_BY_FIELD =
       Map.ofEntries(
           Map.entry("objects", ODD_NAMES),
@@ -60,10 +71,15 @@ final class MeaningMutations {
             "path names what there is not",
             // Whoever sends a drawing names a chart that may be new.
             skeleton -> !skeleton.parameters().isEmpty() && !skeleton.isDrawing(),
-            (draft, skeleton, random) ->
-                draft.segments.set(
-                    pick(skeleton.parameters(), random),
-                    URLEncoder.encode(pick(ODD_NAMES, random), UTF_8).replace("+", "%20"))));
+            MeaningMutations::nameNothing));
+  }
+
+  private static void nameNothing(Draft draft, Skeleton skeleton, RandomGenerator random) {
+    int parameter = pick(skeleton.parameters(), random);
+    boolean creates =
+        CREATING.contains(skeleton.toString()) && parameter == skeleton.parameters().getLast();
+    String name = pick(creates ? MALFORMED_NAMES : ODD_NAMES, random);
+    draft.segments.set(parameter, URLEncoder.encode(name, UTF_8).replace("+", "%20"));
   }
 
   private static boolean canMeanWrong(Skeleton skeleton) {
