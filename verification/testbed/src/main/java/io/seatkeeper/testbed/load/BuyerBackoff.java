@@ -9,13 +9,13 @@ import java.util.concurrent.TimeUnit;
  */
 final class BuyerBackoff implements RetryingCaller.Pause {
   private final BuyerPacer buyerPacer;
-  private final RetryPolicy retries;
+  private final BuyerRetryPolicy retries;
   private boolean hasToken;
   private long tokenEndNanos;
   private boolean away;
   private long backNanos;
 
-  BuyerBackoff(BuyerPacer buyerPacer, RetryPolicy retries) {
+  BuyerBackoff(BuyerPacer buyerPacer, BuyerRetryPolicy retries) {
     this.buyerPacer = buyerPacer;
     this.retries = retries;
   }

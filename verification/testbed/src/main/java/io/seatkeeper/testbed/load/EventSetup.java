@@ -50,7 +50,7 @@ public final class EventSetup implements AutoCloseable {
     this.urls = List.copyOf(urls);
     this.secretKey = secretKey;
     this.pool = new ConnectionPool(urls, secretKey, 1);
-    this.caller = new RetryingCaller(pool, RetryPolicy.PATIENT, new LoadStatistics());
+    this.caller = new RetryingCaller(pool, BuyerRetryPolicy.PATIENT, new LoadStatistics());
   }
 
   /**
@@ -191,7 +191,7 @@ public final class EventSetup implements AutoCloseable {
     String token = put(path, room).causalToken();
     for (URI url : urls) {
       try (ConnectionPool node = new ConnectionPool(url, secretKey, 1)) {
-        new RetryingCaller(node, RetryPolicy.PATIENT, new LoadStatistics())
+        new RetryingCaller(node, BuyerRetryPolicy.PATIENT, new LoadStatistics())
             .call(LoadHttpRequest.get(path).notBefore(token), () -> 0.5);
       }
     }

@@ -63,7 +63,8 @@ final class LoadEventSupply implements AutoCloseable {
   static LoadEventSupply open(URI url, String secretKey, String chart, String run)
       throws OnSaleException, InterruptedException {
     ConnectionPool pool = new ConnectionPool(url, secretKey, 1);
-    RetryingCaller caller = new RetryingCaller(pool, RetryPolicy.PATIENT, new LoadStatistics());
+    RetryingCaller caller =
+        new RetryingCaller(pool, BuyerRetryPolicy.PATIENT, new LoadStatistics());
     try {
       String first = create(caller, chart, run, 0);
       ClientVenueModel venue =

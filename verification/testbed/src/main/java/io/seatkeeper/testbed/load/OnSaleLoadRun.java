@@ -59,7 +59,7 @@ public final class OnSaleLoadRun implements AutoCloseable {
     this.simulatedBuyerPool = new SimulatedBuyerPool(options);
     this.watching =
         new ConnectionPool(options.urls(), options.secretKey(), Math.max(2, options.urls().size()));
-    this.caller = new RetryingCaller(watching, RetryPolicy.PATIENT, statistics);
+    this.caller = new RetryingCaller(watching, BuyerRetryPolicy.PATIENT, statistics);
     String event = "/v1/events/" + options.event();
     LoadHttpResponse chart = answer(event + "/chart");
     // Every owner is named only to the secret key: asking for one tells whether the key is right.

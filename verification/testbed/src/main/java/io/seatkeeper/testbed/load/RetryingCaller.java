@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RetryingCaller {
   private final ClusterTransport transport;
-  private final RetryPolicy retries;
+  private final BuyerRetryPolicy retries;
   private final LoadStatistics statistics;
   private final Pause pause;
 
@@ -33,7 +33,7 @@ final class RetryingCaller {
   }
 
   /** A caller who sleeps as long as the policy says. */
-  RetryingCaller(ClusterTransport transport, RetryPolicy retries, LoadStatistics statistics) {
+  RetryingCaller(ClusterTransport transport, BuyerRetryPolicy retries, LoadStatistics statistics) {
     this(
         transport,
         retries,
@@ -45,7 +45,10 @@ final class RetryingCaller {
   }
 
   RetryingCaller(
-      ClusterTransport transport, RetryPolicy retries, LoadStatistics statistics, Pause pause) {
+      ClusterTransport transport,
+      BuyerRetryPolicy retries,
+      LoadStatistics statistics,
+      Pause pause) {
     this.transport = transport;
     this.retries = retries;
     this.statistics = statistics;

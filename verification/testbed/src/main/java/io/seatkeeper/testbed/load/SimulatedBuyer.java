@@ -65,8 +65,8 @@ final class SimulatedBuyer implements Runnable {
     this.event = event;
     this.sale = sale;
     this.random = new SplittableRandom(seed);
-    this.buyerBackoff = new BuyerBackoff(sale.turnstile(), RetryPolicy.PATIENT);
-    this.caller = new RetryingCaller(line, RetryPolicy.PATIENT, sale.figures(), buyerBackoff);
+    this.buyerBackoff = new BuyerBackoff(sale.turnstile(), BuyerRetryPolicy.PATIENT);
+    this.caller = new RetryingCaller(line, BuyerRetryPolicy.PATIENT, sale.figures(), buyerBackoff);
     this.onlooker = new ConsistencyReadProbe(number, event, caller, sale.history(), ~seed);
     QueuePoller watched = sale.line();
     this.inLine =

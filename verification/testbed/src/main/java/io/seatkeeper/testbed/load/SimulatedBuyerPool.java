@@ -19,7 +19,7 @@ final class SimulatedBuyerPool implements AutoCloseable {
   /** One address has no more ports for connections to another one. */
   private static final int MAX_TO_ONE_NODE = 20_000;
 
-  private static final long GOING_HOME_MILLIS = RetryPolicy.PATIENT.patienceMillis() + 30_000;
+  private static final long GOING_HOME_MILLIS = BuyerRetryPolicy.PATIENT.patienceMillis() + 30_000;
 
   private final OnSaleOptions options;
   private final ClusterNodes nodes;

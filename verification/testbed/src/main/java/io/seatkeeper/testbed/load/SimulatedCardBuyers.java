@@ -51,7 +51,7 @@ public final class SimulatedCardBuyers {
    */
   public SimulatedCardBuyers(List<URI> nodes, String key, String event, Cards cards, long seed) {
     this.pool = new ConnectionPool(nodes, key, 64);
-    this.caller = new RetryingCaller(pool, RetryPolicy.PATIENT, new LoadStatistics());
+    this.caller = new RetryingCaller(pool, BuyerRetryPolicy.PATIENT, new LoadStatistics());
     this.event = "/v1/events/" + event;
     this.cards = cards;
     this.seed = seed;

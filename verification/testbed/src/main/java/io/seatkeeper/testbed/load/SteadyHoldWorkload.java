@@ -25,7 +25,7 @@ public final class SteadyHoldWorkload implements AutoCloseable {
   private static final int SEATS = 2;
 
   /** Asks again soon, so that the clients' own pauses do not hide the cluster's. */
-  private static final RetryPolicy EAGER = new RetryPolicy(5, 50, 60_000);
+  private static final BuyerRetryPolicy EAGER = new BuyerRetryPolicy(5, 50, 60_000);
 
   private final Options options;
   private final ConnectionPool pool;

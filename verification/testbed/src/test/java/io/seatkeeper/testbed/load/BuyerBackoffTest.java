@@ -12,7 +12,7 @@ class BuyerBackoffTest {
 
   private final BuyerPacer buyerPacer = new BuyerPacer(BuyerPacer.Pace.AT_ONCE, 1);
   private final BuyerBackoff buyerBackoff =
-      new BuyerBackoff(buyerPacer, new RetryPolicy(1, 10, 60_000));
+      new BuyerBackoff(buyerPacer, new BuyerRetryPolicy(1, 10, 60_000));
 
   @Test
   void shouldWaitAsLongAsItWasTold() throws InterruptedException {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(180)
 class CallerTest {
-  private static final RetryPolicy SHORT = new RetryPolicy(1, 10, 300);
+  private static final BuyerRetryPolicy SHORT = new BuyerRetryPolicy(1, 10, 300);
 
   private final Deque<Integer> statuses = new ArrayDeque<>();
   private final List<String> keys = Collections.synchronizedList(new ArrayList<>());
@@ -67,7 +67,7 @@ class CallerTest {
 
   @Test
   void shouldAskAgainWithTheSameKey() throws InterruptedException {
-    FinalReply reply = call(RetryPolicy.PATIENT, 503, 504, 0, 500, 201);
+    FinalReply reply = call(BuyerRetryPolicy.PATIENT, 503, 504, 0, 500, 201);
 
     assertThat(reply.verdict()).isEqualTo(FinalReply.Verdict.OK);
     assertThat(reply.sends()).isEqualTo(5);
@@ -110,7 +110,7 @@ class CallerTest {
     return call(SHORT, answers);
   }
 
-  private FinalReply call(RetryPolicy policy, Integer... answers) throws InterruptedException {
+  private FinalReply call(BuyerRetryPolicy policy, Integer... answers) throws InterruptedException {
     statuses.addAll(Arrays.asList(answers));
     return new RetryingCaller(pool, policy, statistics)
         .call(LoadHttpRequest.post("/v1/x", "the-key", "{}"), () -> 0.5);

@@ -60,7 +60,8 @@ class ConnectionPoolTest {
         ConnectionPool pool = pool(hangsUp, other)) {
       hangsUp.hangUp();
       LoadStatistics statistics = new LoadStatistics();
-      RetryingCaller caller = new RetryingCaller(pool, new RetryPolicy(1, 10, 5_000), statistics);
+      RetryingCaller caller =
+          new RetryingCaller(pool, new BuyerRetryPolicy(1, 10, 5_000), statistics);
 
       for (int request = 0; request < 10 * CONNECTIONS; request++) {
         assertThat(caller.call(ASK, () -> 0.5).verdict()).isEqualTo(FinalReply.Verdict.OK);

@@ -16,7 +16,8 @@ class FinalSeatOwnershipTest {
   void shouldNotCompareOwnersWithAMapFromBeforeTheLastChange() throws Exception {
     try (FakeNode node = new FakeNode(20, 0, FakeNode.Fault.OLD_MAP);
         ConnectionPool pool = new ConnectionPool(node.url(), FakeNode.KEY, 1)) {
-      RetryingCaller caller = new RetryingCaller(pool, RetryPolicy.PATIENT, new LoadStatistics());
+      RetryingCaller caller =
+          new RetryingCaller(pool, BuyerRetryPolicy.PATIENT, new LoadStatistics());
       ClientVenueModel venue =
           ChartResponseParser.read(call(caller, LoadHttpRequest.get(EVENT + "/chart")));
       FinalSeatOwnership before =

@@ -5,9 +5,9 @@ package io.seatkeeper.testbed.load;
  * firstMillis} to {@code longestMillis}, randomly shortened by up to half, until {@code
  * patienceMillis} have passed since the first attempt.
  */
-record RetryPolicy(long firstMillis, long longestMillis, long patienceMillis) {
+record BuyerRetryPolicy(long firstMillis, long longestMillis, long patienceMillis) {
   /** Outlasts the restart of a node. */
-  static final RetryPolicy PATIENT = new RetryPolicy(20, 1_000, 60_000);
+  static final BuyerRetryPolicy PATIENT = new BuyerRetryPolicy(20, 1_000, 60_000);
 
   /** The event's page takes nobody for longer who names a longer time. */
   private static final long MAX_TOLD_MILLIS = 30_000;

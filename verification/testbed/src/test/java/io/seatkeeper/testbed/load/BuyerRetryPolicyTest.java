@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-class RetryPolicyTest {
-  private final RetryPolicy policy = new RetryPolicy(20, 1_000, 5_000);
+class BuyerRetryPolicyTest {
+  private final BuyerRetryPolicy policy = new BuyerRetryPolicy(20, 1_000, 5_000);
 
   @Test
   void shouldDoubleThePauseUpToItsBound() {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class RetryDelayTest {
+class RetryPolicyTest {
   private static final RetryPolicy POLICY =
       new RetryPolicy(Duration.ofSeconds(10), Duration.ofSeconds(60));
 
