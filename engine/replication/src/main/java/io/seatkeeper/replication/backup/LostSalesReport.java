@@ -48,7 +48,7 @@ public final class LostSalesReport {
     for (Map.Entry<String, BackedUpLog> log : point.copies().entrySet()) {
       if (!log.getKey().equals(NodeIdentity.PEOPLE)) {
         BackedUpLog furthest =
-            Objects.requireNonNull(RestorePoint.furthest(point.cluster(), log.getKey()));
+            Objects.requireNonNull(RestorePoint.furthest(point.cluster(), log.getKey())).log();
         soldAt(log.getValue(), point.wallMillis())
             .forEach((name, sale) -> before.put(name, sale.places));
         last.putAll(soldAt(furthest, Long.MAX_VALUE));

@@ -89,14 +89,8 @@ public record RestorePoint(
       throws IOException, InterruptedException {
     long newest = Long.MAX_VALUE;
     for (String group : logsThatSell(cluster)) {
-      long ofLog = 0;
-      for (Path node : cluster.nodes()) {
-        List<BackedUpLog> copies = BackedUpLog.in(cluster.log(node, group), cluster.incarnation());
-        if (!copies.isEmpty()) {
-          ofLog = Math.max(ofLog, copies.getFirst().reach(Long.MAX_VALUE));
-        }
-      }
-      newest = Math.min(newest, ofLog);
+      Furthest furthest = furthest(cluster, group);
+      newest = Math.min(newest, furthest == null ? 0 : furthest.endWallMillis);
     }
     return newest;
   }
@@ -114,9 +108,9 @@ public record RestorePoint(
       }
       copies.put(group, copy);
     }
-    BackedUpLog people = furthest(cluster, NodeIdentity.PEOPLE);
+    Furthest people = furthest(cluster, NodeIdentity.PEOPLE);
     if (people != null) {
-      copies.put(NodeIdentity.PEOPLE, people);
+      copies.put(NodeIdentity.PEOPLE, people.log);
     }
     return copies;
   }
@@ -135,20 +129,22 @@ public record RestorePoint(
   }
 
   /** The backup of a log that reaches furthest: a node's ends where that node stopped. */
-  static @Nullable BackedUpLog furthest(ClusterBackupFolder cluster, String group)
+  record Furthest(BackedUpLog log, long endWallMillis) {}
+
+  static @Nullable Furthest furthest(ClusterBackupFolder cluster, String group)
       throws IOException, InterruptedException {
-    BackedUpLog newest = null;
-    long reached = -1;
+    Furthest furthest = null;
     for (Path node : cluster.nodes()) {
-      LogBackupFolder folder = cluster.log(node, group);
-      for (BackedUpLog copy : BackedUpLog.in(folder, cluster.incarnation())) {
-        long reach = copy.reach(Long.MAX_VALUE);
-        if (reach > reached) {
-          newest = copy;
-          reached = reach;
-        }
+      List<BackedUpLog> copies = BackedUpLog.in(cluster.log(node, group), cluster.incarnation());
+      if (copies.isEmpty()) {
+        continue;
+      }
+      // An older state is followed by the same entries, so it reaches no further.
+      long end = copies.getFirst().reach(Long.MAX_VALUE);
+      if (furthest == null || end > furthest.endWallMillis) {
+        furthest = new Furthest(copies.getFirst(), end);
       }
     }
-    return newest;
+    return furthest;
   }
 }

@@ -35,7 +35,7 @@ final class AcmeConnection implements AutoCloseable {
   private final Session session;
   private Duration retryAfter = Duration.ZERO;
 
-  /** When the authority would like a certificate to be renewed. */
+  /** The CA's suggested renewal window. */
   record Window(Instant start, Instant end) {}
 
   AcmeConnection(AcmeSettings settings, TimeSource time)
@@ -49,7 +49,7 @@ final class AcmeConnection implements AutoCloseable {
     return session;
   }
 
-  /** What the last response asked for; zero for nothing. */
+  /** The last response's {@code Retry-After} delay; zero if it had none. */
   Duration retryAfter() {
     return retryAfter;
   }

@@ -40,7 +40,7 @@ public final class CertificateRenewer {
   /** Why this node's ports are not open; empty when they are, null before it has tried. */
   private volatile @Nullable String portFault;
 
-  private @Nullable RenewalAdvice advice;
+  private @Nullable RenewalInfoPoller renewalInfo;
   private long nextEarlyRenewalMillis;
 
   /** The result of an order, until the log has accepted it. */
@@ -134,13 +134,13 @@ public final class CertificateRenewer {
   private boolean isDue(Wish wish) {
     Issued issued = store.kept().issued();
     if (issued == null || !issued.name().equals(wish.name())) {
-      advice = null;
+      renewalInfo = null;
       return true;
     }
-    if (advice == null || !advice.isAbout(issued)) {
-      advice = new RenewalAdvice(settings, issued, time);
+    if (renewalInfo == null || !renewalInfo.isAbout(issued)) {
+      renewalInfo = new RenewalInfoPoller(settings, issued, time);
     }
-    return (advice.saysRenew() && time.millis() >= nextEarlyRenewalMillis)
+    return (renewalInfo.isRenewalDue() && time.millis() >= nextEarlyRenewalMillis)
         || issued.isDue(time.millis());
   }
 
@@ -149,14 +149,15 @@ public final class CertificateRenewer {
         before.accountKey().isEmpty() ? AcmeOrder.newAccountKey() : before.accountKey();
     Failure last = failure();
     // The authority rejects a second order that replaces the same certificate.
-    X509Certificate replaces = advice == null || before.failure() != null ? null : advice.known();
+    X509Certificate replaces =
+        renewalInfo == null || before.failure() != null ? null : renewalInfo.known();
     try {
       Issued issued = place(new AcmeOrder(settings, account, wish.name(), replaces), before);
       LOG.info(
           "Obtained a certificate for {}, valid until {}",
           wish.name(),
           Instant.ofEpochMilli(issued.untilMillis()));
-      nextEarlyRenewalMillis = advice == null ? 0 : time.millis() + EARLY_RENEWAL_GAP_MILLIS;
+      nextEarlyRenewalMillis = renewalInfo == null ? 0 : time.millis() + EARLY_RENEWAL_GAP_MILLIS;
       return new StoredCertificate(account, issued, null, null);
     } catch (CertificateRequestException fault) {
       int attempts = last == null ? 1 : last.attempts() + 1;

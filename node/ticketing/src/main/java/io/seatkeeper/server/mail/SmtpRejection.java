@@ -16,10 +16,10 @@ final class SmtpRejection {
   private static final String OF_DATA = "DATA command not accepted";
   private static final String OF_LETTER = "sending data failed";
 
-  /** The other 5.1 codes are about the sender, or (Exchange's 5.1.90) its daily limit. */
+  /** Excludes 5.1.7 and 5.1.8, which are about the sender, and vendors' own codes. */
   private static final Pattern NO_SUCH_ADDRESS = Pattern.compile("\\b5\\.1\\.(?:[0-6]|10)\\b");
 
-  /** Postfix and Exim report a rejected client or sender only at RCPT TO, under any code. */
+  /** Postfix reports a rejected client or sender only at RCPT TO, even as 5.1.0. */
   private static final Pattern OUR_FAULT =
       Pattern.compile(
           "sender|from address|mail from|\\b(?:helo|ehlo)\\b|client host",

@@ -22,7 +22,7 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /** A throwaway certificate that is its own CA, for a cluster that runs in one process. */
 final class SelfSignedCertificate {
-  /** What RFC 5280 specifies for a certificate that does not expire. */
+  /** The {@code notAfter} value for a certificate without an expiry date (RFC 5280). */
   private static final Instant NO_EXPIRY = Instant.parse("9999-12-31T23:59:59Z");
 
   private SelfSignedCertificate() {}

@@ -296,4 +296,15 @@ class WebhooksTest {
 
     Until.holds("all are there", () -> taken.size() == 15);
   }
+
+  @Test
+  void shouldEndTheShopsPauseWhenTheUrlChanges() {
+    throttleABacklog();
+    String moved =
+        "{\"url\":\"http://127.0.0.1:%d/moved\"}".formatted(receiver.getAddress().getPort());
+
+    sound(server.send("PUT", "/v1/webhooks/shop", server.secretKey(), moved, Map.of()));
+
+    Until.holds("all are there", () -> taken.size() == 15);
+  }
 }

@@ -15,11 +15,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Polls the authority for when one certificate should be renewed (ARI, RFC 9773). That is how it
- * announces a revocation. Nothing is stored: a new leader asks again. Confined to one thread.
+ * Polls one certificate's renewal information (ARI, RFC 9773), by which the CA requests an early
+ * renewal. The result is not persisted: a new leader polls again. Confined to one thread.
  */
-final class RenewalAdvice {
-  private static final Logger LOG = LoggerFactory.getLogger(RenewalAdvice.class);
+final class RenewalInfoPoller {
+  private static final Logger LOG = LoggerFactory.getLogger(RenewalInfoPoller.class);
 
   private static final Duration USUAL_INTERVAL = Duration.ofHours(6);
   private static final Duration SHORTEST_INTERVAL = Duration.ofMinutes(1);
@@ -33,7 +33,7 @@ final class RenewalAdvice {
   private long pollMillis;
   private int failures;
 
-  RenewalAdvice(AcmeSettings settings, Issued issued, TimeSource time) {
+  RenewalInfoPoller(AcmeSettings settings, Issued issued, TimeSource time) {
     this.settings = settings;
     this.issued = issued;
     this.time = time;
@@ -48,8 +48,8 @@ final class RenewalAdvice {
     return known;
   }
 
-  /** Whether the authority wants it renewed by now. Polls if that is due. */
-  boolean saysRenew() {
+  /** Whether the suggested renewal time has passed. Polls first, if a poll is due. */
+  boolean isRenewalDue() {
     if (time.millis() >= pollMillis) {
       pollMillis = time.millis() + poll().toMillis();
     }
