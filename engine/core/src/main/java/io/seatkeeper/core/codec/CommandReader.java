@@ -52,6 +52,9 @@ final class CommandReader {
       case END_TOKEN -> end(known(request.getEndToken()));
       case CHANGE_OBJECT_STATUS -> changeStatus(known(request.getChangeObjectStatus()));
       case CHANGE_PLACES -> SelectionWire.read(request.getChangePlaces());
+      case RESTORE_BOOKINGS -> OrderCodec.read(request.getRestoreBookings());
+      case START_RECEIPT_SERIES ->
+          new Command.StartReceiptSeries(known(request.getStartReceiptSeries()).getSeries());
       case TICK -> {
         known(request.getTick());
         yield new Command.Tick();
@@ -61,10 +64,10 @@ final class CommandReader {
         yield new Command.Checkpoint(message.getPosition(), message.getStateHash());
       }
       case CREATE_WORKSPACE -> createWorkspace(known(request.getCreateWorkspace()));
-      case ADD_KEY -> ApiKeyWire.read(known(request.getAddKey()));
-      case REVOKE_KEY -> ApiKeyWire.read(known(request.getRevokeKey()));
-      case STORE_PAPER -> StoredDocumentWire.store(known(request.getStorePaper()));
-      case REMOVE_PAPER -> StoredDocumentWire.remove(known(request.getRemovePaper()));
+      case ADD_KEY -> CatalogueWire.read(known(request.getAddKey()));
+      case REVOKE_KEY -> CatalogueWire.read(known(request.getRevokeKey()));
+      case STORE_PAPER -> CatalogueWire.store(known(request.getStorePaper()));
+      case REMOVE_PAPER -> CatalogueWire.remove(known(request.getRemovePaper()));
       case STORE_CHART_CHUNK -> storeChunk(known(request.getStoreChartChunk()));
       case CREATE_EVENT -> createEvent(known(request.getCreateEvent()));
       case UPDATE_EVENT -> updateEvent(known(request.getUpdateEvent()));

@@ -24,6 +24,7 @@ import io.seatkeeper.core.codec.wire.HoldObjectsMessage;
 import io.seatkeeper.core.codec.wire.ModeWire;
 import io.seatkeeper.core.codec.wire.NumberEventsMessage;
 import io.seatkeeper.core.codec.wire.ObjectUpdateMessage;
+import io.seatkeeper.core.codec.wire.ReceiptSeriesMessage;
 import io.seatkeeper.core.codec.wire.ReleaseObjectsMessage;
 import io.seatkeeper.core.codec.wire.RequestMessage;
 import io.seatkeeper.core.codec.wire.StoreChartChunkMessage;
@@ -104,6 +105,7 @@ final class CommandWriter {
               ExtendTokenMessage.newBuilder()
                   .setToken(token)
                   .setDeadlineLogMillis(deadlineLogMillis));
+      case Command.RestoreBookings restore -> request.setRestoreBookings(OrderCodec.write(restore));
       case Command.ChangePlaces change -> request.setChangePlaces(SelectionWire.write(change));
       case Command.ChangeObjectStatus change -> {
         ChangeObjectStatusMessage.Builder message = ChangeObjectStatusMessage.newBuilder();
@@ -230,8 +232,8 @@ final class CommandWriter {
       Command.CatalogueCommand command, RequestMessage.Builder request) {
     switch (command) {
       case Command.CreateWorkspace create -> request.setCreateWorkspace(workspace(create));
-      case Command.KeyCommand key -> ApiKeyWire.write(key, request);
-      case Command.PaperCommand paper -> StoredDocumentWire.write(paper, request);
+      case Command.KeyCommand key -> CatalogueWire.write(key, request);
+      case Command.PaperCommand paper -> CatalogueWire.write(paper, request);
       case Command.StoreChartChunk store ->
           request.setStoreChartChunk(
               StoreChartChunkMessage.newBuilder()
@@ -282,6 +284,8 @@ final class CommandWriter {
                   .setRequestWindowMillis(configure.requestWindowMillis()));
       case Command.NumberEvents(int firstEvent, int lastEvent) ->
           request.setNumberEvents(numbers(firstEvent, lastEvent));
+      case Command.StartReceiptSeries(int series) ->
+          request.setStartReceiptSeries(ReceiptSeriesMessage.newBuilder().setSeries(series));
     }
   }
 

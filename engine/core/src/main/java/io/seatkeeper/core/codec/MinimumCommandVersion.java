@@ -88,6 +88,7 @@ public final class MinimumCommandVersion {
   private static final int ELEVENTH = 11;
   private static final int THIRTEENTH = 13;
   private static final int FOURTEENTH = 14;
+  private static final int SEVENTEENTH = 17;
 
   private MinimumCommandVersion() {}
 
@@ -161,6 +162,7 @@ public final class MinimumCommandVersion {
       case ExtendToken(_, _) -> THIRD;
       case ChangeObjectStatus(_, _, _, _) -> FIRST;
       case ChangePlaces(_) -> THIRTEENTH;
+      case Command.RestoreBookings(_, _, _) -> SEVENTEENTH;
     };
   }
 
@@ -210,6 +212,7 @@ public final class MinimumCommandVersion {
       case SwitchBehaviour(_) -> FIRST;
       case ConfigureShard(_, _) -> FIRST;
       case NumberEvents(_, _) -> FIRST;
+      case Command.StartReceiptSeries(_) -> SEVENTEENTH;
     };
   }
 

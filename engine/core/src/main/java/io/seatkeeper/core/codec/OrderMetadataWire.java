@@ -63,6 +63,7 @@ final class OrderMetadataWire {
         .setSaved(marks.saved())
         .setProlonged(marks.prolonged())
         .setReceipt(marks.receipt())
+        .setReceiptSeries(marks.receiptSeries())
         .addAllFailedRefunds(marks.failedRefunds())
         .build();
   }
@@ -75,6 +76,7 @@ final class OrderMetadataWire {
         message.getSaved(),
         message.getProlonged(),
         message.getReceipt(),
+        message.getReceiptSeries(),
         message.getFailedRefundsList(),
         read(message.getNote()));
   }

@@ -107,9 +107,9 @@ public final class SnapshotReader {
           throw new UnreadableException("part " + parts + " of the snapshot is of no workspace");
         }
         WorkspaceView founded = workspaces.removeLast();
-        workspaces.add(founded.withKeys(ApiKeyWire.read(known(part.getWorkspaceKeys()))));
+        workspaces.add(founded.withKeys(CatalogueWire.read(known(part.getWorkspaceKeys()))));
       }
-      case PAPER -> papers.add(StoredDocumentWire.read(known(part.getPaper())));
+      case PAPER -> papers.add(CatalogueWire.read(known(part.getPaper())));
       case CHART -> take(known(part.getChart()));
       case UPLOAD -> uploads.add(upload(known(part.getUpload())));
       case EVENT -> events.add(event(known(part.getEvent())));
@@ -200,6 +200,7 @@ public final class SnapshotReader {
         head.hasEventNumbers() ? numbers.getFirstEvent() : SnapshotWriter.FIRST_EVENT,
         head.hasEventNumbers() ? numbers.getLastEvent() : SnapshotWriter.LAST_EVENT,
         head.getNextEvent(),
+        head.getReceiptSeries(),
         head.getStateHash(),
         workspaces,
         papers,

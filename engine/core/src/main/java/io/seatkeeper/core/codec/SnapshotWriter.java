@@ -66,11 +66,13 @@ final class SnapshotWriter {
               workspace.tokenSecret());
       part(SnapshotPartMessage.newBuilder().setWorkspace(CommandWriter.workspace(founded)));
       if (!workspace.hasFoundingKeys()) {
-        part(SnapshotPartMessage.newBuilder().setWorkspaceKeys(ApiKeyWire.write(workspace.keys())));
+        part(
+            SnapshotPartMessage.newBuilder()
+                .setWorkspaceKeys(CatalogueWire.write(workspace.keys())));
       }
     }
     for (StoredDocument document : image.papers()) {
-      part(SnapshotPartMessage.newBuilder().setPaper(StoredDocumentWire.write(document)));
+      part(SnapshotPartMessage.newBuilder().setPaper(CatalogueWire.write(document)));
     }
     Map<VersionedChart, StoredChart> charts = new LinkedHashMap<>();
     for (StoredChart chart : image.charts()) {
@@ -122,6 +124,7 @@ final class SnapshotWriter {
         .setRequestCapacity(image.requestCapacity())
         .setRequestWindowMillis(image.requestWindowMillis())
         .setNextEvent(image.nextEvent())
+        .setReceiptSeries(image.receiptSeries())
         .setStateHash(image.stateHash())
         .build();
   }

@@ -326,6 +326,31 @@ public sealed interface Command
     }
   }
 
+  /**
+   * Sets orders and bookings of one placement group to given states, all or none. Ignores the
+   * sale's state, blocks, channels and limits: these places were sold before a restore.
+   *
+   * @param event any event of the group
+   */
+  record RestoreBookings(int event, List<RestoredOrder> orders, List<RestoredBooking> bookings)
+      implements SaleCommand {
+    public RestoreBookings {
+      orders = List.copyOf(orders);
+      bookings = List.copyOf(bookings);
+    }
+  }
+
+  /**
+   * An order that is past checkout. It releases and books its places itself.
+   *
+   * @param order as {@code OrderCodec} encodes it
+   * @param replacesWallMillis when the order that it replaces last changed; 0 for a new order
+   */
+  record RestoredOrder(Bytes order, long replacesWallMillis) {}
+
+  /** How much of an object is to be booked under a reference that is not an order's. */
+  record RestoredBooking(int event, int object, String reference, int quantity) {}
+
   /** Lets time pass: deadlines are met even when nobody asks for anything. */
   record Tick() implements ShardCommand {}
 
@@ -356,6 +381,13 @@ public sealed interface Command
    * @param lastEvent the last number
    */
   record NumberEvents(int firstEvent, int lastEvent) implements ShardCommand {}
+
+  /**
+   * Numbers receipts in another series from now on, so that a restore reuses no number.
+   *
+   * @param series 1 or more; a new shard has series 0
+   */
+  record StartReceiptSeries(int series) implements ShardCommand {}
 
   /**
    * Says on which shard a placement group is; the first one to say so wins.

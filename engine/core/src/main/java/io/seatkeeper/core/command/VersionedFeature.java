@@ -104,7 +104,10 @@ public enum VersionedFeature {
   /**
    * A confirmed order can be corrected before it is paid. Its payment may then be of any amount.
    */
-  UNPAID_CORRECTIONS(16);
+  UNPAID_CORRECTIONS(16),
+
+  /** Orders and bookings can be re-applied after a restore, and receipts have series. */
+  RESTORING(17);
 
   private final int since;
 

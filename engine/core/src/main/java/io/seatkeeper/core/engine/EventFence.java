@@ -128,6 +128,7 @@ final class EventFence {
       case ChangeObjectStatus change -> eventsOf(change.selections());
       case ChangePlaces change ->
           change.steps().stream().mapToInt(ObjectStatusStep::event).distinct().toArray();
+      case Command.RestoreBookings restore -> new int[] {restore.event()};
       case HoldBestAvailable best -> new int[] {best.event()};
       case UpdateEvent update -> new int[] {update.event()};
       case UpdateObjects update -> new int[] {update.event()};

@@ -4,8 +4,10 @@ import io.seatkeeper.core.command.Command.Checkpoint;
 import io.seatkeeper.core.command.Command.ConfigureShard;
 import io.seatkeeper.core.command.Command.NumberEvents;
 import io.seatkeeper.core.command.Command.ShardCommand;
+import io.seatkeeper.core.command.Command.StartReceiptSeries;
 import io.seatkeeper.core.command.Command.SwitchBehaviour;
 import io.seatkeeper.core.command.Command.Tick;
+import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.BehaviourSwitched;
 import io.seatkeeper.core.outcome.Outcome.CheckpointPassed;
@@ -42,6 +44,7 @@ final class InternalCommandHandler implements Handler<ShardCommand> {
       case SwitchBehaviour to -> behaviour(to.version());
       case ConfigureShard configure -> bounds(configure);
       case NumberEvents number -> numbers(number);
+      case StartReceiptSeries start -> series(start.series());
     };
   }
 
@@ -59,6 +62,10 @@ final class InternalCommandHandler implements Handler<ShardCommand> {
       case NumberEvents number -> {
         state.numberEvents(number.firstEvent(), number.lastEvent());
         yield new EventsNumbered(number.firstEvent(), number.lastEvent());
+      }
+      case StartReceiptSeries start -> {
+        state.startReceiptSeries(start.series());
+        yield new ShardConfigured();
       }
       case Tick tick -> throw new IllegalStateException("a tick changes nothing by itself");
       case Checkpoint point -> throw new IllegalStateException("a checkpoint changes nothing");
@@ -101,6 +108,17 @@ final class InternalCommandHandler implements Handler<ShardCommand> {
             && configure.requestWindowMillis() == state.requestWindowMillis()
         ? new ShardConfigured()
         : null;
+  }
+
+  private @Nullable Outcome series(int series) {
+    Refused refused = SelectionCheck.behaviour(state, VersionedFeature.RESTORING);
+    if (refused != null) {
+      return refused;
+    }
+    if (series < 1) {
+      return new Refused(Rejection.MALFORMED_COMMAND, "series");
+    }
+    return series == state.receiptSeries() ? new ShardConfigured() : null;
   }
 
   private @Nullable Outcome numbers(NumberEvents number) {

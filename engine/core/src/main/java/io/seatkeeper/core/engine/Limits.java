@@ -8,6 +8,9 @@ public final class Limits {
   /** Steps of one change of places: a family's seats in each show of a season. */
   public static final int STEPS_PER_COMMAND = 1000;
 
+  /** Orders and bookings that one command restores. */
+  public static final int RESTORED_PER_COMMAND = 20_000;
+
   /** People in one request for the best available. */
   public static final int BEST_AVAILABLE_COUNT = 50;
 

@@ -89,7 +89,7 @@ final class OrderHandler implements Handler<OrderCommand> {
       case RecordRefund refund -> refund(refund, order);
       case CorrectOrder correct -> corrections.check(correct, order);
       case ProlongOrder prolong -> prolonging.check(prolong, order);
-      case RecordRefundFailure failure -> RefundFailures.check(failure, order);
+      case RecordRefundFailure failure -> refundFailure(failure, order);
       case OpenOrder opening -> throw new IllegalStateException("it was checked by its own");
     };
   }
@@ -375,5 +375,23 @@ final class OrderHandler implements Handler<OrderCommand> {
     return entries.size() < Limits.LEDGER_ENTRIES
         ? null
         : new Refused(Rejection.TOO_MUCH_STATE, "payments of an order");
+  }
+
+  /**
+   * An unrecorded refund may fail while a refund is due: the report of its success may still
+   * arrive, and must then be ignored.
+   */
+  private static @Nullable Outcome refundFailure(RecordRefundFailure command, OrderView order) {
+    if (order.marks().failedRefunds().contains(command.refund())) {
+      return new RefundFailureRecorded(order.reference(), order.state());
+    }
+    boolean known =
+        order.refunds().stream().anyMatch(refund -> refund.refund().equals(command.refund()));
+    if (!known && order.refundDue() == 0) {
+      return new Refused(Rejection.REFUND_NOT_DUE, order.reference());
+    }
+    return order.marks().failedRefunds().size() < Limits.LEDGER_ENTRIES
+        ? null
+        : new Refused(Rejection.TOO_MUCH_STATE, "refunds of an order");
   }
 }

@@ -75,7 +75,9 @@ final class OrderTransitions {
   void capture(OrderView order, String payment) {
     OrderView paid = order.paid(OrderState.CAPTURED, state.wallMillis(), payment, "");
     boolean numbered = VersionedFeature.MARKING.isIn(state.behaviourVersion());
-    put(numbered ? paid.withReceipt(state.orders().lastReceipt(order.event()) + 1) : paid);
+    int series = state.receiptSeries();
+    int last = state.orders().receipts().last(order.event(), series);
+    put(numbered ? paid.withReceipt(series, last + 1) : paid);
   }
 
   /**

@@ -73,6 +73,7 @@ public final class SeatEngine {
   private final ReleaseHandler release;
   private final StatusHandler changeStatus;
   private final ObjectStatusBatchHandler changePlaces;
+  private final RestoreBookingsHandler restoreBookings;
   private final EndTokenHandler endToken;
   private final ExtendTokenHandler extendToken;
   private final ObjectPropertyUpdateHandler updateObjects;
@@ -127,6 +128,7 @@ public final class SeatEngine {
     changeStatus = new StatusHandler(selectionCheck, transfers);
     changePlaces =
         new ObjectStatusBatchHandler(selectionCheck, saleGate, state.tokens(), transfers, changes);
+    restoreBookings = new RestoreBookingsHandler(state, selectionCheck, transfers, orderTransfers);
     endToken = new EndTokenHandler(leaseCheck, state.tokens(), transfers);
     extendToken = new ExtendTokenHandler(state, selectionCheck);
     updateObjects = new ObjectPropertyUpdateHandler(selectionCheck, changes);
@@ -306,6 +308,7 @@ public final class SeatEngine {
       case ReleaseObjects released -> run(release, released, key);
       case ChangeObjectStatus changed -> run(changeStatus, changed, key);
       case ChangePlaces changed -> run(changePlaces, changed, key);
+      case Command.RestoreBookings restored -> run(restoreBookings, restored, key);
       case EndToken ended -> run(endToken, ended, key);
       case ExtendToken extended -> run(extendToken, extended, key);
       case OrderCommand step -> run(order, step, key);

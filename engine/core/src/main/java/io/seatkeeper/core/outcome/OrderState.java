@@ -34,6 +34,11 @@ public enum OrderState {
     return this == CONFIRMED || this == CAPTURED;
   }
 
+  /** Whether it is more than a checkout that is under way or was abandoned. */
+  public boolean isPastCheckout() {
+    return this != OPEN && this != FAILED && this != EXPIRED;
+  }
+
   /** Whether something is still to come: a payment, its capture, or its return. */
   public boolean isUnsettled(boolean free) {
     return this == OPEN || this == REFUND_DUE || (this == CONFIRMED && !free);

@@ -224,4 +224,11 @@ final class EventReader implements EventView {
   public int usesOf(String code) {
     return orders.usesOf(event.number(), code);
   }
+
+  @Override
+  public int bookedBy(int object, String reference) {
+    return event.objects().isArea(object)
+        ? event.areaBookedBy(object, reference)
+        : EventView.super.bookedBy(object, reference);
+  }
 }

@@ -141,6 +141,17 @@ public interface EventView {
   /** Who has how much of an area, in a stable order. */
   List<AreaShareView> areaShares(int object);
 
+  /** How much of an object is booked under a reference: people in an area, otherwise 1 or 0. */
+  default int bookedBy(int object, String reference) {
+    if (venue().areaOf(object) < 0) {
+      return order(object).equals(reference) ? 1 : 0;
+    }
+    return areaShares(object).stream()
+        .filter(share -> share.order().equals(reference))
+        .mapToInt(AreaShareView::quantity)
+        .sum();
+  }
+
   /** People of one buyer held and booked together. */
   int peopleOf(String buyer);
 

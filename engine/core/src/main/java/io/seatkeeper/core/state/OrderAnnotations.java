@@ -12,6 +12,7 @@ import java.util.List;
  * @param saved how much less it cost because of the code, with fees, in minor units
  * @param prolonged whether it got more time to be paid
  * @param receipt the number of its receipt, counted in the first of its events; 0 for none
+ * @param receiptSeries the series of that number; 0 unless it was issued after a restore
  * @param failedRefunds the providers' references of refunds that came back
  * @param note what the shop said of it
  */
@@ -21,11 +22,12 @@ public record OrderAnnotations(
     long saved,
     boolean prolonged,
     int receipt,
+    int receiptSeries,
     List<String> failedRefunds,
     ShopNote note) {
   /** Nothing of that kind. */
   public static final OrderAnnotations NONE =
-      new OrderAnnotations("", 0, 0, false, 0, List.of(), ShopNote.NONE);
+      new OrderAnnotations("", 0, 0, false, 0, 0, List.of(), ShopNote.NONE);
 
   public OrderAnnotations {
     failedRefunds = List.copyOf(failedRefunds);
@@ -33,7 +35,7 @@ public record OrderAnnotations(
 
   /** Of an order that was opened with a code. */
   public static OrderAnnotations ofCode(String code, int event, long saved) {
-    return new OrderAnnotations(code, event, saved, false, 0, List.of(), ShopNote.NONE);
+    return new OrderAnnotations(code, event, saved, false, 0, 0, List.of(), ShopNote.NONE);
   }
 
   public boolean isNone() {
@@ -42,24 +44,29 @@ public record OrderAnnotations(
 
   /** The same with what the shop says. */
   public OrderAnnotations withNote(ShopNote said) {
-    return new OrderAnnotations(code, codeEvent, saved, prolonged, receipt, failedRefunds, said);
+    return new OrderAnnotations(
+        code, codeEvent, saved, prolonged, receipt, receiptSeries, failedRefunds, said);
   }
 
   OrderAnnotations withSaved(long now) {
-    return new OrderAnnotations(code, codeEvent, now, prolonged, receipt, failedRefunds, note);
+    return new OrderAnnotations(
+        code, codeEvent, now, prolonged, receipt, receiptSeries, failedRefunds, note);
   }
 
   OrderAnnotations withMoreTime() {
-    return new OrderAnnotations(code, codeEvent, saved, true, receipt, failedRefunds, note);
+    return new OrderAnnotations(
+        code, codeEvent, saved, true, receipt, receiptSeries, failedRefunds, note);
   }
 
-  OrderAnnotations withReceipt(int number) {
-    return new OrderAnnotations(code, codeEvent, saved, prolonged, number, failedRefunds, note);
+  OrderAnnotations withReceipt(int series, int number) {
+    return new OrderAnnotations(
+        code, codeEvent, saved, prolonged, number, series, failedRefunds, note);
   }
 
   OrderAnnotations withFailedRefund(String refund) {
     List<String> more = new ArrayList<>(failedRefunds);
     more.add(refund);
-    return new OrderAnnotations(code, codeEvent, saved, prolonged, receipt, more, note);
+    return new OrderAnnotations(
+        code, codeEvent, saved, prolonged, receipt, receiptSeries, more, note);
   }
 }

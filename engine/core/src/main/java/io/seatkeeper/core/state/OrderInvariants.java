@@ -2,15 +2,13 @@ package io.seatkeeper.core.state;
 
 import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.outcome.OrderState;
-import java.util.Set;
-import java.util.TreeSet;
 import org.agrona.collections.Int2ObjectHashMap;
 
 /**
  * Checks orders against their objects and amounts: an open order's objects are held by its token, a
  * paid order's are booked under it, and every amount is matched by a ticket or a refund.
  */
-final class OrderInvariants {
+public final class OrderInvariants {
   private final ShardState state;
   private final Int2ObjectHashMap<EventRevenueView> money = new Int2ObjectHashMap<>();
 
@@ -49,13 +47,12 @@ final class OrderInvariants {
   /** Uses of codes are counted, and no receipt has another's number. */
   private void checkMarks() {
     PromoCodeUsageTable codes = new PromoCodeUsageTable();
-    Set<Long> receipts = new TreeSet<>();
+    OrderTable.Receipts receipts = new OrderTable.Receipts();
     for (OrderView order : state.orders().all()) {
       codes.enter(order);
-      boolean isNew =
-          order.receipt() == 0 || receipts.add(((long) order.event() << 32) | order.receipt());
-      require(isNew, "receipts have numbers of their own");
-      boolean counted = order.receipt() <= state.orders().lastReceipt(order.event());
+      require(!receipts.isUsed(order), "receipts have numbers of their own");
+      receipts.enter(order);
+      boolean counted = order.receipt() == 0 || state.orders().receipts().isUsed(order);
       require(counted || state.event(order.event()) == null, "receipts are counted");
     }
     for (EventState event : state.events()) {
@@ -66,9 +63,8 @@ final class OrderInvariants {
   }
 
   private void check(OrderView order) {
-    long total = order.orderFee() + order.corrections().adjusted();
+    checkAmounts(order);
     for (OrderLine line : order.lines()) {
-      total += line.amount();
       EventState event = state.event(line.event());
       if (event != null) {
         require(event.group().equals(order.group()), "orders are of one group");
@@ -76,6 +72,19 @@ final class OrderInvariants {
       if (event != null && !event.isFenced()) {
         checkPlaces(order, event, line.object());
       }
+    }
+  }
+
+  /**
+   * Checks what an order must satisfy by itself.
+   *
+   * @throws InvariantBrokenException when it does not
+   */
+  public static void checkAmounts(OrderView order) {
+    long total = order.orderFee() + order.corrections().adjusted();
+    for (OrderLine line : order.lines()) {
+      require(line.quantity() > 0, "lines have tickets");
+      total += line.amount();
     }
     require(total == order.total(), "orders cost what their lines cost");
     boolean taken =

@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
-import org.agrona.collections.Int2IntHashMap;
 import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.collections.IntHashSet;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -33,10 +33,7 @@ public final class OrderTable {
   private final TreeSet<OrderView> refundsDue = new TreeSet<>(byReference);
   private final Int2ObjectHashMap<EventRevenueView> money = new Int2ObjectHashMap<>();
   private final PromoCodeUsageTable codes = new PromoCodeUsageTable();
-
-  /** The highest receipt of each event that has one: an event's orders live as long as itself. */
-  private final Int2IntHashMap receipts = new Int2IntHashMap(0);
-
+  private final Receipts receipts = new Receipts();
   private int size;
 
   OrderTable(StateHash hash, PlacementGroupMoveTable groups) {
@@ -119,9 +116,8 @@ public final class OrderTable {
     return codes.of(event);
   }
 
-  /** The number of the last receipt of an event; 0 when it has none. */
-  public int lastReceipt(int event) {
-    return receipts.get(event);
+  public Receipts receipts() {
+    return receipts;
   }
 
   EventRevenueView money(int event) {
@@ -152,7 +148,7 @@ public final class OrderTable {
     }
     money.remove(event);
     codes.forgetEvent(event);
-    receipts.remove(event);
+    receipts.forgetEvent(event);
   }
 
   /** Stops the time of a group's orders; the group must be frozen by now. */
@@ -190,7 +186,7 @@ public final class OrderTable {
             order -> {
               remove(order);
               order.events().forEach(event -> money.remove(event));
-              receipts.remove(order.event());
+              receipts.forgetEvent(order.event());
             });
   }
 
@@ -233,9 +229,7 @@ public final class OrderTable {
       money.put(event, money(event).plus(order, event));
     }
     codes.enter(order);
-    if (order.receipt() > receipts.get(order.event())) {
-      receipts.put(order.event(), order.receipt());
-    }
+    receipts.enter(order);
     if (order.refundDue() > 0) {
       refundsDue.add(order);
     }
@@ -272,6 +266,51 @@ public final class OrderTable {
       } else {
         openByToken.put(order.token(), open);
       }
+    }
+  }
+
+  /** The receipt numbers in use, by event and series. Derived from the orders. */
+  public static final class Receipts {
+    private final Int2ObjectHashMap<Int2ObjectHashMap<Series>> events = new Int2ObjectHashMap<>();
+
+    private static final class Series {
+      final IntHashSet numbers = new IntHashSet();
+      int last;
+    }
+
+    Receipts() {}
+
+    /** The highest number of a series; 0 when it has none. */
+    public int last(int event, int series) {
+      Series found = find(event, series);
+      return found == null ? 0 : found.last;
+    }
+
+    /** Whether any order has the number of this order's receipt. */
+    public boolean isUsed(OrderView order) {
+      Series found = find(order.event(), order.marks().receiptSeries());
+      return found != null && found.numbers.contains(order.receipt());
+    }
+
+    /** An order keeps its number for as long as its event exists. */
+    void enter(OrderView order) {
+      if (order.receipt() > 0) {
+        Series series =
+            events
+                .computeIfAbsent(order.event(), _ -> new Int2ObjectHashMap<>())
+                .computeIfAbsent(order.marks().receiptSeries(), _ -> new Series());
+        series.numbers.add(order.receipt());
+        series.last = Math.max(series.last, order.receipt());
+      }
+    }
+
+    void forgetEvent(int event) {
+      events.remove(event);
+    }
+
+    private @Nullable Series find(int event, int series) {
+      Int2ObjectHashMap<Series> ofEvent = events.get(event);
+      return ofEvent == null ? null : ofEvent.get(series);
     }
   }
 }

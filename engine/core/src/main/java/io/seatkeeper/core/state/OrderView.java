@@ -264,6 +264,11 @@ public record OrderView(
     return ledger.with(new OrderLedger.Refund(refund, payment, last)).refunds();
   }
 
+  /** The sum of all refunds, in minor units. */
+  public long refunded() {
+    return refunds().stream().mapToLong(OrderLedger.Refund::amount).sum();
+  }
+
   /** How much of an amount of its money belongs to an event: the first lines' is returned first. */
   long shareIn(int event, long amount) {
     long left = amount;
@@ -308,8 +313,8 @@ public record OrderView(
   }
 
   /** The order with the number of its receipt. */
-  public OrderView withReceipt(int number) {
-    return with(marks.withReceipt(number));
+  public OrderView withReceipt(int series, int number) {
+    return with(marks.withReceipt(series, number));
   }
 
   /** The order with what its code saves for the places that it has now. */

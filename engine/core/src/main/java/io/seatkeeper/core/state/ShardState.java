@@ -43,6 +43,7 @@ public final class ShardState {
   private int firstEvent = FIRST_EVENT;
   private int lastEvent = LAST_EVENT;
   private int nextEvent = FIRST_EVENT;
+  private int receiptSeries;
   private long clockTermNow;
   private long eventObjects;
 
@@ -151,6 +152,17 @@ public final class ShardState {
 
   public long requestWindowMillis() {
     return requestWindowMillis;
+  }
+
+  /** The series in which receipts are numbered now. */
+  public int receiptSeries() {
+    return receiptSeries;
+  }
+
+  public void startReceiptSeries(int series) {
+    long before = boundsTerm();
+    receiptSeries = series;
+    hash.replace(before, boundsTerm());
   }
 
   public long stateHash() {
@@ -345,6 +357,7 @@ public final class ShardState {
         firstEvent,
         lastEvent,
         nextEvent,
+        receiptSeries,
         stateHash(),
         catalogue.workspaces(),
         papers.image(),
@@ -377,6 +390,7 @@ public final class ShardState {
     state.firstEvent = image.firstEvent();
     state.lastEvent = image.lastEvent();
     state.nextEvent = image.nextEvent();
+    state.receiptSeries = image.receiptSeries();
     state.clockTermNow = state.clockTerm();
     state.hash.add(state.clockTermNow + state.boundsTerm());
     image.workspaces().forEach(state.catalogue::addWorkspace);
@@ -404,7 +418,8 @@ public final class ShardState {
 
   long boundsTerm() {
     return StateHashTerms.bounds(behaviourVersion, requestCapacity, requestWindowMillis, nextEvent)
-        + StateHashTerms.numbering(firstEvent, lastEvent);
+        + StateHashTerms.numbering(firstEvent, lastEvent)
+        + StateHashTerms.receiptSeries(receiptSeries);
   }
 
   /** The next number that no event has here or left with. */

@@ -33,6 +33,7 @@ public record ShardStateSnapshot(
     int firstEvent,
     int lastEvent,
     int nextEvent,
+    int receiptSeries,
     long stateHash,
     List<WorkspaceView> workspaces,
     List<StoredDocument> papers,

@@ -184,6 +184,11 @@ final class StateHashTerms {
         : 0;
   }
 
+  /** The term of a receipt series; 0 for the first, so that stored hashes stay valid. */
+  static long receiptSeries(int series) {
+    return series == 0 ? 0 : StateHash.mix(StateHash.fold(~NUMBERING, series));
+  }
+
   /** What sets one event's terms apart from another's. */
   static long eventSalt(int event) {
     return StateHash.mix(StateHash.fold(EVENT, event));
@@ -301,6 +306,9 @@ final class StateHashTerms {
     long term = StateHash.fold(before ^ ORDER_MARKS, StateHash.of(marks.code()));
     term = StateHash.fold(StateHash.fold(term, marks.codeEvent()), marks.saved());
     term = StateHash.fold(term, 2L * marks.receipt() + (marks.prolonged() ? 1 : 0));
+    if (marks.receiptSeries() != 0) {
+      term = StateHash.fold(term, receiptSeries(marks.receiptSeries()));
+    }
     for (String refund : marks.failedRefunds()) {
       term = StateHash.fold(term, StateHash.of(refund));
     }

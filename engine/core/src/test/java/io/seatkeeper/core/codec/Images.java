@@ -29,6 +29,7 @@ final class Images {
         image.firstEvent(),
         image.lastEvent(),
         image.nextEvent(),
+        image.receiptSeries(),
         stateHash,
         image.workspaces(),
         image.papers(),

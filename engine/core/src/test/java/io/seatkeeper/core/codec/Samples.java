@@ -173,6 +173,7 @@ final class Samples {
     kinds.putAll(moves());
     kinds.putAll(OrderSamples.commands());
     kinds.putAll(RoomSamples.commands());
+    kinds.putAll(RestoreSamples.commands());
     return kinds;
   }
 

@@ -201,6 +201,7 @@ class EventTest {
         image.firstEvent(),
         image.lastEvent(),
         nextEvent,
+        image.receiptSeries(),
         hash,
         image.workspaces(),
         image.papers(),

@@ -1,9 +1,13 @@
 package io.seatkeeper.simulation.check;
 
+import io.seatkeeper.core.codec.OrderCodec;
 import io.seatkeeper.core.command.Command.BookObjects;
 import io.seatkeeper.core.command.Command.ChangeObjectStatus;
 import io.seatkeeper.core.command.Command.ChangePlaces;
 import io.seatkeeper.core.command.Command.ReleaseObjects;
+import io.seatkeeper.core.command.Command.RestoreBookings;
+import io.seatkeeper.core.command.Command.RestoredBooking;
+import io.seatkeeper.core.command.Command.RestoredOrder;
 import io.seatkeeper.core.command.ObjectStatusStep;
 import io.seatkeeper.core.command.OrderCommand;
 import io.seatkeeper.core.command.OrderCommand.CancelOrder;
@@ -49,6 +53,7 @@ final class AcknowledgedBookings {
         case ReleaseObjects release -> noteRelease(release);
         case ChangeObjectStatus status -> noteStatus(status);
         case ChangePlaces change -> change.steps().forEach(step -> noteStep(step, view));
+        case RestoreBookings restore -> noteRestore(restore, view);
         case ConfirmOrder confirm -> {
           if (IdempotencyInvariant.orderChanged(applied)) {
             noteOrder(confirm, 1, view);
@@ -119,6 +124,27 @@ final class AcknowledgedBookings {
             command.order(),
             sign * line.quantity());
       }
+    }
+  }
+
+  private void noteRestore(RestoreBookings command, ShardView view) {
+    for (RestoredOrder restored : command.orders()) {
+      OrderView order = OrderCodec.decode(restored.order());
+      for (HeldObjectRef place : List.copyOf(booked.keySet())) {
+        EventView event = view.event(place.event());
+        if (event != null && event.group().equals(order.group())) {
+          add(place, order.reference(), -has(place, order.reference()));
+        }
+      }
+      for (OrderLine line : order.lines()) {
+        if (order.state().isBooked() && view.event(line.event()) != null) {
+          add(new HeldObjectRef(line.event(), line.object()), order.reference(), line.quantity());
+        }
+      }
+    }
+    for (RestoredBooking booking : command.bookings()) {
+      HeldObjectRef place = new HeldObjectRef(booking.event(), booking.object());
+      add(place, booking.reference(), booking.quantity() - has(place, booking.reference()));
     }
   }
 

@@ -88,7 +88,7 @@ public final class InvariantChecker {
     if (!applied.repeated()) {
       frozenGroupTracker.before(applied, view, faults);
     }
-    purchases.before(request);
+    purchases.before(request, applied);
     for (Change change : applied.changes().subList(own, applied.changes().size())) {
       follow(change, view, areas, tokens);
     }
@@ -421,6 +421,7 @@ public final class InvariantChecker {
       case Command.ChangeObjectStatus change -> ofFirst(change.selections());
       case Command.ChangePlaces change ->
           ofFirst(change.steps().stream().map(step -> Selection.of(step.event())).toList());
+      case Command.RestoreBookings restore -> ofEvent(restore.event());
       case HoldBestAvailable best -> ofEvent(best.event());
       case Command.UpdateEvent update -> ofEvent(update.event());
       case Command.SetPrices prices -> ofEvent(prices.event());

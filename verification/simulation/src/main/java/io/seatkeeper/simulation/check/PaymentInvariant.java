@@ -1,6 +1,9 @@
 package io.seatkeeper.simulation.check;
 
 import io.seatkeeper.core.chart.ObjectKind;
+import io.seatkeeper.core.codec.OrderCodec;
+import io.seatkeeper.core.command.Command.RestoreBookings;
+import io.seatkeeper.core.command.Command.RestoredOrder;
 import io.seatkeeper.core.command.OrderCommand;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
 import io.seatkeeper.core.command.OrderCommand.RecordRefund;
@@ -58,6 +61,14 @@ final class PaymentInvariant {
       }
       Reference reference = new Reference(command.event(), command.order());
       checkEntry(reference, entries.getOrDefault(reference, Entry.NOTHING), view, faults);
+    }
+    if (request.command() instanceof RestoreBookings restore
+        && applied.outcome() instanceof Outcome.Done
+        && !applied.repeated()) {
+      for (RestoredOrder restored : restore.orders()) {
+        String order = OrderCodec.decode(restored.order()).reference();
+        entries.keySet().removeIf(reference -> reference.order().equals(order));
+      }
     }
     Map<Reference, OrderChanged> latest = new LinkedHashMap<>();
     for (Change change : applied.changes()) {

@@ -2,19 +2,24 @@ package io.seatkeeper.simulation.check;
 
 import io.seatkeeper.core.chart.ObjectKind;
 import io.seatkeeper.core.chart.Venue;
+import io.seatkeeper.core.codec.OrderCodec;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.BookObjects;
 import io.seatkeeper.core.command.Command.HoldBestAvailable;
 import io.seatkeeper.core.command.Command.HoldObjects;
+import io.seatkeeper.core.command.Command.RestoreBookings;
+import io.seatkeeper.core.command.Command.RestoredOrder;
 import io.seatkeeper.core.command.OrderCommand.CorrectOrder;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Change.ObjectChanged;
 import io.seatkeeper.core.outcome.Change.Reason;
+import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.ObjectsBooked;
 import io.seatkeeper.core.outcome.Outcome.ObjectsHeld;
 import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -38,6 +43,7 @@ final class PurchaseLimitInvariant {
   private final Map<Integer, Map<String, Integer>> people = new TreeMap<>();
   private final Map<Integer, Boolean> uncertain = new TreeMap<>();
   private final Set<Count> touched = new LinkedHashSet<>();
+  private final Map<String, String> restoredBuyers = new TreeMap<>();
   private String buyerInRequest = "";
 
   /** What an order has of an object; for a seat the order does not matter. */
@@ -57,7 +63,18 @@ final class PurchaseLimitInvariant {
       Map<OrderIn, String> buyerOfOrder) {}
 
   /** Looks at whose request it is before its changes are followed. */
-  void before(Request request) {
+  void before(Request request, ApplyResult applied) {
+    restoredBuyers.clear();
+    if (request.command() instanceof RestoreBookings restore
+        && applied.outcome() instanceof Outcome.Done) {
+      for (RestoredOrder restored : restore.orders()) {
+        OrderView order = OrderCodec.decode(restored.order());
+        restoredBuyers.put(order.reference(), order.buyer());
+        for (int event : order.events()) {
+          buyerOfOrder.put(new OrderIn(event, order.reference()), order.buyer());
+        }
+      }
+    }
     buyerInRequest =
         switch (request.command()) {
           case HoldObjects hold -> hold.lease().buyer();
@@ -95,7 +112,10 @@ final class PurchaseLimitInvariant {
       case HELD -> add(change.event(), holder, size);
       case EXPIRED -> add(change.event(), holder, -size);
       case BOOKED -> {
-        String buyer = change.token() == 0 ? buyerInRequest : holder;
+        String buyer =
+            change.token() == 0
+                ? restoredBuyers.getOrDefault(change.order(), buyerInRequest)
+                : holder;
         String other = buyerOfPlace.put(place, buyer);
         buyerOfOrder.put(new OrderIn(change.event(), change.order()), buyer);
         if (area && other != null && !other.equals(buyer)) {

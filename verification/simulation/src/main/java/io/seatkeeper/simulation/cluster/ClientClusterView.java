@@ -225,6 +225,7 @@ final class ClientClusterView implements GeneratorContext, GeneratorClock {
           case ChangeObjectStatus change -> groupOf(change.selections());
           case Command.ChangePlaces change ->
               groupOf(change.steps().stream().map(step -> Selection.of(step.event())).toList());
+          case Command.RestoreBookings restore -> groupOf(restore.event());
           case OrderCommand order -> groupOf(order.event());
           case RoomCommand room -> groupOf(room.event());
           case Command.UpdateEvent update -> groupOf(update.event());

@@ -220,6 +220,7 @@ final class HashCoverage {
         image.firstEvent(),
         image.lastEvent(),
         image.nextEvent(),
+        image.receiptSeries(),
         image.stateHash(),
         workspaces,
         image.papers(),

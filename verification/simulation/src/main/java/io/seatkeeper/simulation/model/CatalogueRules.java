@@ -9,9 +9,11 @@ import io.seatkeeper.core.command.Command.CreateWorkspace;
 import io.seatkeeper.core.command.Command.KeyCommand;
 import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.core.command.Command.StoreChartChunk;
+import io.seatkeeper.core.command.Command.StorePaper;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ChartView;
+import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.core.state.WorkspaceView;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
@@ -21,15 +23,15 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Model rules for workspaces and seating charts. */
+/** Model rules for workspaces, seating charts and stored documents. */
 final class CatalogueRules {
   private static final String WORKSPACE = "[a-z0-9][a-z0-9-]{0,31}";
   private static final String CHART = "[A-Za-z0-9][A-Za-z0-9_-]{0,63}";
+  private static final String DOCUMENT = "[a-z]{1,32}/[A-Za-z0-9][A-Za-z0-9._-]{0,159}";
   private static final long ABANDONED_AFTER_MILLIS = 10L * 60 * 1000;
 
   private final NaiveShard shard;
   private final ApiKeyRules apiKeyRules;
-  private final DocumentRules documentRules;
   private final List<ChartView> charts = new ArrayList<>();
   private final List<Upload> uploads = new ArrayList<>();
 
@@ -60,14 +62,13 @@ final class CatalogueRules {
   CatalogueRules(NaiveShard shard) {
     this.shard = shard;
     this.apiKeyRules = new ApiKeyRules(shard);
-    this.documentRules = new DocumentRules(shard);
   }
 
   Outcome apply(CatalogueCommand command) {
     return switch (command) {
       case CreateWorkspace create -> createWorkspace(create);
       case KeyCommand key -> apiKeyRules.apply(key);
-      case PaperCommand paper -> documentRules.apply(paper);
+      case PaperCommand paper -> document(paper);
       case StoreChartChunk chunk -> storeChartChunk(chunk);
       case CopyChartChunk _ -> throw new UnsupportedOperationException(NaiveShard.ALONE);
     };
@@ -193,5 +194,31 @@ final class CatalogueRules {
       }
     }
     return found;
+  }
+
+  private Outcome document(PaperCommand command) {
+    String name = command.name();
+    String workspace = command.workspace();
+    shard.checkBehaviour(8);
+    ModelRejection.when(!name.matches(DOCUMENT), Rejection.MALFORMED_COMMAND, "name");
+    ModelRejection.when(
+        !shard.workspaces.containsKey(workspace), Rejection.WORKSPACE_UNKNOWN, workspace);
+    StoredDocument there = shard.paper(workspace, name);
+    boolean stores = command instanceof StorePaper;
+    ModelRejection.when(!stores && there == null, Rejection.PAPER_UNKNOWN, name);
+    long revision = there == null ? 0 : there.revision();
+    boolean changed = command.revision() != -1 && command.revision() != revision;
+    ModelRejection.when(changed, Rejection.PAPER_CHANGED, name);
+    boolean empty = command instanceof StorePaper(_, _, _, var bytes) && bytes.length() == 0;
+    ModelRejection.when(empty, Rejection.MALFORMED_COMMAND, "bytes");
+
+    shard.aboutToChange();
+    shard.papers.remove(there);
+    if (command instanceof StorePaper store) {
+      shard.papers.add(
+          new StoredDocument(workspace, name, shard.position, shard.wallMillis, store.bytes()));
+      return new Outcome.PaperStored(name, shard.position);
+    }
+    return new Outcome.PaperRemoved(name);
   }
 }

@@ -70,6 +70,7 @@ public final class NaiveShard extends NaiveView {
   int firstEvent = 1;
   int lastEvent = Integer.MAX_VALUE - 1;
   int eventsEver;
+  int receiptSeries;
 
   /** What the current request made true so far. */
   private List<Change> changes = new ArrayList<>();
@@ -142,6 +143,8 @@ public final class NaiveShard extends NaiveView {
       case EndToken end -> releaseRules.endToken(end);
       case ChangeObjectStatus change -> statusRules().changeStatus(change);
       case Command.ChangePlaces change -> statusRules().change(change);
+      case Command.RestoreBookings restore -> new RestoreRules(this).restore(restore);
+      case Command.StartReceiptSeries start -> new RestoreRules(this).startSeries(start.series());
       case ExtendToken extend -> tokenRules.extend(extend);
       case SetPrices prices -> saleRules.setPrices(prices);
       case ScheduleSale schedule -> saleRules.schedule(schedule);

@@ -119,7 +119,7 @@ final class OrderAnnotationRules {
     return marked(
         order.payableUntil(payBy),
         new OrderAnnotations(
-            marks.code(), marks.codeEvent(), marks.saved(), true, 0, List.of(), marks.note()));
+            marks.code(), marks.codeEvent(), marks.saved(), true, 0, 0, List.of(), marks.note()));
   }
 
   /** A paid order with the next number of its first event. */
@@ -129,7 +129,8 @@ final class OrderAnnotationRules {
     }
     int receipts = 0;
     for (OrderView other : shard.orders) {
-      receipts += other.receipt() > 0 && other.event() == order.event() ? 1 : 0;
+      boolean sameSeries = other.marks().receiptSeries() == shard.receiptSeries;
+      receipts += other.receipt() > 0 && other.event() == order.event() && sameSeries ? 1 : 0;
     }
     OrderAnnotations marks = order.marks();
     return marked(
@@ -140,6 +141,7 @@ final class OrderAnnotationRules {
             marks.saved(),
             marks.prolonged(),
             receipts + 1,
+            shard.receiptSeries,
             marks.failedRefunds(),
             marks.note()));
   }
@@ -167,6 +169,7 @@ final class OrderAnnotationRules {
                 marks.saved(),
                 marks.prolonged(),
                 marks.receipt(),
+                marks.receiptSeries(),
                 all,
                 marks.note()));
 

@@ -32,6 +32,7 @@ public final class WorkloadGenerator {
   private final WaitingRoomCommandGenerator waitingRoomCommandGenerator;
   private final OrderCommandGenerator orderCommandGenerator;
   private final ShardPlacementCommandGenerator placements;
+  private final RestoreCommandGenerator restores;
   private final Deque<Command> waiting = new ArrayDeque<>();
   private final @Nullable SimulatedLogClock clock;
 
@@ -63,6 +64,7 @@ public final class WorkloadGenerator {
     this.waitingRoomCommandGenerator =
         new WaitingRoomCommandGenerator(random, context, clock, saleCommandGenerator);
     this.placements = new ShardPlacementCommandGenerator(random, context);
+    this.restores = new RestoreCommandGenerator(random, context);
   }
 
   /**
@@ -82,6 +84,7 @@ public final class WorkloadGenerator {
     this.waitingRoomCommandGenerator =
         new WaitingRoomCommandGenerator(random, context, time, saleCommandGenerator);
     this.placements = new ShardPlacementCommandGenerator(random, context);
+    this.restores = new RestoreCommandGenerator(random, context);
   }
 
   /**
@@ -117,6 +120,9 @@ public final class WorkloadGenerator {
     if (kind <= 20) {
       Command placement = placements.next();
       return random.chance(50) ? generator.fresh(placement) : Request.unkeyed(placement);
+    }
+    if (kind <= 35 && !opening) {
+      return generator.fresh(restores.next());
     }
     if (kind <= 60) {
       return Request.unkeyed(new Tick());

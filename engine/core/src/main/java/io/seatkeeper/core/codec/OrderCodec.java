@@ -1,0 +1,81 @@
+package io.seatkeeper.core.codec;
+
+import static io.seatkeeper.core.codec.ProtobufEnvelope.known;
+import static io.seatkeeper.core.codec.ProtobufEnvelope.text;
+
+import io.seatkeeper.core.codec.wire.OrderMessage;
+import io.seatkeeper.core.codec.wire.RestoreBookingsMessage;
+import io.seatkeeper.core.codec.wire.RestoredBookingMessage;
+import io.seatkeeper.core.codec.wire.RestoredOrderMessage;
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.Command.RestoreBookings;
+import io.seatkeeper.core.command.Command.RestoredBooking;
+import io.seatkeeper.core.command.Command.RestoredOrder;
+import io.seatkeeper.core.state.OrderView;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Encodes single orders, and the command that carries them. */
+public final class OrderCodec {
+  private static final int FORMAT = 1;
+
+  private OrderCodec() {}
+
+  /** A format byte, then an {@code OrderMessage}. */
+  public static Bytes encode(OrderView order) {
+    return Bytes.copyOf(ProtobufEnvelope.write(FORMAT, OrderWire.write(order)));
+  }
+
+  /**
+   * The order that {@link #encode} wrote.
+   *
+   * @throws UnknownFormatException when a newer build wrote it
+   * @throws UnreadableException when the bytes are no order
+   */
+  public static OrderView decode(Bytes encoded) {
+    byte[] bytes = encoded.toArray();
+    OrderMessage message =
+        ProtobufEnvelope.read("an order", FORMAT, OrderMessage.parser(), bytes, 0, bytes.length);
+    return OrderWire.read(List.of(message)).getFirst();
+  }
+
+  static RestoreBookingsMessage write(RestoreBookings command) {
+    RestoreBookingsMessage.Builder message =
+        RestoreBookingsMessage.newBuilder().setEvent(command.event());
+    for (RestoredOrder order : command.orders()) {
+      message.addOrders(
+          RestoredOrderMessage.newBuilder()
+              .setOrder(CommandWriter.bytes(order.order()))
+              .setReplacesWallMillis(order.replacesWallMillis()));
+    }
+    for (RestoredBooking booking : command.bookings()) {
+      message.addBookings(
+          RestoredBookingMessage.newBuilder()
+              .setEvent(booking.event())
+              .setObject(booking.object())
+              .setReference(text(booking.reference()))
+              .setQuantity(booking.quantity()));
+    }
+    return message.build();
+  }
+
+  static RestoreBookings read(RestoreBookingsMessage message) {
+    List<RestoredOrder> orders = new ArrayList<>();
+    for (RestoredOrderMessage order : known(message).getOrdersList()) {
+      orders.add(
+          new RestoredOrder(
+              CommandReader.bytes(known(order).getOrder()), order.getReplacesWallMillis()));
+    }
+    List<RestoredBooking> bookings = new ArrayList<>();
+    for (RestoredBookingMessage booking : message.getBookingsList()) {
+      known(booking);
+      bookings.add(
+          new RestoredBooking(
+              booking.getEvent(),
+              booking.getObject(),
+              booking.getReference(),
+              booking.getQuantity()));
+    }
+    return new RestoreBookings(message.getEvent(), orders, bookings);
+  }
+}

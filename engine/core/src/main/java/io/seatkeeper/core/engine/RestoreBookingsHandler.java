@@ -1,0 +1,293 @@
+package io.seatkeeper.core.engine;
+
+import io.seatkeeper.core.codec.OrderCodec;
+import io.seatkeeper.core.codec.UnreadableException;
+import io.seatkeeper.core.command.Command.RestoreBookings;
+import io.seatkeeper.core.command.Command.RestoredBooking;
+import io.seatkeeper.core.command.Command.RestoredOrder;
+import io.seatkeeper.core.command.VersionedFeature;
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.outcome.Outcome;
+import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.StatusChanged;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.EventState;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.InvariantBrokenException;
+import io.seatkeeper.core.state.OrderInvariants;
+import io.seatkeeper.core.state.OrderLine;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardState;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sets orders and bookings to the states that they had before a restore. The command names target
+ * states, so a retry changes nothing. All releases precede all bookings, so orders can swap seats.
+ */
+final class RestoreBookingsHandler implements Handler<RestoreBookings> {
+  private static final Comparator<Claim> BY_PLACE =
+      Comparator.comparingInt(Claim::event)
+          .thenComparingInt(Claim::object)
+          .thenComparing(Claim::reference);
+
+  private final ShardState state;
+  private final SelectionCheck selectionCheck;
+  private final OwnershipChanges transfers;
+  private final OrderTransitions orders;
+
+  RestoreBookingsHandler(
+      ShardState state,
+      SelectionCheck selectionCheck,
+      OwnershipChanges transfers,
+      OrderTransitions orders) {
+    this.state = state;
+    this.selectionCheck = selectionCheck;
+    this.transfers = transfers;
+    this.orders = orders;
+  }
+
+  private record Claim(int event, int object, String reference) {}
+
+  /** What a command changes. */
+  private static final class Plan {
+    final List<OrderView> orders = new ArrayList<>();
+    final Map<String, String> buyers = new TreeMap<>();
+    final Map<Claim, Integer> quantities = new TreeMap<>(BY_PLACE);
+    final Set<String> receipts = new TreeSet<>();
+    int newOrders;
+  }
+
+  @Override
+  public @Nullable Outcome check(RestoreBookings command) {
+    Refused refused = selectionCheck.behaviour(VersionedFeature.RESTORING);
+    if (refused != null) {
+      return refused;
+    }
+    if (command.orders().size() + command.bookings().size() > Limits.RESTORED_PER_COMMAND) {
+      return new Refused(Rejection.TOO_MANY_OBJECTS, Integer.toString(Limits.RESTORED_PER_COMMAND));
+    }
+    Plan plan = new Plan();
+    refused = selectionCheck.isThere(command.event());
+    refused = refused == null ? fill(plan, command) : refused;
+    refused = refused == null ? places(plan, selectionCheck.event(command.event())) : refused;
+    refused = refused == null ? room(plan) : refused;
+    if (refused != null) {
+      return refused;
+    }
+    boolean same = plan.quantities.keySet().stream().allMatch(claim -> more(plan, claim) == 0);
+    return same && plan.orders.isEmpty() ? new StatusChanged(0) : null;
+  }
+
+  private @Nullable Refused fill(Plan plan, RestoreBookings command) {
+    EventState home = selectionCheck.event(command.event());
+    for (RestoredOrder restored : command.orders()) {
+      OrderView order = decode(restored);
+      if (order == null
+          || !isOf(home, order)
+          || plan.buyers.put(order.reference(), order.buyer()) != null) {
+        return new Refused(Rejection.MALFORMED_COMMAND, "order");
+      }
+      Refused refused = add(plan, order, restored.replacesWallMillis());
+      if (refused != null) {
+        return refused;
+      }
+    }
+    for (RestoredBooking booking : command.bookings()) {
+      String reference = booking.reference();
+      if (!isReference(reference) || booking.quantity() < 0) {
+        return new Refused(Rejection.MALFORMED_COMMAND, "booking");
+      }
+      if (plan.buyers.containsKey(reference) || selectionCheck.isOfOrder(home, reference)) {
+        return new Refused(Rejection.ORDER_EXISTS, reference);
+      }
+      plan.quantities.put(
+          new Claim(booking.event(), booking.object(), reference), booking.quantity());
+    }
+    return null;
+  }
+
+  /** Null when it is not a valid order. Its deadline was in another log's time, and is over. */
+  private @Nullable OrderView decode(RestoredOrder restored) {
+    try {
+      OrderView order = OrderCodec.decode(restored.order());
+      OrderInvariants.checkAmounts(order);
+      return order.payableUntil(state.logMillis());
+    } catch (UnreadableException | InvariantBrokenException _) {
+      return null;
+    }
+  }
+
+  private static boolean isOf(EventState home, OrderView order) {
+    return order.state().isPastCheckout()
+        && isReference(order.reference())
+        && order.group().equals(home.group())
+        && order.workspace().equals(home.origin().workspace());
+  }
+
+  private static boolean isReference(String text) {
+    return !text.isEmpty() && text.length() <= Limits.ORDER_CHARACTERS;
+  }
+
+  private @Nullable Refused add(Plan plan, OrderView order, long replacesWallMillis) {
+    OrderView before = state.orders().find(order.group(), order.reference());
+    if (before != null && before.payableUntil(order.payByLogMillis()).equals(order)) {
+      return null;
+    }
+    boolean expected =
+        before == null
+            ? replacesWallMillis == 0
+            : before.state() != OrderState.OPEN && before.changedWallMillis() == replacesWallMillis;
+    if (!expected) {
+      return new Refused(Rejection.ORDER_CORRECTED, order.reference());
+    }
+    Refused refused = events(order);
+    if (refused != null) {
+      return refused;
+    }
+    if (!keepsReceipts(plan, before, order)) {
+      return new Refused(Rejection.MALFORMED_COMMAND, "receipt");
+    }
+    plan.newOrders += before == null ? 1 : 0;
+    if (state.orders().size() + plan.newOrders > Limits.ORDERS) {
+      return new Refused(Rejection.TOO_MUCH_STATE, "orders");
+    }
+    plan.orders.add(order);
+    for (Claim claim : before == null ? List.<Claim>of() : claims(before)) {
+      plan.quantities.put(claim, 0);
+    }
+    for (Claim claim : claims(order)) {
+      plan.quantities.put(claim, order.quantityOf(claim.event, claim.object));
+    }
+    return null;
+  }
+
+  /** An order may outlive some of its events, but not all. */
+  private @Nullable Refused events(OrderView order) {
+    List<EventState> left =
+        order.events().stream().map(state::event).filter(Objects::nonNull).toList();
+    if (left.isEmpty()) {
+      return new Refused(Rejection.EVENT_UNKNOWN, Integer.toString(order.event()));
+    }
+    return left.stream().allMatch(event -> event.group().equals(order.group()))
+        ? null
+        : new Refused(Rejection.EVENTS_IN_DIFFERENT_GROUPS, order.reference());
+  }
+
+  /** No receipt is withdrawn, and none gets a number that is or will be another's. */
+  private boolean keepsReceipts(Plan plan, @Nullable OrderView before, OrderView order) {
+    if (before != null && before.receipt() > 0) {
+      return receipt(before).equals(receipt(order));
+    }
+    return order.receipt() == 0
+        || (order.marks().receiptSeries() != state.receiptSeries()
+            && (state.event(order.event()) == null || !state.orders().receipts().isUsed(order))
+            && plan.receipts.add(receipt(order)));
+  }
+
+  private static String receipt(OrderView order) {
+    return order.event() + "/" + order.marks().receiptSeries() + "/" + order.receipt();
+  }
+
+  private List<Claim> claims(OrderView order) {
+    List<Claim> claims = new ArrayList<>();
+    for (OrderLine line : order.lines()) {
+      if (order.state().isBooked() && state.event(line.event()) != null) {
+        claims.add(new Claim(line.event(), line.object(), order.reference()));
+      }
+    }
+    return claims;
+  }
+
+  private @Nullable Refused places(Plan plan, EventState home) {
+    for (Map.Entry<Claim, Integer> wanted : plan.quantities.entrySet()) {
+      Claim claim = wanted.getKey();
+      EventState event = state.event(claim.event);
+      if (event == null) {
+        return new Refused(Rejection.EVENT_UNKNOWN, Integer.toString(claim.event));
+      }
+      if (!event.group().equals(home.group())) {
+        return new Refused(Rejection.EVENTS_IN_DIFFERENT_GROUPS, event.key());
+      }
+      if (event.isFenced()) {
+        return new Refused(Rejection.EVENT_FENCED, event.key());
+      }
+      Refused refused = selectionCheck.object(event, claim.object, Math.max(1, wanted.getValue()));
+      if (refused != null) {
+        return refused;
+      }
+    }
+    return null;
+  }
+
+  private @Nullable Refused room(Plan plan) {
+    Map<Claim, Long> needed = new TreeMap<>(BY_PLACE);
+    for (Claim claim : plan.quantities.keySet()) {
+      needed.merge(new Claim(claim.event, claim.object, ""), (long) more(plan, claim), Long::sum);
+    }
+    for (Map.Entry<Claim, Long> place : needed.entrySet()) {
+      EventState event = selectionCheck.event(place.getKey().event);
+      int object = place.getKey().object;
+      boolean area = event.objects().isArea(object);
+      int room =
+          area
+              ? PurchaseScope.EVERY.room(event, event.area(object))
+              : event.objects().status(object) == EventView.FREE ? 1 : 0;
+      if (place.getValue() > room) {
+        return new Refused(
+            area ? Rejection.AREA_FULL : Rejection.OBJECT_NOT_FREE,
+            SelectionCheck.label(event, object));
+      }
+    }
+    return null;
+  }
+
+  /** How much a reference still has to book; negative for a release. */
+  private int more(Plan plan, Claim claim) {
+    EventState event = selectionCheck.event(claim.event);
+    int booked =
+        event.objects().isArea(claim.object)
+            ? event.areaBookedBy(claim.object, claim.reference)
+            : event.orderOf(claim.object).equals(claim.reference) ? 1 : 0;
+    return plan.quantities.getOrDefault(claim, 0) - booked;
+  }
+
+  @Override
+  public Outcome carryOut(RestoreBookings command) {
+    Plan plan = new Plan();
+    if (fill(plan, command) != null) {
+      throw new IllegalStateException("the command was not checked");
+    }
+    int changed = 0;
+    for (Claim claim : plan.quantities.keySet()) {
+      int more = more(plan, claim);
+      if (more < 0) {
+        transfers.releaseBooked(
+            selectionCheck.event(claim.event), claim.object, -more, claim.reference);
+        changed++;
+      }
+    }
+    for (Claim claim : plan.quantities.keySet()) {
+      int more = more(plan, claim);
+      if (more > 0) {
+        transfers.bookFree(
+            selectionCheck.event(claim.event),
+            claim.object,
+            more,
+            PurchaseScope.EVERY,
+            claim.reference,
+            plan.buyers.getOrDefault(claim.reference, ""));
+        changed++;
+      }
+    }
+    plan.orders.forEach(orders::put);
+    return new StatusChanged(changed);
+  }
+}

@@ -1,0 +1,152 @@
+package io.seatkeeper.core.engine;
+
+import static io.seatkeeper.core.engine.OrderFixture.cancel;
+import static io.seatkeeper.core.engine.OrderFixture.confirm;
+import static io.seatkeeper.core.engine.OrderFixture.paid;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.core.codec.OrderCodec;
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.RestoreBookings;
+import io.seatkeeper.core.command.Command.RestoredBooking;
+import io.seatkeeper.core.command.Command.RestoredOrder;
+import io.seatkeeper.core.command.Command.StartReceiptSeries;
+import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.VersionedFeature;
+import io.seatkeeper.core.outcome.Outcome;
+import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.StatusChanged;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.snapshot.SnapshotCodec;
+import io.seatkeeper.core.state.OrderView;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A restored shard takes over the orders of the history that it abandoned. */
+final class RestoreBookingsTest {
+  private static final int SERIES = 7;
+
+  private final OrderFixture abandoned = new OrderFixture();
+  private final OrderFixture restored = new OrderFixture();
+  private final int event = restored.priced("gala");
+
+  @BeforeEach
+  void branch() {
+    abandoned.priced("gala");
+    abandoned.house.done(new SwitchBehaviour(VersionedFeature.RESTORING.since()));
+    restored.house.done(new SwitchBehaviour(VersionedFeature.RESTORING.since()));
+    restored.house.done(new StartReceiptSeries(SERIES));
+  }
+
+  @Test
+  void shouldBookTheSeatsOfAnOrderAndKeepItsReceiptNumber() {
+    OrderView sold = sell(abandoned, "later", 1, 0);
+
+    restored.house.done(restore(sold, 0));
+
+    OrderView found = restored.order(event, "later");
+    assertThat(found.payableUntil(0)).isEqualTo(sold.payableUntil(0));
+    assertThat(
+            requireNonNull(restored.house.engine.view().event(event))
+                .order(sold.lines().getFirst().object()))
+        .isEqualTo("later");
+    restored.house.engine.verify();
+  }
+
+  @Test
+  void shouldChangeNothingWhenRetried() {
+    Command restore = restore(sell(abandoned, "later", 1, 0), 0);
+    restored.house.done(restore);
+
+    assertThat(apply(restore)).isEqualTo(new StatusChanged(0));
+  }
+
+  @Test
+  void shouldNumberNewReceiptsFromOneInTheNewSeries() {
+    restored.house.done(restore(sell(abandoned, "later", 1, 0), 0));
+
+    OrderView sold = sell(restored, "new", 2, 1);
+
+    assertThat(List.of(sold.marks().receiptSeries(), sold.receipt())).containsExactly(SERIES, 1);
+  }
+
+  @Test
+  void shouldKeepSeriesInASnapshot() throws IOException {
+    sell(restored, "new", 2, 1);
+    Deque<byte[]> frames = new ArrayDeque<>();
+    SnapshotCodec.capture(restored.house.engine).frames(frames::add);
+
+    SeatEngine copy = SnapshotCodec.restore(frames::poll);
+
+    assertThat(copy.image().receiptSeries()).isEqualTo(SERIES);
+    assertThat(copy.view().order(event, "new")).isEqualTo(restored.order(event, "new"));
+  }
+
+  @Test
+  void shouldRefuseSeatsThatWereSoldAgain() {
+    OrderView sold = sell(abandoned, "later", 1, 0);
+    sell(restored, "new", 2, 0);
+
+    assertThat(((Refused) apply(restore(sold, 0))).rejection())
+        .isEqualTo(Rejection.OBJECT_NOT_FREE);
+    assertThat(restored.house.engine.view().order(event, "later")).isNull();
+  }
+
+  @Test
+  void shouldTakeSeatsFromABookingThatTheSameCommandReleases() {
+    OrderView sold = sell(abandoned, "later", 1, 0);
+    int seat = sold.lines().getFirst().object();
+    restored.house.done(
+        new RestoreBookings(
+            event, List.of(), List.of(new RestoredBooking(event, seat, "withheld", 1))));
+
+    restored.house.done(
+        new RestoreBookings(
+            event,
+            List.of(new RestoredOrder(OrderCodec.encode(sold), 0)),
+            List.of(new RestoredBooking(event, seat, "withheld", 0))));
+
+    assertThat(requireNonNull(restored.house.engine.view().event(event)).order(seat))
+        .isEqualTo("later");
+  }
+
+  @Test
+  void shouldRefuseToReplaceAnOrderThatChangedMeanwhile() {
+    OrderView sold = sell(abandoned, "later", 1, 0);
+    restored.house.done(restore(sold, 0));
+    restored.house.done(cancel(event, "later"));
+
+    assertThat(apply(restore(sold, 0))).isEqualTo(new Refused(Rejection.ORDER_CORRECTED, "later"));
+  }
+
+  @Test
+  void shouldRefuseAReceiptNumberThatAnotherOrderHas() {
+    restored.house.done(restore(sell(abandoned, "first", 1, 0), 0));
+    OrderView second = sell(abandoned, "second", 2, 1).withReceipt(0, 1);
+
+    assertThat(apply(restore(second, 0)))
+        .isEqualTo(new Refused(Rejection.MALFORMED_COMMAND, "receipt"));
+  }
+
+  private OrderView sell(OrderFixture shard, String order, long token, int seat) {
+    shard.openTwoSeats(event, order, token, seat);
+    shard.house.done(confirm(event, order));
+    shard.house.done(paid(event, order));
+    return shard.order(event, order);
+  }
+
+  private Command restore(OrderView order, long replaces) {
+    return new RestoreBookings(
+        event, List.of(new RestoredOrder(OrderCodec.encode(order), replaces)), List.of());
+  }
+
+  private Outcome apply(Command command) {
+    return restored.house.engine.apply(1000, 0, 0, Request.unkeyed(command)).outcome();
+  }
+}

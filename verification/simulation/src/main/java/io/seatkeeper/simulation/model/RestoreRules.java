@@ -1,0 +1,233 @@
+package io.seatkeeper.simulation.model;
+
+import static io.seatkeeper.simulation.model.NaiveObject.BOOKED;
+import static io.seatkeeper.simulation.model.NaiveObject.FREE;
+
+import io.seatkeeper.core.codec.OrderCodec;
+import io.seatkeeper.core.codec.UnreadableException;
+import io.seatkeeper.core.command.ChannelAccess;
+import io.seatkeeper.core.command.Command.RestoreBookings;
+import io.seatkeeper.core.command.Command.RestoredBooking;
+import io.seatkeeper.core.command.Command.RestoredOrder;
+import io.seatkeeper.core.outcome.Change;
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.outcome.Outcome;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.OrderLine;
+import io.seatkeeper.core.state.OrderView;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Model rules for receipt series, and for re-applying sales after a restore. Used once. */
+final class RestoreRules {
+  private final NaiveShard shard;
+  private final List<OrderView> changed = new ArrayList<>();
+  private final Map<String, String> buyers = new HashMap<>();
+  private final Map<Claim, Integer> wanted =
+      new TreeMap<>(
+          Comparator.comparingInt(Claim::event)
+              .thenComparingInt(Claim::object)
+              .thenComparing(Claim::reference));
+
+  private record Claim(int event, int object, String reference) {}
+
+  RestoreRules(NaiveShard shard) {
+    this.shard = shard;
+  }
+
+  Outcome startSeries(int series) {
+    shard.checkBehaviour(17);
+    ModelRejection.when(series < 1, Rejection.MALFORMED_COMMAND, "series");
+    if (series != shard.receiptSeries) {
+      shard.aboutToChange();
+    }
+    shard.receiptSeries = series;
+    return new Outcome.ShardConfigured();
+  }
+
+  Outcome restore(RestoreBookings command) {
+    shard.checkBehaviour(17);
+    NaiveEvent home = event(command.event());
+    command.orders().forEach(order -> want(home, order));
+    command.bookings().forEach(booking -> want(home, booking));
+    wanted.forEach((claim, quantity) -> checkPlace(home, claim, quantity));
+    wanted.keySet().forEach(this::checkRoom);
+    List<Claim> released = wanted.keySet().stream().filter(claim -> more(claim) < 0).toList();
+    List<Claim> booked = wanted.keySet().stream().filter(claim -> more(claim) > 0).toList();
+    int changes = released.size() + booked.size();
+
+    if (changes > 0 || !changed.isEmpty()) {
+      shard.aboutToChange();
+    }
+    released.forEach(this::release);
+    booked.forEach(this::book);
+    for (OrderView order : changed) {
+      shard.orders.remove(present(order));
+      shard.orders.add(order);
+      shard.changed(events(order).getFirst().orderChanged(order));
+    }
+    return new Outcome.StatusChanged(changes);
+  }
+
+  private void want(NaiveEvent home, RestoredOrder restored) {
+    OrderView order;
+    try {
+      order = OrderCodec.decode(restored.order()).payableUntil(shard.now);
+    } catch (UnreadableException _) {
+      throw ModelRejection.of(Rejection.MALFORMED_COMMAND, "order");
+    }
+    ModelRejection.when(
+        List.of(OrderState.OPEN, OrderState.FAILED, OrderState.EXPIRED).contains(order.state())
+            || !order.group().equals(home.group())
+            || !order.workspace().equals(home.workspace())
+            || buyers.put(order.reference(), order.buyer()) != null,
+        Rejection.MALFORMED_COMMAND,
+        "order");
+    OrderView before = present(order);
+    if (before != null && before.payableUntil(shard.now).equals(order)) {
+      return;
+    }
+    ModelRejection.when(
+        restored.replacesWallMillis() != (before == null ? 0 : before.changedWallMillis())
+            || (before != null && before.state() == OrderState.OPEN),
+        Rejection.ORDER_CORRECTED,
+        order.reference());
+    ModelRejection.when(events(order).isEmpty(), Rejection.EVENT_UNKNOWN, order.event());
+    ModelRejection.when(!keepsReceipts(before, order), Rejection.MALFORMED_COMMAND, "receipt");
+    changed.add(order);
+    if (before != null) {
+      claims(before).forEach(claim -> wanted.put(claim, 0));
+    }
+    claims(order).forEach(claim -> wanted.put(claim, order.quantityOf(claim.event, claim.object)));
+  }
+
+  private boolean keepsReceipts(@Nullable OrderView before, OrderView order) {
+    if (before != null && before.receipt() > 0) {
+      return isSameReceipt(before, order);
+    }
+    Stream<OrderView> issued =
+        shard.events.containsKey(order.event()) ? shard.orders.stream() : Stream.of();
+    return order.receipt() == 0
+        || (order.marks().receiptSeries() != shard.receiptSeries
+            && Stream.concat(issued, changed.stream())
+                .noneMatch(other -> isSameReceipt(other, order)));
+  }
+
+  private static boolean isSameReceipt(OrderView one, OrderView other) {
+    return one.event() == other.event()
+        && one.receipt() == other.receipt()
+        && one.marks().receiptSeries() == other.marks().receiptSeries();
+  }
+
+  private void want(NaiveEvent home, RestoredBooking booking) {
+    String reference = booking.reference();
+    ModelRejection.when(
+        reference.isEmpty() || reference.length() > 64 || booking.quantity() < 0,
+        Rejection.MALFORMED_COMMAND,
+        "booking");
+    ModelRejection.when(
+        buyers.containsKey(reference) || shard.isOrder(home, reference),
+        Rejection.ORDER_EXISTS,
+        reference);
+    wanted.put(new Claim(booking.event(), booking.object(), reference), booking.quantity());
+  }
+
+  private void checkPlace(NaiveEvent home, Claim claim, int quantity) {
+    NaiveEvent event = event(claim.event);
+    ModelRejection.when(
+        !event.group().equals(home.group()), Rejection.EVENTS_IN_DIFFERENT_GROUPS, event.key);
+    ModelRejection.when(!event.has(claim.object), Rejection.OBJECT_UNKNOWN, claim.object);
+    NaiveObject object = object(claim);
+    ModelRejection.when(
+        quantity > 1 && !object.isArea(), Rejection.QUANTITY_INVALID, object.drawn.label());
+  }
+
+  private void checkRoom(Claim claim) {
+    NaiveObject object = object(claim);
+    int more = 0;
+    for (Claim other : wanted.keySet()) {
+      more += other.event == claim.event && other.object == claim.object ? more(other) : 0;
+    }
+    ModelRejection.when(
+        more > 1 && !object.isArea(), Rejection.OBJECT_NOT_FREE, object.drawn.label());
+    if (more > 0) {
+      SelectionRules.checkFree(object, more, ChannelAccess.EVERY);
+    }
+  }
+
+  private void release(Claim claim) {
+    NaiveObject object = object(claim);
+    int quantity = -more(claim);
+    String previous = object.status;
+    if (object.isArea()) {
+      AreaRules.leave(object, quantity, share -> share.order.equals(claim.reference));
+    } else {
+      object.status = FREE;
+      object.order = "";
+      object.buyer = "";
+    }
+    shard.changed(object, Change.Reason.RELEASED, previous, quantity, 0, claim.reference);
+  }
+
+  private void book(Claim claim) {
+    NaiveObject object = object(claim);
+    int quantity = more(claim);
+    String buyer = buyers.getOrDefault(claim.reference, "");
+    if (object.isArea()) {
+      AreaRules.take(object, ChannelAccess.EVERY, quantity, 0, claim.reference, buyer);
+    } else {
+      object.status = BOOKED;
+      object.order = claim.reference;
+      object.buyer = buyer;
+    }
+    shard.changed(object, Change.Reason.BOOKED, FREE, quantity, 0, claim.reference);
+  }
+
+  private int more(Claim claim) {
+    return wanted.getOrDefault(claim, 0) - object(claim).bookedBy(claim.reference);
+  }
+
+  private List<Claim> claims(OrderView order) {
+    List<Claim> claims = new ArrayList<>();
+    for (OrderLine line : order.lines()) {
+      if (order.state().isBooked() && shard.events.containsKey(line.event())) {
+        claims.add(new Claim(line.event(), line.object(), order.reference()));
+      }
+    }
+    return claims;
+  }
+
+  private @Nullable OrderView present(OrderView order) {
+    return shard.orders.stream()
+        .filter(each -> each.group().equals(order.group()))
+        .filter(each -> each.reference().equals(order.reference()))
+        .findFirst()
+        .orElse(null);
+  }
+
+  private List<NaiveEvent> events(OrderView order) {
+    return order.events().stream()
+        .map(event -> shard.events.get(event))
+        .filter(Objects::nonNull)
+        .toList();
+  }
+
+  private NaiveEvent event(int number) {
+    NaiveEvent event = shard.events.get(number);
+    if (event == null) {
+      throw ModelRejection.of(Rejection.EVENT_UNKNOWN, number);
+    }
+    return event;
+  }
+
+  private NaiveObject object(Claim claim) {
+    return event(claim.event).objects.get(claim.object);
+  }
+}

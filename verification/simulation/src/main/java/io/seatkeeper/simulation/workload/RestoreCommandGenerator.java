@@ -1,0 +1,109 @@
+package io.seatkeeper.simulation.workload;
+
+import io.seatkeeper.core.codec.OrderCodec;
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.RestoreBookings;
+import io.seatkeeper.core.command.Command.RestoredBooking;
+import io.seatkeeper.core.command.Command.RestoredOrder;
+import io.seatkeeper.core.command.Command.StartReceiptSeries;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.OrderView;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Generates the commands of a restore: earlier states of orders, copies of them, and bookings. */
+public final class RestoreCommandGenerator {
+  /** The series of copied orders' receipts. It has gaps, and no shard ever starts it. */
+  public static final int ABANDONED_SERIES = 100;
+
+  private final SeededRandom random;
+  private final GeneratorContext context;
+  private final List<OrderView> seen = new ArrayList<>();
+  private int copies;
+
+  RestoreCommandGenerator(SeededRandom random, GeneratorContext context) {
+    this.random = random;
+    this.context = context;
+  }
+
+  /** The shard must have an event. */
+  Command next() {
+    if (random.chance(8)) {
+      return new StartReceiptSeries(random.between(0, 3));
+    }
+    EventView event = random.oneOf(context.events());
+    // Other references are used for bookings without an order, too.
+    List<OrderView> present =
+        context.orders(event.event()).stream()
+            .filter(order -> !order.reference().startsWith("order-"))
+            .toList();
+    seen.addAll(present);
+    seen.subList(0, Math.max(0, seen.size() - 200)).clear();
+    List<OrderView> known = seen.stream().filter(order -> order.isIn(event.event())).toList();
+    List<RestoredOrder> orders = new ArrayList<>();
+    for (int left = known.isEmpty() ? 0 : random.oneOf(0, 1, 1, 1, 2); left > 0; left--) {
+      orders.add(order(random.oneOf(known), present));
+    }
+    List<RestoredBooking> bookings = new ArrayList<>();
+    for (int left = orders.isEmpty() ? random.between(0, 3) : random.oneOf(0, 0, 1);
+        left > 0;
+        left--) {
+      bookings.add(booking(event));
+    }
+    return new RestoreBookings(random.onceIn(40) ? 0 : event.event(), orders, bookings);
+  }
+
+  private RestoredOrder order(OrderView earlier, List<OrderView> present) {
+    if (random.onceIn(30)) {
+      return new RestoredOrder(Bytes.copyOf(new byte[] {1, 7}), 0);
+    }
+    if (random.chance(40)) {
+      return new RestoredOrder(OrderCodec.encode(copy(earlier)), random.onceIn(20) ? 1 : 0);
+    }
+    long replaces =
+        present.stream()
+            .filter(order -> order.reference().equals(earlier.reference()))
+            .mapToLong(OrderView::changedWallMillis)
+            .findFirst()
+            .orElse(0);
+    return new RestoredOrder(OrderCodec.encode(earlier), random.onceIn(10) ? 0 : replaces);
+  }
+
+  private OrderView copy(OrderView order) {
+    OrderView copy =
+        new OrderView(
+            order.workspace(),
+            order.group(),
+            "restored-" + ++copies,
+            order.token(),
+            order.buyer(),
+            order.state(),
+            order.currency(),
+            order.lines(),
+            order.orderFee(),
+            order.total(),
+            order.payByLogMillis(),
+            order.openedWallMillis(),
+            order.changedWallMillis(),
+            order.idempotencyId(),
+            order.payment(),
+            order.refund(),
+            order.ledger(),
+            order.marks());
+    return order.receipt() == 0 ? copy : copy.withReceipt(ABANDONED_SERIES, random.between(1, 4));
+  }
+
+  private RestoredBooking booking(EventView event) {
+    int object = random.between(0, event.venue().objectCount() - 1);
+    String reference =
+        event.order(object).isEmpty() || random.chance(30)
+            ? random.oneOf("withheld-1", "withheld-2", random.onceIn(10) ? "" : "withheld-1")
+            : event.order(object);
+    return new RestoredBooking(
+        random.onceIn(30) ? event.event() + 1 : event.event(),
+        random.onceIn(40) ? -1 : object,
+        reference,
+        random.oneOf(0, 0, 1, 1, 1, random.between(-1, 3)));
+  }
+}
