@@ -94,6 +94,7 @@
     <vertx.version>5.2.3</vertx.version>
     <pdfbox.version>3.0.8</pdfbox.version>
     <acme4j.version>4.0.0</acme4j.version>
+    <jagged.version>1.0.0</jagged.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <!-- The last one that TeaVM compiles for the door's page. -->
     <zxing.version>3.4.1</zxing.version>
@@ -394,6 +395,21 @@
         <groupId>org.shredzone.acme4j</groupId>
         <artifactId>acme4j-client</artifactId>
         <version>${acme4j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.exceptionfactory.jagged</groupId>
+        <artifactId>jagged-api</artifactId>
+        <version>${jagged.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.exceptionfactory.jagged</groupId>
+        <artifactId>jagged-framework</artifactId>
+        <version>${jagged.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.exceptionfactory.jagged</groupId>
+        <artifactId>jagged-x25519</artifactId>
+        <version>${jagged.version}</version>
       </dependency>
       <!-- What acme4j needs, newer than it asks for. -->
       <dependency>

@@ -38,7 +38,6 @@ class TimeRulesTest {
           "ClusterAutoJoinCommand",
           "GatewayServer",
           "FatalExit",
-          "RestoreLostSalesCommand",
           "LocalNodeClient",
           "NodeConfig",
           "ClusterUpgradeTarget",

@@ -13,6 +13,7 @@ import './office-login.js';
 import './office-new-event.js';
 import './office-payments.js';
 import './office-refunds.js';
+import './office-restore.js';
 import './setup-card-test.js';
 import './setup-connections.js';
 import './setup-profile.js';
@@ -207,7 +208,7 @@ export class BoxOffice extends OfficePart {
     return html`
       ${this.session ? html`<button class="skip go" @click=${() => this.renderRoot.querySelector('main').focus()}>${text('skip')}</button>` : nothing}
       ${this.renderHeader()}
-      <main tabindex="-1" aria-label=${text('title')} class=${drawing ? 'drawing' : ''}>${this.session ? html`${renderViews(this.place, this.session.role)}${this.renderView()}`
+      <main tabindex="-1" aria-label=${text('title')} class=${drawing ? 'drawing' : ''}>${this.session ? html`${this.renderRestore()}${renderViews(this.place, this.session.role)}${this.renderView()}`
         : html`<office-login .desk=${this.desk} .why=${this.ended}></office-login>`}</main>
       <footer class=${drawing ? 'drawing' : ''}>${drawing ? nothing : html`<language-choice></language-choice>`}<div class="who">
         <button class="plain small" aria-label=${text('lightOrDark')} @click=${this.restyle}><span aria-hidden="true">◐</span><span class="wide">${text('light')}</span></button>
@@ -228,6 +229,13 @@ export class BoxOffice extends OfficePart {
       ${session?.mode === 'test' ? html`<a class="mode" href=${session.role === 'owner' ? '/admin#/real' : nothing}>${text('trial')}</a>` : nothing}</header>`;
   }
 
+  renderRestore() {
+    const { role } = this.session;
+    const { view } = this.place;
+    return role === 'door' || view === 'house' ? nothing
+      : html`<office-restore .desk=${this.desk} .open=${view === 'restore'} .owner=${role === 'owner'}></office-restore>`;
+  }
+
   renderView() {
     const { view, event, tab, about } = this.place;
     switch (view) {
@@ -239,6 +247,8 @@ export class BoxOffice extends OfficePart {
         return html`<office-payments .desk=${this.desk}></office-payments>`;
       case 'refunds':
         return html`<office-refunds .desk=${this.desk}></office-refunds>`;
+      case 'restore':
+        return nothing;
       case 'keys':
         return html`<office-keys .desk=${this.desk}></office-keys>`;
       case 'webhooks':

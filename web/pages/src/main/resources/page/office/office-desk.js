@@ -125,7 +125,7 @@ export class OfficeDesk {
         return answer;
       }
       this.noteEnd(refusal);
-      if (!again || attempt >= TRIES) {
+      if (!again || attempt >= TRIES || refusal.code === 'QUARANTINED') {
         refusal.message = refusalWords(refusal, refusal.problem, (name) => this.names.of(name));
         throw refusal;
       }

@@ -3,6 +3,7 @@ package io.seatkeeper.systemtests;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.exceptionfactory.jagged.x25519.X25519KeyPairGenerator;
 import io.seatkeeper.server.cli.NodeProcess.Surroundings;
 import io.seatkeeper.server.http.TestHouse;
 import io.seatkeeper.testbed.load.OnSaleLoadRun;
@@ -16,6 +17,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyPair;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Order;
@@ -102,13 +104,63 @@ class LoneBackupTest {
 
     Path spare = folder.resolve("spare");
     String config = configuration(spare, "");
-    admin("restore", "--config", config, "--from", copies + "", "--until", moment.toString());
+    admin(
+        "restore",
+        "--config",
+        config,
+        "--from",
+        copies + "",
+        "--until",
+        moment.toString(),
+        "--quarantine");
     String later = admin("later-sales", "--from", copies.toString(), "--after", moment.toString());
 
     try (RunningNode restored = RunningNode.start(spare)) {
       assertThat(booked(restored.url(), key)).isBetween(before, after);
+      assertThat(admin("reconcile", "--config", config).lines())
+          .hasSameSizeAs(later.lines().toList());
+      assertThat(admin("reconcile", "--config", config, "--apply")).contains("Pending: 0.");
+      admin("promote", "--config", config);
+
+      assertThat(booked(restored.url(), key)).isGreaterThan(after + 20);
+      assertThat(metrics(restored.url())).contains("\nseatkeeper_quarantined 0");
     }
     assertThat(later.lines()).hasSizeGreaterThan(10).first().asString().startsWith("event,order,");
+  }
+
+  @Test
+  void shouldDrillAnEncryptedBackupOnlyWithItsPrivateKey() throws Exception {
+    KeyPair keys = new X25519KeyPairGenerator().generateKeyPair();
+    Path identity = Files.writeString(folder.resolve("identity"), keys.getPrivate() + "\n");
+    String backup = folder.resolve("backup").toString();
+    Path home = folder.resolve("node");
+    try (RunningNode node = RunningNode.start(home)) {
+      node.createEvent("night", HOUSE);
+      admin(
+          "backup",
+          "--config",
+          configuration(home, ""),
+          "--to",
+          backup,
+          "--recipient",
+          keys.getPublic().toString());
+    }
+
+    try (Program drill =
+        Program.start(folder.resolve("no-key"), "admin", "drill", "--from", backup)) {
+      drill.awaitEnd(2);
+      assertThat(drill.errors()).contains("is encrypted", "--identity");
+    }
+    assertThat(
+            admin(
+                "drill",
+                "--from",
+                backup,
+                "--identity",
+                identity.toString(),
+                "--max-age-hours",
+                "1"))
+        .contains("Events: 1.", "The backup is intact");
   }
 
   private static double copiedUntil(URI node) {

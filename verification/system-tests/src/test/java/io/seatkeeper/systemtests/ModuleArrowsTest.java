@@ -79,6 +79,7 @@ class ModuleArrowsTest {
       List.of(
           "cluster",
           "export",
+          "quarantine",
           "context",
           "salesrules",
           "seats",
@@ -98,7 +99,8 @@ class ModuleArrowsTest {
           "imports",
           "events",
           "seatsio",
-          "setup");
+          "setup",
+          "restore");
 
   static List<Arrow> partsOfTheApi() {
     return IntStream.range(0, PARTS.size() - 1)

@@ -1,8 +1,12 @@
 package io.seatkeeper.systemtests;
 
 import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.replication.backup.BackupSettings;
+import io.seatkeeper.replication.backup.RestorePoint;
+import io.seatkeeper.replication.storage.DurableFiles;
 import io.seatkeeper.replication.time.AdjustableTime;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.restore.ClusterRestore;
 import io.seatkeeper.server.api.setup.IntegrationFileSettings;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.exchange.AllowedOrigins;
@@ -13,7 +17,9 @@ import io.seatkeeper.server.payment.PaymentSettings;
 import io.seatkeeper.server.webhook.WebhookUrlPolicy;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 
@@ -82,6 +88,19 @@ final class RunningHouse implements AutoCloseable {
             .withWorkspace("house", mode),
         payments,
         OUTSIDE);
+  }
+
+  /** Backs the node up, does something, and restores it to before that, quarantined. */
+  void restoreToBefore(Runnable later, Path backups) throws IOException, InterruptedException {
+    server.backUp(
+        new BackupSettings(Files.createDirectory(backups), 50, BackupSettings.KEEP_MILLIS), "n1");
+    long point = time.millis();
+    time.advance(Duration.ofSeconds(1));
+    later.run();
+    stop();
+    DurableFiles.deleteTree(dataDirectory);
+    var _ = ClusterRestore.restore(RestorePoint.find(backups, point), dataDirectory, true, time);
+    startAgain();
   }
 
   /** The node's time, which tests may advance. */

@@ -1,8 +1,10 @@
 package io.seatkeeper.replication.backup;
 
+import io.seatkeeper.core.log.StateMachineProgressView;
 import io.seatkeeper.replication.backup.BackupSegment.Entry;
 import io.seatkeeper.replication.backup.LogBackupFolder.State;
 import io.seatkeeper.replication.snapshot.SnapshotId;
+import io.seatkeeper.replication.state.AppliedShard;
 import io.seatkeeper.replication.state.OfflineState;
 import io.seatkeeper.replication.state.ReplicatedState;
 import java.io.IOException;
@@ -11,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -104,5 +107,24 @@ record BackedUpLog(
       throws IOException {
     return OfflineState.from(
         state == null ? null : state.file(), begin(), incarnation, states, trailsRoot);
+  }
+
+  /** Its state at a wall time; each entry up to then is reported as it is applied. */
+  StateMachineProgressView stateAt(
+      ReplicatedState.Factory states, long wallMillis, Consumer<AppliedShard.Entry> applied)
+      throws IOException, InterruptedException {
+    try (OfflineState offlineState = replay(states, null)) {
+      each(
+          entry -> {
+            boolean wanted = entry.wallMillis() <= wallMillis;
+            AppliedShard.Entry done =
+                wanted ? offlineState.apply(entry.place(), entry.bytes()) : null;
+            if (done != null) {
+              applied.accept(done);
+            }
+            return wanted;
+          });
+      return offlineState.readLog(view -> view);
+    }
   }
 }

@@ -7,16 +7,20 @@ import io.seatkeeper.replication.snapshot.SnapshotId;
 import io.seatkeeper.replication.storage.DurableFiles;
 import io.seatkeeper.replication.storage.StorageException;
 import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
+import java.util.List;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -33,9 +37,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>It ends with the last complete entry: a writer that could not finish an entry continues in a
  * new file.
+ *
+ * <p>An encrypted file begins with "SKCOPY02", and has one entry for each batch of entries. That
+ * has the term, the index and the {@linkplain Entry#stamp stamp} of the batch's last entry, then
+ * the whole batch as an age file. So a node can continue a backup that it cannot decrypt.
  */
 final class BackupSegment {
   private static final byte[] MAGIC = "SKCOPY01".getBytes(US_ASCII);
+  private static final byte[] ENCRYPTED = "SKCOPY02".getBytes(US_ASCII);
   private static final int PLACE_BYTES = 16;
   private static final int BUFFER_BYTES = 256 * 1024;
   private static final int LARGEST_ENTRY_BYTES = 64 * 1024 * 1024;
@@ -53,6 +62,12 @@ final class BackupSegment {
     long wallMillis() {
       return bytes.length == 0 ? 0 : new EntryFormat.Reader(bytes).wallMillis();
     }
+
+    /** Its timestamps as an entry without commands: enough to recognise it, and not secret. */
+    byte[] stamp() {
+      long logMillis = bytes.length == 0 ? 0 : new EntryFormat.Reader(bytes).logMillis();
+      return EntryFormat.write(logMillis, wallMillis(), List.of());
+    }
   }
 
   /** Writes a new file, in place of one that has the name. */
@@ -60,32 +75,36 @@ final class BackupSegment {
     private final Path file;
     private final FileChannel channel;
     private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
+    private final BackupEncryption encryption;
+    private final ByteArrayOutputStream batch = new ByteArrayOutputStream();
+    private @Nullable Entry lastOfBatch;
     private long size;
 
-    Writer(Path file, long incarnation) throws IOException {
+    Writer(Path file, long incarnation, BackupEncryption encryption) throws IOException {
       this.file = file;
+      this.encryption = encryption;
       this.channel =
           FileChannel.open(
               file,
               StandardOpenOption.CREATE,
               StandardOpenOption.TRUNCATE_EXISTING,
               StandardOpenOption.WRITE);
-      put(ByteBuffer.allocate(MAGIC.length + 8).put(MAGIC).putLong(incarnation).flip());
+      put(ByteBuffer.wrap(head(encryption.isOn() ? ENCRYPTED : MAGIC, incarnation)));
     }
 
     void add(Entry entry) throws IOException {
-      byte[] bytes = entry.bytes();
-      ByteBuffer place =
-          ByteBuffer.allocate(PLACE_BYTES)
-              .putLong(entry.place().term())
-              .putLong(entry.place().index());
-      put(
-          ByteBuffer.allocate(8)
-              .putInt(PLACE_BYTES + bytes.length)
-              .putInt(checksum(place.array(), bytes))
-              .flip());
-      put(place.flip());
-      put(ByteBuffer.wrap(bytes));
+      if (encryption.isOn()) {
+        batch.writeBytes(prefix(entry));
+        batch.writeBytes(entry.bytes());
+        lastOfBatch = entry;
+      } else {
+        write(entry);
+      }
+    }
+
+    private void write(Entry entry) throws IOException {
+      put(ByteBuffer.wrap(prefix(entry)));
+      put(ByteBuffer.wrap(entry.bytes()));
     }
 
     private void put(ByteBuffer bytes) throws IOException {
@@ -107,6 +126,15 @@ final class BackupSegment {
 
     /** Makes everything durable that was added. */
     void force() throws IOException {
+      Entry last = lastOfBatch;
+      if (last != null) {
+        ByteArrayOutputStream sealed = new ByteArrayOutputStream();
+        sealed.writeBytes(last.stamp());
+        sealed.writeBytes(encryption.encrypt(batch.toByteArray()));
+        write(new Entry(last.place(), sealed.toByteArray()));
+        batch.reset();
+        lastOfBatch = null;
+      }
       empty();
       channel.force(true);
     }
@@ -129,6 +157,7 @@ final class BackupSegment {
   /** Reads a file up to the last entry that is whole. */
   static final class Reader implements Closeable {
     private final DataInputStream in;
+    private final boolean encrypted;
     private boolean ended;
 
     /**
@@ -142,8 +171,9 @@ final class BackupSegment {
       byte[] magic = in.readNBytes(MAGIC.length);
       byte[] written = in.readNBytes(8);
       ended = written.length < 8;
-      if (!ended
-          && (!Arrays.equals(magic, MAGIC) || ByteBuffer.wrap(written).getLong() != incarnation)) {
+      encrypted = Arrays.equals(magic, ENCRYPTED);
+      boolean known = encrypted || Arrays.equals(magic, MAGIC);
+      if (!ended && (!known || ByteBuffer.wrap(written).getLong() != incarnation)) {
         in.close();
         throw new StorageException(
             file
@@ -153,6 +183,24 @@ final class BackupSegment {
 
     /** The next entry; null after the last. */
     @Nullable Entry next() throws IOException {
+      if (encrypted) {
+        throw new StorageException("The backup is encrypted. Specify its private key.");
+      }
+      return nextAsWritten();
+    }
+
+    /** The last entry, of which an encrypted file shows only the stamp; null for none. */
+    @Nullable Entry last() throws IOException {
+      Entry last = null;
+      for (Entry entry = nextAsWritten(); entry != null; entry = nextAsWritten()) {
+        last = entry;
+      }
+      return last == null || !encrypted
+          ? last
+          : new Entry(last.place(), Arrays.copyOf(last.bytes(), EntryFormat.HEADER_BYTES));
+    }
+
+    private @Nullable Entry nextAsWritten() throws IOException {
       if (ended) {
         return null;
       }
@@ -180,6 +228,54 @@ final class BackupSegment {
     public void close() throws IOException {
       in.close();
     }
+  }
+
+  /** Decrypts one batch. */
+  @FunctionalInterface
+  interface BatchDecryption {
+    void decrypt(byte[] batch) throws IOException;
+  }
+
+  static boolean isEncrypted(Path file) throws IOException {
+    byte[] head = head(file);
+    return head.length == MAGIC.length + 8
+        && Arrays.equals(ENCRYPTED, Arrays.copyOf(head, ENCRYPTED.length));
+  }
+
+  /** Writes the head of a plain file, and has each batch of an encrypted one appended to it. */
+  static void decrypt(Path file, OutputStream plain, BatchDecryption batches) throws IOException {
+    long incarnation = ByteBuffer.wrap(head(file)).getLong(MAGIC.length);
+    plain.write(head(MAGIC, incarnation));
+    try (Reader reader = new Reader(file, incarnation)) {
+      for (Entry batch = reader.nextAsWritten(); batch != null; batch = reader.nextAsWritten()) {
+        batches.decrypt(
+            Arrays.copyOfRange(batch.bytes(), EntryFormat.HEADER_BYTES, batch.bytes().length));
+      }
+    }
+  }
+
+  private static byte[] head(Path file) throws IOException {
+    try (InputStream in = Files.newInputStream(file)) {
+      return in.readNBytes(MAGIC.length + 8);
+    }
+  }
+
+  private static byte[] head(byte[] magic, long incarnation) {
+    return ByteBuffer.allocate(magic.length + 8).put(magic).putLong(incarnation).array();
+  }
+
+  /** What precedes an entry's bytes. */
+  private static byte[] prefix(Entry entry) {
+    byte[] place =
+        ByteBuffer.allocate(PLACE_BYTES)
+            .putLong(entry.place().term())
+            .putLong(entry.place().index())
+            .array();
+    return ByteBuffer.allocate(8 + PLACE_BYTES)
+        .putInt(PLACE_BYTES + entry.bytes().length)
+        .putInt(checksum(place, entry.bytes()))
+        .put(place)
+        .array();
   }
 
   private static int checksum(byte[] place, byte[] bytes) {

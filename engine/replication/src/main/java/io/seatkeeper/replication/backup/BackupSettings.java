@@ -11,12 +11,18 @@ import java.time.Duration;
  * @param everyMillis how often
  * @param keepMillis how far back a moment can be restored, at least
  */
-public record BackupSettings(Path folder, long everyMillis, long keepMillis) {
+public record BackupSettings(
+    Path folder, long everyMillis, long keepMillis, BackupEncryption encryption) {
   /** How often where nothing else is said. */
   public static final long EVERY_MILLIS = 5_000;
 
   /** How far back where nothing else is said. */
   public static final long KEEP_MILLIS = Duration.ofDays(14).toMillis();
+
+  /** A backup that is not encrypted. */
+  public BackupSettings(Path folder, long everyMillis, long keepMillis) {
+    this(folder, everyMillis, keepMillis, BackupEncryption.NONE);
+  }
 
   public BackupSettings {
     if (everyMillis < 1 || keepMillis < 1) {

@@ -105,20 +105,24 @@ public final class ContinuousBackup implements AutoCloseable {
     PrivateFolder.forBackup(clusterBackupFolder.place());
     copies.values().forEach(ContinuousBackup::close);
     life = nextLife;
-    while (Files.exists(clusterBackupFolder.of(name, node.identity(), life + 1))) {
+    while (Files.exists(ownFolder(life + 1))) {
       life++;
     }
-    Path own = clusterBackupFolder.of(name, node.identity(), life);
+    Path own = ownFolder(life);
     Map<Replica, LogBackupWriter> begun = new LinkedHashMap<>();
     for (String group : node.identity().logs()) {
       Replica replica = node.replica(group);
       LogBackupFolder folder = clusterBackupFolder.log(own, group);
       begun.put(
           replica,
-          new LogBackupWriter(
-              replica, folder, clusterBackupFolder.incarnation(), settings.keepMillis(), time));
+          new LogBackupWriter(replica, folder, clusterBackupFolder.incarnation(), settings, time));
     }
     copies = begun;
+  }
+
+  private Path ownFolder(int ofLife) {
+    Path plain = clusterBackupFolder.of(name, node.identity(), ofLife);
+    return plain.resolveSibling(plain.getFileName() + settings.encryption().folderSuffix());
   }
 
   private void finish() {
@@ -176,8 +180,7 @@ public final class ContinuousBackup implements AutoCloseable {
     }
     if (time.nanos() - tidiedNanos >= TIDY_NANOS) {
       tidiedNanos = time.nanos();
-      new StaleBackupCleaner(clusterBackupFolder, settings.keepMillis())
-          .tidy(clusterBackupFolder.of(name, node.identity(), life));
+      new StaleBackupCleaner(clusterBackupFolder, settings.keepMillis()).tidy(ownFolder(life));
     }
   }
 

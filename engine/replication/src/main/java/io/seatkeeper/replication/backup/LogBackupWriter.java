@@ -18,6 +18,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.raftlog.RaftLog;
@@ -28,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  * acknowledged. Used by one thread.
  */
 final class LogBackupWriter {
+  /** Ends the name of a file that is being written. */
+  static final String UNFINISHED = ".unfinished";
+
   private static final long DAY_MILLIS = Duration.ofDays(1).toMillis();
   private static final long FILE_BYTES = 64L * 1024 * 1024;
 
@@ -41,6 +45,7 @@ final class LogBackupWriter {
   private final LogBackupFolder folder;
   private final long incarnation;
   private final long keepMillis;
+  private final BackupEncryption encryption;
   private final TimeSource time;
   private BackupSegment.@Nullable Writer writer;
   private volatile long copied = -1;
@@ -50,12 +55,17 @@ final class LogBackupWriter {
   private volatile long copiedWallMillis;
 
   LogBackupWriter(
-      Replica replica, LogBackupFolder folder, long incarnation, long keepMillis, TimeSource time) {
+      Replica replica,
+      LogBackupFolder folder,
+      long incarnation,
+      BackupSettings settings,
+      TimeSource time) {
     this.replica = replica;
     this.source = replica.directory();
     this.folder = folder;
     this.incarnation = incarnation;
-    this.keepMillis = keepMillis;
+    this.keepMillis = settings.keepMillis();
+    this.encryption = settings.encryption();
     this.time = time;
   }
 
@@ -120,11 +130,7 @@ final class LogBackupWriter {
 
   private @Nullable Entry lastOf(Path file) throws IOException {
     try (BackupSegment.Reader reader = new BackupSegment.Reader(file, incarnation)) {
-      Entry last = null;
-      for (Entry entry = reader.next(); entry != null; entry = reader.next()) {
-        last = entry;
-      }
-      return last;
+      return reader.last();
     }
   }
 
@@ -136,10 +142,15 @@ final class LogBackupWriter {
     LogEntryProto own = replica.member().division().getRaftLog().get(last.place().index());
     if (own == null
         || own.getTerm() != last.place().term()
-        || !Arrays.equals(commands(own), last.bytes())) {
+        || !Arrays.equals(shown(new Entry(last.place(), commands(own))), last.bytes())) {
       throw new BackupHistoryMismatchException(
           folder.place() + " ends with an entry that is not in the log");
     }
+  }
+
+  /** What the backup shows of an entry without a private key. */
+  private byte[] shown(Entry entry) {
+    return encryption.isOn() ? entry.stamp() : entry.bytes();
   }
 
   private static byte[] commands(LogEntryProto entry) {
@@ -184,7 +195,7 @@ final class LogBackupWriter {
       return open;
     }
     abandon();
-    open = new BackupSegment.Writer(folder.entries(copied + 1), incarnation);
+    open = new BackupSegment.Writer(folder.entries(copied + 1), incarnation, encryption);
     writer = open;
     open.force();
     DurableFiles.syncDirectory(folder.place());
@@ -225,10 +236,9 @@ final class LogBackupWriter {
     Path target = folder.state(newest, wallMillis);
     if (!Files.exists(target)) {
       copyTrails();
-      Path aside = folder.place().resolve("state.unfinished");
-      Files.copy(file, aside, StandardCopyOption.REPLACE_EXISTING);
-      DurableFiles.syncFile(aside);
-      verify(aside);
+      Path aside = folder.place().resolve("state" + UNFINISHED);
+      encryption.copy(file, aside);
+      verify(encryption.isOn() ? file : aside);
       DurableFiles.rename(aside, target);
     }
     stateIndex = newest.index();
@@ -263,13 +273,13 @@ final class LogBackupWriter {
     try (Stream<Path> all = Files.walk(trails)) {
       files = all.filter(Files::isRegularFile).toList();
     }
-    Path aside = folder.place().resolve("trail.unfinished");
+    Path aside = folder.place().resolve("trail" + UNFINISHED);
+    LongUnaryOperator sizes = encryption.sizes();
     for (Path file : files) {
       Path target = folder.trails().resolve(trails.relativize(file).toString());
-      if (target.toFile().length() != Files.size(file)) {
+      if (target.toFile().length() != sizes.applyAsLong(Files.size(file))) {
         folder.create(Objects.requireNonNull(target.getParent()));
-        Files.copy(file, aside, StandardCopyOption.REPLACE_EXISTING);
-        DurableFiles.syncFile(aside);
+        encryption.copy(file, aside);
         Files.move(
             aside, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
       }

@@ -13,6 +13,7 @@ import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.replication.storage.RaftGroupDirectory;
 import io.seatkeeper.replication.storage.StorageException;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Set;
@@ -42,8 +43,12 @@ public final class PointInTimeRestore {
    */
   public static NodeIdentity restore(RestorePoint point, Path dataDirectory)
       throws IOException, InterruptedException {
+    return restore(point, dataDirectory, _ -> {});
+  }
+
+  static NodeIdentity restore(RestorePoint point, Path dataDirectory, DataDirectory.Filling finish)
+      throws IOException, InterruptedException {
     PointInTimeRestore restore = new PointInTimeRestore(point);
-    boolean[] interrupted = {false};
     DataDirectory.found(
         dataDirectory,
         restore.identity,
@@ -51,12 +56,11 @@ public final class PointInTimeRestore {
           try {
             restore.fill(directory);
           } catch (InterruptedException _) {
-            interrupted[0] = true;
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("the restore was interrupted");
           }
+          finish.fill(directory);
         });
-    if (interrupted[0]) {
-      throw new InterruptedException();
-    }
     return restore.identity;
   }
 

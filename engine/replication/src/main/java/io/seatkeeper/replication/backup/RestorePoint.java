@@ -1,5 +1,15 @@
 package io.seatkeeper.replication.backup;
 
+import io.seatkeeper.core.outcome.Change;
+import io.seatkeeper.core.outcome.Change.ObjectChanged;
+import io.seatkeeper.core.outcome.Change.OrderChanged;
+import io.seatkeeper.core.state.DeletedEvent;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.AuditReader.AuditRecord;
+import io.seatkeeper.replication.personaldata.PersonalDataState;
+import io.seatkeeper.replication.personaldata.PersonalDataView;
+import io.seatkeeper.replication.state.AppliedShard;
+import io.seatkeeper.replication.state.SeatEngineStateMachine;
 import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.replication.storage.StorageException;
@@ -9,7 +19,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +31,8 @@ import org.jspecify.annotations.Nullable;
  * @param wallMillis the moment; the logs are brought to it
  */
 public record RestorePoint(
-    ClusterBackupFolder cluster, long wallMillis, Map<String, BackedUpLog> copies) {
+    ClusterBackupFolder cluster, long wallMillis, Map<String, BackedUpLog> copies)
+    implements BackupSource {
   public RestorePoint {
     copies = Map.copyOf(copies);
   }
@@ -65,9 +78,78 @@ public record RestorePoint(
             + ".");
   }
 
-  /** Up to when all sales are backed up. Nothing is known of later ones. */
-  public long endWallMillis() throws IOException, InterruptedException {
-    return newestOf(cluster);
+  @Override
+  public NodeIdentity restore(Path dataDirectory, DataDirectory.Filling finish)
+      throws IOException, InterruptedException {
+    return PointInTimeRestore.restore(this, dataDirectory, finish);
+  }
+
+  @Override
+  public BackupContents atRestorePoint() throws IOException, InterruptedException {
+    Map<String, ShardView> logs = new TreeMap<>();
+    for (String log : logsThatSell(cluster)) {
+      BackedUpLog copy = Objects.requireNonNull(copies.get(log));
+      logs.put(log, (ShardView) copy.stateAt(SeatEngineStateMachine.FACTORY, wallMillis, _ -> {}));
+    }
+    return BackupContents.of(logs, wallMillis);
+  }
+
+  @Override
+  public BackupContents atEnd() throws IOException, InterruptedException {
+    Map<String, ShardView> logs = new TreeMap<>();
+    List<AuditRecord> changes = new ArrayList<>();
+    List<DeletedEvent> purged = new ArrayList<>();
+    long end = Long.MAX_VALUE;
+    for (String log : logsThatSell(cluster)) {
+      Furthest furthest = Objects.requireNonNull(furthest(cluster, log));
+      end = Math.min(end, furthest.endWallMillis);
+      Consumer<AppliedShard.Entry> collect =
+          entry -> {
+            if (entry.wallMillis() > wallMillis) {
+              purged.addAll(entry.deleted());
+              entry.changes().stream()
+                  .filter(RestorePoint::isOfOrder)
+                  .forEach(
+                      change ->
+                          changes.add(
+                              new AuditRecord(
+                                  entry.index(), entry.logMillis(), entry.wallMillis(), change)));
+            }
+          };
+      BackedUpLog copy = covering(furthest);
+      logs.put(
+          log, (ShardView) copy.stateAt(SeatEngineStateMachine.FACTORY, Long.MAX_VALUE, collect));
+    }
+    return new BackupContents(logs, end, changes, purged);
+  }
+
+  private static boolean isOfOrder(Change change) {
+    return change instanceof OrderChanged
+        || (change instanceof ObjectChanged object && !object.order().isEmpty());
+  }
+
+  /** The copy that ends where the furthest does, and has most of the time since this point. */
+  private BackedUpLog covering(Furthest furthest) throws IOException, InterruptedException {
+    BackedUpLog best = furthest.log;
+    for (Path node : cluster.nodes()) {
+      String log = String.valueOf(furthest.log.folder().place().getFileName());
+      for (BackedUpLog copy : BackedUpLog.in(cluster.log(node, log), cluster.incarnation())) {
+        if (best.beginWallMillis() > wallMillis
+            && copy.beginWallMillis() < best.beginWallMillis()
+            && copy.reach(furthest.endWallMillis) >= furthest.endWallMillis) {
+          best = copy;
+        }
+      }
+    }
+    return best;
+  }
+
+  @Override
+  public @Nullable PersonalDataView people() throws IOException, InterruptedException {
+    BackedUpLog copy = copies.get(NodeIdentity.PEOPLE);
+    return copy == null
+        ? null
+        : (PersonalDataView) copy.stateAt(PersonalDataState.FACTORY, Long.MAX_VALUE, _ -> {});
   }
 
   /** The same cluster at another moment, which must be there. */

@@ -47,6 +47,11 @@ public record BackupManifest(
     return root.resolve(group);
   }
 
+  /** Where a backup has its manifest. */
+  public static Path file(Path root) {
+    return root.resolve(NAME);
+  }
+
   /** Hashes what is there and writes the manifest of it. */
   static BackupManifest write(
       Path root, String cluster, long incarnation, int shards, Map<String, SnapshotId> snapshots)

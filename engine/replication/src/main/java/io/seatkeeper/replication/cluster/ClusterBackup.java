@@ -126,8 +126,7 @@ public final class ClusterBackup {
    */
   public static BackupManifest copyDirectory(Path data, BackupManifest wanted, Path target)
       throws IOException {
-    refuseFilled(target);
-    make(target);
+    prepare(target);
     for (Map.Entry<String, SnapshotId> log : wanted.snapshots().entrySet()) {
       Path from = DataDirectory.place(data, log.getKey());
       Path place = BackupManifest.place(target, log.getKey());
@@ -140,6 +139,21 @@ public final class ClusterBackup {
     }
     return BackupManifest.write(
         target, wanted.cluster(), wanted.incarnation(), wanted.shards(), wanted.snapshots());
+  }
+
+  /**
+   * Creates the directory for a backup.
+   *
+   * @throws StorageException when it is not empty
+   */
+  public static void prepare(Path target) throws IOException {
+    refuseFilled(target);
+    make(target);
+  }
+
+  /** Where a backup has the snapshot of a log. */
+  public static Path snapshotFile(Path backup, String log) {
+    return BackupManifest.place(backup, log).resolve(SNAPSHOT);
   }
 
   private static void make(Path target) throws IOException {
@@ -192,6 +206,12 @@ public final class ClusterBackup {
    * @throws StorageException when the backup is not whole, or the directory is not empty
    */
   public static NodeIdentity restore(Path backup, Path dataDirectory) throws IOException {
+    return restore(backup, dataDirectory, _ -> {});
+  }
+
+  /** The same with a last step, without which the directory does not become a node's. */
+  public static NodeIdentity restore(Path backup, Path dataDirectory, DataDirectory.Filling finish)
+      throws IOException {
     BackupManifest manifest = BackupManifest.verified(backup);
     NodeIdentity identity =
         NodeIdentity.restored(manifest.shards(), UUID.fromString(manifest.cluster()));
@@ -208,6 +228,7 @@ public final class ClusterBackup {
           for (String group : logs) {
             fill(BackupManifest.place(backup, group), manifest, directory.group(group), identity);
           }
+          finish.fill(directory);
         });
     return identity;
   }

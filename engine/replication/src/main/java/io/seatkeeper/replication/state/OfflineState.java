@@ -23,12 +23,14 @@ public final class OfflineState implements AutoCloseable {
 
   private final AppliedShard applied;
   private final @Nullable ShardAuditLogs logs;
+  private final ReplicatedState state;
   private SnapshotId last;
   private volatile @Nullable IOException broken;
 
   private OfflineState(SnapshotContents.Restored begin, @Nullable Path trailsRoot)
       throws IOException {
     this.applied = new AppliedShard(begin);
+    this.state = begin.state();
     this.last = begin.after();
     this.logs =
         trailsRoot == null
@@ -61,12 +63,13 @@ public final class OfflineState implements AutoCloseable {
         file == null ? contents.nothing() : contents.read(file, after), trailsRoot);
   }
 
-  /** Applies the next entry; one without bytes has no commands. */
-  public void apply(SnapshotId entry, byte[] bytes) throws IOException {
+  /** Applies the next entry; one without bytes has no commands, and gives null. */
+  public AppliedShard.@Nullable Entry apply(SnapshotId entry, byte[] bytes) throws IOException {
+    AppliedShard.Entry done = null;
     if (bytes.length == 0) {
       applied.pass(entry);
     } else {
-      AppliedShard.Entry done = applied.apply(entry, bytes);
+      done = applied.apply(entry, bytes);
       ShardAuditLogs writes = logs;
       if (writes != null) {
         done.deleted().forEach(writes::keep);
@@ -78,6 +81,7 @@ public final class OfflineState implements AutoCloseable {
     if (failure != null) {
       throw failure;
     }
+    return done;
   }
 
   /** The entry applied last. */
@@ -93,6 +97,11 @@ public final class OfflineState implements AutoCloseable {
   /** Reads a shard of events. */
   public <T> T read(Function<? super ShardView, ? extends T> reader) {
     return applied.read(reader);
+  }
+
+  /** Checks all invariants of a shard of events, and throws if one does not hold. */
+  public void verify() {
+    ((SeatEngineStateMachine) state).verify();
   }
 
   /** Writes the state as the one with which a log of another history begins. */

@@ -68,6 +68,10 @@ public final class SeatEngineStateMachine implements ReplicatedState {
     return taken;
   }
 
+  void verify() {
+    engine.verify();
+  }
+
   @Override
   public ShardView view() {
     return engine.view();

@@ -16,6 +16,8 @@ import io.seatkeeper.server.api.orders.OrdersFeature;
 import io.seatkeeper.server.api.payments.PaymentsFeature;
 import io.seatkeeper.server.api.prices.PricesFeature;
 import io.seatkeeper.server.api.receipts.ReceiptsFeature;
+import io.seatkeeper.server.api.restore.Quarantine;
+import io.seatkeeper.server.api.restore.RestoreFeature;
 import io.seatkeeper.server.api.salesrules.SalesRulesFeature;
 import io.seatkeeper.server.api.seats.SeatsFeature;
 import io.seatkeeper.server.api.seatsio.SeatsioFeature;
@@ -45,6 +47,7 @@ public final class Api implements AutoCloseable {
   private final CustomTextsFeature texts;
   private final PaymentsFeature money;
   private final SetupFeature setup;
+  private final Quarantine quarantine;
   private final IdempotencyCache idempotency;
   private final ScheduledTask eviction;
   private final List<ApiFeature> parts = new ArrayList<>();
@@ -96,8 +99,11 @@ public final class Api implements AutoCloseable {
                 keys,
                 outside,
                 changes::carryOver));
+    with(new RestoreFeature(context, orders, mails, keys));
     with(new NodeFeature(context, keys, condition));
-    parts.forEach(part -> part.start(context.scheduler()));
+    // It serves the stored certificate, and orders none in quarantine.
+    setup.start(context.scheduler());
+    quarantine = new Quarantine(context, parts.stream().filter(part -> part != setup).toList());
     idempotency = new IdempotencyCache(context);
     eviction = idempotency.start(context.scheduler());
   }
@@ -109,7 +115,8 @@ public final class Api implements AutoCloseable {
 
   /** Every route. */
   public List<Route> routes() {
-    return idempotency.around(parts.stream().flatMap(part -> part.routes().stream()).toList());
+    return quarantine.around(
+        idempotency.around(parts.stream().flatMap(part -> part.routes().stream()).toList()));
   }
 
   /** What those who watch an event are told besides its map. */
@@ -167,6 +174,7 @@ public final class Api implements AutoCloseable {
 
   @Override
   public void close() {
+    quarantine.close();
     eviction.close();
     parts.reversed().forEach(ApiFeature::close);
     events().close();

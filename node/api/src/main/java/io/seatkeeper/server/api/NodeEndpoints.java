@@ -11,6 +11,7 @@ import io.seatkeeper.replication.ShardStatus;
 import io.seatkeeper.replication.storage.Stop;
 import io.seatkeeper.server.api.cluster.Readiness;
 import io.seatkeeper.server.api.context.ClasspathFile;
+import io.seatkeeper.server.api.quarantine.Restores;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
@@ -33,8 +34,14 @@ final class NodeEndpoints {
   private final ShardRouter shards;
   private final MetricRegistry metricRegistry;
   private final NodeCondition condition;
+  private final Restores restores;
 
-  NodeEndpoints(ShardRouter shards, MetricRegistry metricRegistry, NodeCondition condition) {
+  NodeEndpoints(
+      ShardRouter shards,
+      MetricRegistry metricRegistry,
+      NodeCondition condition,
+      Restores restores) {
+    this.restores = restores;
     this.shards = shards;
     this.condition = condition;
     this.metricRegistry = metricRegistry;
@@ -122,13 +129,17 @@ final class NodeEndpoints {
     }
   }
 
-  private static ApiResponse health(boolean well, Consumer<JsonWriter> fields) {
+  private ApiResponse health(boolean well, Consumer<JsonWriter> fields) {
     byte[] body =
         Json.write(
             256,
             writer -> {
               writer.beginObject();
               fields.accept(writer);
+              if (restores.wasQuarantined()) {
+                writer.name("quarantined");
+                writer.value(true);
+              }
               writer.endObject();
             });
     ApiResponse response = ApiResponse.json(well ? 200 : 503, body);

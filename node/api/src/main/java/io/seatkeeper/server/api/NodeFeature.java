@@ -12,6 +12,8 @@ final class NodeFeature extends ApiFeature {
         new SessionEndpoints(
                 context.catalogue(), context.dispatcher(), keys, context.proxies(), context.time())
             .routes());
-    addRoutes(new NodeEndpoints(context.shards(), context.metrics(), condition).routes());
+    addRoutes(
+        new NodeEndpoints(context.shards(), context.metrics(), condition, context.restores())
+            .routes());
   }
 }

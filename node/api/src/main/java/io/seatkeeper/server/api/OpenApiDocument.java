@@ -22,6 +22,7 @@ import io.seatkeeper.server.api.payments.PaymentMethodRequests;
 import io.seatkeeper.server.api.payments.PaymentWebhookEndpoint;
 import io.seatkeeper.server.api.payments.TillRequests;
 import io.seatkeeper.server.api.receipts.SellerRequests;
+import io.seatkeeper.server.api.restore.RestoreBodies;
 import io.seatkeeper.server.api.salesrules.PriceBodies;
 import io.seatkeeper.server.api.salesrules.PromoCodeRequests;
 import io.seatkeeper.server.api.salesrules.SaleBodies;
@@ -77,6 +78,7 @@ final class OpenApiDocument {
           "books",
           "buyers",
           "mails",
+          "restore",
           "lists",
           "changes",
           "baskets",
@@ -131,6 +133,7 @@ final class OpenApiDocument {
             BackupResponses.class,
             BuyerMail.class,
             MailRequests.class,
+            RestoreBodies.class,
             ReceiptBodies.class,
             TicketBodies.class,
             QueueDrawEndpoints.class,

@@ -10,7 +10,9 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.WorkspaceView;
 import io.seatkeeper.replication.Shard;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Predicate;
@@ -33,14 +35,17 @@ public record ShardProvisioner(IdempotentCommandSender asker) {
     if (known == null) {
       throw new IllegalStateException("no workspace " + workspace + " on " + from.name());
     }
-    CreateWorkspace copy =
-        new CreateWorkspace(
-            known.workspace(),
-            known.mode(),
-            known.secretKeyHash(),
-            known.publicKeyHash(),
-            known.tokenSecret());
-    askUnlessThere(to, copy, view -> find(view, workspace) != null);
+    askUnlessThere(to, copyOf(known), view -> find(view, workspace) != null);
+  }
+
+  /** The command that copies a workspace to a shard. */
+  public static CreateWorkspace copyOf(WorkspaceView known) {
+    return new CreateWorkspace(
+        known.workspace(),
+        known.mode(),
+        known.secretKeyHash(),
+        known.publicKeyHash(),
+        known.tokenSecret());
   }
 
   private static @Nullable WorkspaceView find(ShardView view, String name) {
@@ -64,13 +69,21 @@ public record ShardProvisioner(IdempotentCommandSender asker) {
     if (to.read(isThere::test)) {
       return;
     }
+    for (CopyChartChunk copy : chunksOf(workspace, chart)) {
+      askUnlessThere(to, copy, isThere);
+    }
+  }
+
+  /** The commands that copy a version of a chart to a shard. */
+  public static List<CopyChartChunk> chunksOf(String workspace, ChartView chart) {
+    List<CopyChartChunk> copies = new ArrayList<>();
     byte[] bytes = VenueCodec.encode(chart.venue());
     long upload = ThreadLocalRandom.current().nextLong();
     int chunks = Math.ceilDiv(bytes.length, CHUNK_BYTES);
     for (int chunk = 0; chunk < chunks; chunk++) {
       int begin = chunk * CHUNK_BYTES;
       byte[] piece = Arrays.copyOfRange(bytes, begin, Math.min(bytes.length, begin + CHUNK_BYTES));
-      CopyChartChunk copy =
+      copies.add(
           new CopyChartChunk(
               workspace,
               chart.chart(),
@@ -78,9 +91,9 @@ public record ShardProvisioner(IdempotentCommandSender asker) {
               upload,
               chunk,
               chunks,
-              Bytes.copyOf(piece));
-      askUnlessThere(to, copy, isThere);
+              Bytes.copyOf(piece)));
     }
+    return copies;
   }
 
   /** Somebody else may be doing the same: a refusal does not count when the thing is there. */

@@ -44,10 +44,13 @@ import picocli.CommandLine.Spec;
       KeysCommand.class,
       BackupCommand.class,
       RestoreCommand.class,
+      RestoredClusterCommands.Reconcile.class,
+      RestoredClusterCommands.Promote.class,
+      RestoreCommand.Drill.class,
       RecoverCommand.class,
       ReplaceNodeCommand.class,
       RemoveNodeCommand.class,
-      RestoreLostSalesCommand.class
+      LaterSalesCommand.class
     })
 public final class AdminCommand implements Runnable {
   @Spec private @Nullable CommandSpec spec;
@@ -67,9 +70,13 @@ public final class AdminCommand implements Runnable {
         description = "The node's configuration file, with a section 'cluster'.")
     private @Nullable Path config;
 
+    Configuration configuration() {
+      return Configuration.read(config);
+    }
+
     /** The node that the configuration file describes. */
     NodeConfig node() {
-      return Configuration.read(config).node();
+      return configuration().node();
     }
 
     /** Carries the order out and words what came of it. */

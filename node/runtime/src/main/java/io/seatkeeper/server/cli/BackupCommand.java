@@ -1,6 +1,8 @@
 package io.seatkeeper.server.cli;
 
 import io.seatkeeper.replication.NodeConfig;
+import io.seatkeeper.replication.backup.BackupEncryption;
+import io.seatkeeper.replication.backup.BackupSettings;
 import io.seatkeeper.replication.cluster.BackupManifest;
 import io.seatkeeper.replication.cluster.ClusterBackup;
 import io.seatkeeper.replication.snapshot.SnapshotId;
@@ -15,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -43,6 +46,15 @@ final class BackupCommand extends AdminCommand.Order {
       paramLabel = "DIR",
       description = "A directory that is empty or does not exist yet.")
   private @Nullable Path target;
+
+  @Option(
+      names = "--recipient",
+      paramLabel = "KEY",
+      description =
+          "Encrypts the backup for this age public key; can be repeated (default: the setting"
+              + " 'backup.recipients'). The backup passes through a temporary directory in"
+              + " $TMPDIR.")
+  private @Nullable List<String> recipients;
 
   /** Makes the copy. */
   @FunctionalInterface
@@ -85,7 +97,7 @@ final class BackupCommand extends AdminCommand.Order {
 
   private int tell(Copy copy) {
     try {
-      BackupManifest manifest = copy.make(Objects.requireNonNull(target));
+      BackupManifest manifest = make(copy, Objects.requireNonNull(target));
       System.out.println("Backed up cluster " + manifest.cluster() + ":");
       new TreeMap<>(manifest.snapshots())
           .forEach(
@@ -98,6 +110,36 @@ final class BackupCommand extends AdminCommand.Order {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new CommandException(ExitCode.NOT_VERIFIED, "The backup was interrupted.", e);
+    }
+  }
+
+  private BackupManifest make(Copy copy, Path to) throws IOException, InterruptedException {
+    BackupEncryption encryption = encryption();
+    if (!encryption.isOn()) {
+      return copy.make(to);
+    }
+    try {
+      ClusterBackup.prepare(to);
+    } catch (StorageException e) {
+      throw new CommandException(ExitCode.BROKEN, String.valueOf(e.getMessage()), e);
+    }
+    return BackupInput.inScratch(
+        scratch -> {
+          BackupManifest manifest = copy.make(scratch.resolve("backup"));
+          encryption.encryptBackup(scratch.resolve("backup"), to);
+          return manifest;
+        });
+  }
+
+  private BackupEncryption encryption() {
+    BackupSettings settings = configuration().backup();
+    if (recipients == null) {
+      return settings == null ? BackupEncryption.NONE : settings.encryption();
+    }
+    try {
+      return new BackupEncryption(recipients);
+    } catch (IllegalArgumentException e) {
+      throw new CommandException(ExitCode.USAGE, "--recipient " + e.getMessage() + ".");
     }
   }
 

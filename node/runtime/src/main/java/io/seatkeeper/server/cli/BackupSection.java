@@ -1,5 +1,6 @@
 package io.seatkeeper.server.cli;
 
+import io.seatkeeper.replication.backup.BackupEncryption;
 import io.seatkeeper.replication.backup.BackupSettings;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,8 +28,17 @@ final class BackupSection {
     int usualDays = (int) Duration.ofMillis(BackupSettings.KEEP_MILLIS).toDays();
     int seconds = backup.number("every-seconds", usualSeconds, 1, LONGEST_SECONDS);
     int days = backup.number("keep-days", usualDays, 1, LONGEST_DAYS);
+    BackupEncryption encryption;
+    try {
+      encryption = new BackupEncryption(backup.texts("recipients"));
+    } catch (IllegalArgumentException e) {
+      throw backup.wrong("recipients", String.valueOf(e.getMessage()));
+    }
     backup.end();
     return new BackupSettings(
-        folder, Duration.ofSeconds(seconds).toMillis(), Duration.ofDays(days).toMillis());
+        folder,
+        Duration.ofSeconds(seconds).toMillis(),
+        Duration.ofDays(days).toMillis(),
+        encryption);
   }
 }

@@ -3,6 +3,7 @@ package io.seatkeeper.server.cli;
 import io.seatkeeper.replication.FatalHandler;
 import io.seatkeeper.replication.storage.Stop;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.systemd.SystemdNotifier;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;

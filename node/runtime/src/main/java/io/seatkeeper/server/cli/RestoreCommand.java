@@ -1,18 +1,15 @@
 package io.seatkeeper.server.cli;
 
-import io.seatkeeper.replication.backup.PointInTimeRestore;
 import io.seatkeeper.replication.backup.RestorePoint;
-import io.seatkeeper.replication.cluster.ClusterBackup;
-import io.seatkeeper.replication.storage.NodeIdentity;
-import io.seatkeeper.replication.storage.StorageException;
 import io.seatkeeper.replication.time.TimeSource;
-import java.io.IOException;
+import io.seatkeeper.server.api.restore.ClusterRestore;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneId;
-import java.util.Objects;
+import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Bootstraps a cluster from a backup. */
@@ -21,63 +18,145 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true,
     description = {
       "Initialises an empty data directory from a backup, as the first node of a new cluster.",
-      "Sales made after the backup are not restored. Rejects an incomplete or damaged backup."
+      "Seats sold after the restore point stay off sale until 'admin reconcile'. Rejects an"
+          + " incomplete or damaged backup."
     })
 final class RestoreCommand extends AdminCommand.Order {
-  @Option(
-      names = "--from",
-      required = true,
-      paramLabel = "DIR",
-      description = "A backup made by 'admin backup', or the continuous backup folder.")
-  private @Nullable Path backup;
+  static final TimeSource TIME = TimeSource.SYSTEM;
+
+  private static final String UNTIL =
+      "With a continuous backup: the point in time to restore, such as '2026-12-18 20:15:30'."
+          + " Uses this machine's time zone unless followed by a zone such as +01:00, Z or"
+          + " Europe/Paris (default: the latest).";
+  private static final String FAILURE = "The backup cannot be restored";
+
+  @Mixin private BackupInput backup = new BackupInput();
+
+  @Option(names = "--until", paramLabel = "TIME", description = UNTIL)
+  private @Nullable String until;
 
   @Option(
-      names = "--until",
-      paramLabel = "TIME",
+      names = "--quarantine",
       description =
-          "With a continuous backup: the point in time to restore, such as '2026-12-18 20:15:30'."
-              + " Uses this machine's time zone unless followed by a zone such as +01:00, Z or"
-              + " Europe/Paris (default: the latest).")
-  private @Nullable String until;
+          "Recommended. The cluster is read-only, and sends no email, webhook, payment request or"
+              + " certificate order, until 'admin promote'.")
+  private boolean quarantine;
 
   @Override
   public Integer call() throws InterruptedException {
-    Path from = Objects.requireNonNull(backup);
     Path data = node().dataDirectory();
-    try {
-      NodeIdentity identity =
-          RestorePoint.isIn(from) ? restoreMoment(from, data) : restoreCopy(from, data);
-      System.out.println("Founded cluster " + identity.cluster() + " from the backup.");
-      System.out.println("Start its first node: seatkeeper serve --config FILE");
+    Instant wanted = BackupInput.time(until);
+    return backup.open(
+        wanted,
+        backup.notContinuous(ExitCode.USAGE, "--until"),
+        FAILURE,
+        source -> {
+          if (source instanceof RestorePoint point) {
+            System.out.println("Going back to " + BackupInput.show(point.wallMillis()) + ".");
+            if (wanted != null && wanted.toEpochMilli() != point.wallMillis()) {
+              System.out.println(
+                  "At the moment that you named, events were moving between shards.");
+            }
+          }
+          tell(ClusterRestore.restore(source, data, quarantine, TIME));
+          return ExitCode.WELL;
+        });
+  }
+
+  private void tell(ClusterRestore.Report report) {
+    report.notices().forEach(System.out::println);
+    System.out.println(
+        "Nothing is known after "
+            + BackupInput.show(report.restore().backupEndMillis())
+            + ": later sales, refunds and key revocations are lost. Check the payment provider"
+            + " with 'admin later-sales --stripe', and revoke such keys again.");
+    System.out.println("Founded cluster " + report.cluster() + " from the backup.");
+    System.out.println("Start its first node: seatkeeper serve --config FILE");
+    if (report.laterSales() > 0) {
+      System.out.println(
+          "Orders and bookings that changed after the restore point: "
+              + report.laterSales()
+              + ". Their seats stay off sale. Apply them: seatkeeper admin reconcile --config FILE"
+              + " --apply");
+    }
+    if (quarantine) {
+      System.out.println("End the quarantine: seatkeeper admin promote --config FILE");
+    } else {
+      System.err.println(
+          "seatkeeper: warning: once started, this cluster sells, emails buyers, sends webhooks and"
+              + " calls the payment provider. To review it first, restore with --quarantine. To"
+              + " test a backup, use 'admin drill'.");
+    }
+  }
+
+  /** Tests a backup. */
+  @Command(
+      name = "drill",
+      mixinStandardHelpOptions = true,
+      description = {
+        "Tests a backup: restores it to a temporary directory in $TMPDIR, verifies it, reports, and"
+            + " deletes the copy.",
+        "Starts no node and opens no network connection."
+      },
+      exitCodeListHeading = "%nExit codes:%n",
+      exitCodeList = {
+        "0:the backup restores",
+        "1:it restores, but is older than --max-age-hours or has errors",
+        "2:invalid usage",
+        "3:it does not restore"
+      })
+  static final class Drill implements Callable<Integer> {
+    @Mixin private BackupInput backup = new BackupInput();
+
+    @Option(names = "--until", paramLabel = "TIME", description = UNTIL)
+    private @Nullable String until;
+
+    @Option(
+        names = "--max-age-hours",
+        paramLabel = "HOURS",
+        description = "Fails if the backup ends longer ago than this.")
+    private @Nullable Integer maxAgeHours;
+
+    @Override
+    public Integer call() throws InterruptedException {
+      if (maxAgeHours != null) {
+        NumberBounds.check("--max-age-hours", maxAgeHours, 1, 1_000_000);
+      }
+      return backup.open(
+          BackupInput.time(until),
+          backup.notContinuous(ExitCode.USAGE, "--until"),
+          FAILURE,
+          source -> {
+            var _ = source.people();
+            return judge(
+                BackupInput.inScratch(
+                    scratch ->
+                        ClusterRestore.restore(source, scratch.resolve("data"), true, TIME)));
+          });
+    }
+
+    private int judge(ClusterRestore.Report report) {
+      long end = report.restore().backupEndMillis();
+      System.out.println(
+          "Restored to " + BackupInput.show(report.restore().restorePointMillis()) + ".");
+      System.out.println(
+          "Events: %d. Orders: %d. Later sales: %d."
+              .formatted(report.events(), report.orders(), report.laterSales()));
+      report.notices().forEach(System.out::println);
+      if (!report.complete()) {
+        throw new CommandException(
+            ExitCode.NOT_VERIFIED, "The backup restores, but not without errors.");
+      }
+      if (maxAgeHours != null && TIME.millis() - end > Duration.ofHours(maxAgeHours).toMillis()) {
+        throw new CommandException(
+            ExitCode.NOT_VERIFIED,
+            "The backup ends at %s, more than %d hours ago."
+                .formatted(BackupInput.show(end), maxAgeHours));
+      }
+      System.out.println(
+          "The backup is intact: checksums, state hashes, audit logs and invariants were"
+              + " verified.");
       return ExitCode.WELL;
-    } catch (StorageException e) {
-      throw new CommandException(ExitCode.BROKEN, String.valueOf(e.getMessage()), e);
-    } catch (IOException e) {
-      throw new CommandException(
-          ExitCode.BROKEN, "The backup cannot be restored: " + e.getMessage(), e);
     }
-  }
-
-  private NodeIdentity restoreCopy(Path from, Path data) throws IOException {
-    if (until != null) {
-      throw new CommandException(
-          ExitCode.USAGE,
-          from + " is a backup of a single point in time. Omit --until to restore it.");
-    }
-    return ClusterBackup.restore(from, data);
-  }
-
-  private NodeIdentity restoreMoment(Path from, Path data)
-      throws IOException, InterruptedException {
-    ZoneId own = ZoneId.systemDefault();
-    Instant wanted =
-        until == null ? null : TimestampArgument.read(until, own, TimeSource.SYSTEM.instant());
-    RestorePoint point = RestorePoint.find(from, wanted == null ? null : wanted.toEpochMilli());
-    Instant found = Instant.ofEpochMilli(point.wallMillis());
-    System.out.println("Going back to " + TimestampArgument.show(found, own) + ".");
-    if (wanted != null && !wanted.equals(found)) {
-      System.out.println("At the moment that you named, events were moving between shards.");
-    }
-    return PointInTimeRestore.restore(point, data);
   }
 }

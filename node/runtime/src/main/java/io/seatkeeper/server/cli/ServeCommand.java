@@ -11,6 +11,7 @@ import io.seatkeeper.server.gateway.GatewayServer;
 import io.seatkeeper.server.http.SeatkeeperServer;
 import io.seatkeeper.server.http.ServerConfig;
 import io.seatkeeper.server.payment.stripe.StripeProvider;
+import io.seatkeeper.server.systemd.SystemdNotifier;
 import io.seatkeeper.server.telemetry.LogFormat;
 import java.io.IOException;
 import java.nio.file.Files;

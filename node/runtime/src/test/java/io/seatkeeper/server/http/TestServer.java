@@ -3,6 +3,8 @@ package io.seatkeeper.server.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.core.command.Command.Tick;
+import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.replication.NodeConfig;
@@ -286,6 +288,20 @@ public final class TestServer implements AutoCloseable {
 
   public SeatkeeperServer server() {
     return server;
+  }
+
+  /** A time after every entry so far and before all later ones. Needs adjustable time. */
+  public long restorePoint() {
+    AdjustableTime time = (AdjustableTime) time();
+    long point = time.millis() + 1;
+    time.advance(Duration.ofMillis(3));
+    return point;
+  }
+
+  /** Stops the node, whose backup then reaches up to now in every log. */
+  public void closeWithBackup() {
+    server.router().shards().forEach(shard -> shard.submit(Request.unkeyed(new Tick())).join());
+    close();
   }
 
   /** A GET with the secret key. */

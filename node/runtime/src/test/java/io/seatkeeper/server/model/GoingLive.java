@@ -33,6 +33,7 @@ final class GoingLive {
         run.node.withRoles("live", started.getString("secretKey"), started.getString("publicKey"));
     run.node.workspaces.set(0, live);
     run.ledger.goLive(trial, live);
+    run.moments.clear();
     run.imported.put(live, Boolean.TRUE.equals(run.imported.remove(trial)));
     String webhooks = run.text(live.owner(), "/v1/webhooks");
     Fault.require(

@@ -10,10 +10,12 @@ import io.seatkeeper.core.command.Command.CreateWorkspace;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.replication.ClusterConfig;
-import io.seatkeeper.replication.NodeConfig;
+import io.seatkeeper.replication.backup.BackupSettings;
+import io.seatkeeper.replication.backup.RestorePoint;
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.replication.time.AdjustableTime;
+import io.seatkeeper.server.api.restore.ClusterRestore;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.http.ServerConfig;
 import io.seatkeeper.server.http.TestPost;
@@ -22,8 +24,10 @@ import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.payment.PaymentSettings;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -31,8 +35,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
@@ -51,28 +57,38 @@ final class ModelNode implements AutoCloseable {
   /** The changes that the shop has accepted, by the path that they were sent to. */
   final Map<String, Queue<JsonObject>> delivered = new ConcurrentHashMap<>();
 
+  /** The paths at which the shop was told to resynchronise. */
+  final Set<String> toldToResynchronise = ConcurrentHashMap.newKeySet();
+
   private final HttpServer shop;
   private final PaymentSettings payments;
+  private final Path directory;
+  private final Function<Path, ServerConfig> configs;
   private TestServer server;
   private int runs;
+  private int restores;
 
   ModelNode(Path directory) throws IOException {
     shop = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     shop.createContext("/", this::receive);
     shop.start();
     String address = "127.0.0.1:" + FreePort.any();
-    NodeConfig member =
-        TestServer.stableMember(directory, ClusterConfig.of("n1", address, List.of(address)))
-            .withTime(new AdjustableTime());
-    try (ClusterSetup setup = new ClusterSetup(member)) {
+    AdjustableTime time = new AdjustableTime();
+    this.directory = directory;
+    configs =
+        data ->
+            TestServer.config(data)
+                .withNode(
+                    TestServer.stableMember(data, ClusterConfig.of("n1", address, List.of(address)))
+                        .withTime(time))
+                .withMail(post.settings("https://tickets.example"));
+    ServerConfig config = configs.apply(directory.resolve("data-0"));
+    try (ClusterSetup setup = new ClusterSetup(config.node())) {
       setup.init(2);
     }
-    ServerConfig config =
-        TestServer.config(directory)
-            .withNode(member)
-            .withMail(post.settings("https://tickets.example"));
     payments = PaymentSettings.builtIn(config.node().time());
     server = TestServer.start(config, payments);
+    backUp();
     WorkspaceKeys other = WorkspaceKeys.random("other", Mode.TEST, new SecureRandom());
     CreateWorkspace create =
         new CreateWorkspace(
@@ -129,6 +145,12 @@ final class ModelNode implements AutoCloseable {
   /** Like many shops, this one rejects the types that it does not know. */
   private void receive(HttpExchange exchange) throws IOException {
     JsonObject change = new JsonObject(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
+    if (change.getString("type").equals("workspace.restored")) {
+      toldToResynchronise.add(exchange.getRequestURI().getPath());
+      exchange.sendResponseHeaders(204, -1);
+      exchange.close();
+      return;
+    }
     boolean known = change.getString("type").startsWith("order.");
     if (known) {
       delivered
@@ -159,11 +181,37 @@ final class ModelNode implements AutoCloseable {
 
   void restart() {
     server = server.restarted(payments);
+    backUp();
     passMailHandover();
   }
 
+  /** Copies when the node starts and stops. */
+  private void backUp() {
+    try {
+      Path folder = Files.createDirectories(directory.resolve("backup-" + restores));
+      long year = Duration.ofDays(365).toMillis();
+      server.server().backUp(new BackupSettings(folder, year, 100 * year), "n1");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Stops the node, and replaces it with a quarantined one that is restored to a time. */
+  void restore(long wallMillis) {
+    server.closeWithBackup();
+    try {
+      RestorePoint point = RestorePoint.find(directory.resolve("backup-" + restores), wallMillis);
+      Path data = directory.resolve("data-" + ++restores);
+      var _ = ClusterRestore.restore(point, data, true, server.time());
+      server = server.joinedBy(configs.apply(data), payments);
+    } catch (IOException | InterruptedException e) {
+      throw new IllegalStateException("the restore failed", e);
+    }
+    backUp();
+  }
+
   /** A member of a cluster sends no mail in its first seconds as the leader. */
-  private void passMailHandover() {
+  void passMailHandover() {
     server.awaitPeople();
     server.advance(Duration.ofSeconds(5));
     server.advance(Duration.ofSeconds(30));

@@ -140,6 +140,19 @@ final class OrderChecks {
                   each ->
                       each.getJsonObject("data").getString("event").matches(run.name + "[a-z].*"))
               .toList();
+      for (JsonObject change : changes) {
+        JsonObject data = change.getJsonObject("data");
+        boolean ended = !List.of("open", "confirmed", "captured").contains(data.getString("state"));
+        Fault.require(
+            "a shop is never told that a booked order has ended",
+            !ended
+                || run.ledger.orders.stream()
+                    .noneMatch(
+                        order ->
+                            order.is(Stage.BOOKED)
+                                && order.reference.equals(data.getString("order"))),
+            change);
+      }
       rebuild(run, "a webhook", changes, order -> order.event.workspace.equals(workspace));
     }
   }

@@ -40,6 +40,9 @@ final class Run {
   /** The secret that each workspace's webhook got last. */
   final Map<Workspace, String> webhookSecrets = new HashMap<>();
 
+  /** The times to which the node can be restored, oldest first. */
+  final List<Restoring.Moment> moments = new ArrayList<>();
+
   final List<String> log = new ArrayList<>();
   final Set<String> routes = new TreeSet<>();
 

@@ -53,6 +53,11 @@ record Scenario(List<Step> steps) {
           new Operation("lapse", 1, Disturbances::lapse),
           new Operation("restart", 0.4, Disturbances::restart));
 
+  private static final Operation RESTORE = new Operation("restore", 0, Restoring::restore);
+
+  /** How often a scenario restores, chosen evenly. */
+  private static final int[] RESTORES = {0, 0, 1, 1, 1, 2};
+
   private static final List<Consumer<Run>> FINAL_CHECKS =
       List.of(
           OrderChecks::receipts,
@@ -92,6 +97,9 @@ record Scenario(List<Step> steps) {
         }
       }
     }
+    for (int restores = RESTORES[random.nextInt(RESTORES.length)]; restores > 0; restores--) {
+      steps.add(random.nextInt(STEPS / 4, STEPS), new Step(RESTORE, random.nextLong()));
+    }
     return new Scenario(steps);
   }
 
@@ -120,6 +128,7 @@ record Scenario(List<Step> steps) {
     Map<Order, List<Object>> checked = new HashMap<>();
     for (Step step : steps) {
       run.log.add(step.operation.name);
+      Restoring.mark(run, step.operation.name);
       run.random = new Random(step.seed);
       step.operation.action.accept(run);
       boolean background = run.ledger.applyCancellations();

@@ -8,6 +8,7 @@ import io.seatkeeper.server.api.cluster.ClusterResponses;
 import io.seatkeeper.server.api.events.DeletionBodies;
 import io.seatkeeper.server.api.events.EventRequests;
 import io.seatkeeper.server.api.receipts.SellerRequests;
+import io.seatkeeper.server.api.restore.RestoreBodies;
 import io.seatkeeper.server.api.salesrules.SaleRequests;
 import io.seatkeeper.server.api.seats.SeatRequests;
 import io.seatkeeper.server.api.shows.EventCancellationBodies;
@@ -95,6 +96,8 @@ final class Skeletons {
     get("/v1/cluster/series?seconds=5");
     get("/v1/cluster/alerts");
     get("/v1/cluster/backup");
+    get("/v1/restore");
+    get("/v1/restore/later-sales?after=a&limit=5");
     get("/v1/events/show/audit?after=0&limit=5&object=Stalls-A-1&direction=newest");
     get("/v1/events/show/audit?order=K7Q2-9XFD");
     get("/v1/events/show/objects");
@@ -324,6 +327,12 @@ final class Skeletons {
         "{\"draining\":false}",
         ClusterResponses.Drain.class);
     change("PUT", "/v1/cluster/backup", "{\"whole\":false}", BackupResponses.BackupStep.class);
+    change(
+        "POST",
+        "/v1/restore/reconciliations",
+        "{\"decision\":\"apply\",\"event\":\"show\",\"orders\":[\"K7Q2-9XFD\"]}",
+        RestoreBodies.ReconciliationRequest.class);
+    change("POST", "/v1/restore/promotion", "{}", RestoreBodies.Promotion.class);
     add("DELETE", "/v1/hold-tokens/" + token, null, null);
     add("DELETE", "/v1/events/gone", null, null);
     get("/v1/deleted-events");

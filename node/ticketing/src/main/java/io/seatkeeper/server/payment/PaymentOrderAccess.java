@@ -48,6 +48,14 @@ public interface PaymentOrderAccess {
   @Nullable Ordered findLatest(OrderName order);
 
   /**
+   * Whether nothing may happen to an order automatically: after a restore, it may be known to have
+   * a later state.
+   */
+  default boolean isOnHold(OrderName order) {
+    return false;
+  }
+
+  /**
    * Submits a step; a rejection is returned, not thrown. Once this returns, reads of the order
    * reflect the step.
    *

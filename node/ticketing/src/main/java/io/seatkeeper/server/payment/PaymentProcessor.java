@@ -176,6 +176,9 @@ public final class PaymentProcessor implements AutoCloseable {
    * @throws ProblemException if the log does not respond
    */
   public Answer settle(OrderName name) throws InterruptedException {
+    if (orders.isOnHold(name)) {
+      return Answer.SILENCE;
+    }
     Ordered ordered = orders.find(name);
     OfflinePayment own = ordered == null ? null : OfflinePayment.of(ordered.order());
     if (ordered == null || own == null) {
@@ -192,7 +195,7 @@ public final class PaymentProcessor implements AutoCloseable {
    * card.
    */
   Answer askProvider(OrderName name) throws InterruptedException {
-    if (payments.of(name) != null && !scheduler.isWaiting(name)) {
+    if ((payments.of(name) != null && !scheduler.isWaiting(name)) || orders.isOnHold(name)) {
       return Answer.SILENCE;
     }
     try {

@@ -6,6 +6,7 @@ import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.time.TimeSource;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
@@ -16,7 +17,7 @@ public final class ProviderPollTrigger implements Lookout, AutoCloseable {
   /** An interrupted payment is found within this time. */
   static final Duration LATELY = Duration.ofMinutes(15);
 
-  private final Shard catalogue;
+  private final BooleanSupplier onDuty;
   private final LongSupplier clockNanos;
   private final List<Shard.Subscription> subscriptions;
   private volatile long changedNanos;
@@ -26,13 +27,13 @@ public final class ProviderPollTrigger implements Lookout, AutoCloseable {
    *
    * @param shards the shards that hold events
    */
-  public ProviderPollTrigger(Shard catalogue, List<Shard> shards, TimeSource time) {
-    this(catalogue, shards, time::nanos);
+  public ProviderPollTrigger(BooleanSupplier onDuty, List<Shard> shards, TimeSource time) {
+    this(onDuty, shards, time::nanos);
   }
 
   /** Starts listening, with a different clock. */
-  ProviderPollTrigger(Shard catalogue, List<Shard> shards, LongSupplier clockNanos) {
-    this.catalogue = catalogue;
+  ProviderPollTrigger(BooleanSupplier onDuty, List<Shard> shards, LongSupplier clockNanos) {
+    this.onDuty = onDuty;
     this.clockNanos = clockNanos;
     // The node that led before may have left something.
     this.changedNanos = clockNanos.getAsLong();
@@ -51,7 +52,7 @@ public final class ProviderPollTrigger implements Lookout, AutoCloseable {
 
   @Override
   public boolean isOnDuty() {
-    return catalogue.status().leader();
+    return onDuty.getAsBoolean();
   }
 
   @Override

@@ -42,7 +42,7 @@ final class RefundCheck {
       return;
     }
     PaymentProvider provider = providers.of(ordered.mode());
-    if (provider == null) {
+    if (provider == null || orders.isOnHold(name)) {
       return;
     }
     Charge charge = Charge.of(name, ordered);
@@ -87,10 +87,18 @@ final class RefundCheck {
   /** Money that is due may have been under way, or somebody returned it at the provider's. */
   private static @Nullable Step returned(OrderView order, String payment, MadeRefund made) {
     long due = order.dueOf(payment);
-    return due == 0
-        ? null
-        : (event, reference) ->
-            new RecordRefund(
-                event, reference, made.refund(), payment, Math.min(due, made.amount()));
+    if (due == 0) {
+      boolean known = payment.equals(order.payment()) || order.taken(payment) > 0;
+      if (known && order.state().isBooked()) {
+        LOG.warn(
+            "The provider made refund {} for order {}, where none is due; the order keeps its"
+                + " tickets until it is cancelled",
+            made.refund(),
+            order.reference());
+      }
+      return null;
+    }
+    return (event, reference) ->
+        new RecordRefund(event, reference, made.refund(), payment, Math.min(due, made.amount()));
   }
 }

@@ -12,7 +12,9 @@ import io.seatkeeper.server.payment.UnpaidOrderDeadlines.Unpaid;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,6 +39,7 @@ public final class UnpaidOrderExpiry implements AutoCloseable {
   private final List<UnpaidOrderDeadlines> watches;
   private final PaymentOrderAccess orders;
   private final Duration every;
+  private final Set<Unpaid> onHold = new LinkedHashSet<>();
   private long askedNanos;
   private @Nullable ScheduledTask upkeep;
 
@@ -61,6 +64,12 @@ public final class UnpaidOrderExpiry implements AutoCloseable {
   private void look() throws InterruptedException {
     boolean asks = time.nanos() - askedNanos > ASK_TIME_NANOS;
     askedNanos = asks ? time.nanos() : askedNanos;
+    for (Unpaid unpaid : List.copyOf(onHold)) {
+      if (!orders.isOnHold(unpaid.name())) {
+        end(unpaid);
+        onHold.remove(unpaid);
+      }
+    }
     for (UnpaidOrderDeadlines deadlines : watches) {
       PeriodicTask.attempt(
           NAME,
@@ -75,7 +84,11 @@ public final class UnpaidOrderExpiry implements AutoCloseable {
     Unpaid first = deadlines.first();
     long logged = first == null ? 0 : deadlines.shard.read(ShardView::wallMillis);
     while (first != null && first.untilMillis() <= logged) {
-      end(first);
+      if (orders.isOnHold(first.name())) {
+        onHold.add(first);
+      } else {
+        end(first);
+      }
       deadlines.forget(first);
       first = deadlines.first();
     }

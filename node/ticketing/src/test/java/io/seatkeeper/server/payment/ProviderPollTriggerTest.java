@@ -13,7 +13,8 @@ class ProviderPollTriggerTest {
     OrderHouse house = new OrderHouse();
     AtomicLong nanos = new AtomicLong();
     try (ProviderPollTrigger trigger =
-        new ProviderPollTrigger(house.shard(), List.of(house.shard()), nanos::get)) {
+        new ProviderPollTrigger(
+            () -> house.shard().status().leader(), List.of(house.shard()), nanos::get)) {
       assertThat(trigger.isBusy()).isTrue();
 
       nanos.addAndGet(ProviderPollTrigger.LATELY.toNanos());

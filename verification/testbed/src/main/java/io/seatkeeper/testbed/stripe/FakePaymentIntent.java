@@ -48,6 +48,7 @@ final class FakePaymentIntent {
     Map<String, @Nullable Object> document = new LinkedHashMap<>();
     document.put("id", id);
     document.put("object", "payment_intent");
+    document.put("created", 1_790_000_000);
     document.put("amount", amount);
     document.put("amount_capturable", isOneOf("requires_capture") ? amount : 0);
     document.put("amount_received", isOneOf("succeeded") ? amount : 0);

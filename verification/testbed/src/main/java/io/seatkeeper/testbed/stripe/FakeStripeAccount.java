@@ -319,4 +319,22 @@ final class FakeStripeAccount {
             });
     return ok(list(all, "list"));
   }
+
+  /** A page of all payments or of all refunds, newest first. Ignores when they were created. */
+  synchronized FakeStripeResponse page(boolean refunds, Map<String, String> form) {
+    List<Map<String, @Nullable Object>> all = new ArrayList<>();
+    for (FakePaymentIntent intent : payments.values()) {
+      (refunds ? intent.refunds : List.of(intent.document())).forEach(all::addFirst);
+    }
+    int from =
+        1
+            + all.stream()
+                .map(each -> each.get("id"))
+                .toList()
+                .indexOf(form.getOrDefault("starting_after", ""));
+    int to = Math.min(all.size(), from + Integer.parseInt(form.getOrDefault("limit", "10")));
+    Map<String, @Nullable Object> page = list(all.subList(from, to), "list");
+    page.put("has_more", to < all.size());
+    return ok(page);
+  }
 }

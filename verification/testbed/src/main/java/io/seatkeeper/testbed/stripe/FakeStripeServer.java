@@ -352,13 +352,20 @@ public final class FakeStripeServer implements AutoCloseable {
     return switch (method + " " + (path.startsWith(INTENTS) ? "intent " + step : path)) {
       case "POST intent " -> account.create(form);
       case "GET intent " ->
-          id.equals("search") ? account.search(form.getOrDefault("query", "")) : account.read(id);
+          switch (id) {
+            case "" -> account.page(false, form);
+            case "search" -> account.search(form.getOrDefault("query", ""));
+            default -> account.read(id);
+          };
       case "POST intent confirm" -> account.confirm(id, form);
       case "POST intent capture" -> account.capture(id);
       case "POST intent cancel" -> account.cancel(id);
       case "POST /v1/refunds" -> account.refund(form);
       case "GET /v1/events" -> account.events().list(form);
-      case "GET /v1/refunds" -> account.refunds(form.getOrDefault("payment_intent", ""));
+      case "GET /v1/refunds" ->
+          form.containsKey("payment_intent")
+              ? account.refunds(form.getOrDefault("payment_intent", ""))
+              : account.page(true, form);
       default -> FakeStripeResponse.refused(404, "invalid_request_error", "url_invalid", null);
     };
   }

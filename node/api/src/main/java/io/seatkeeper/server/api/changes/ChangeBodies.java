@@ -28,7 +28,10 @@ public final class ChangeBodies {
   @Json
   @ResponseSchema("The subject of a change. The change type determines which fields are present.")
   public record ChangeData(
-      @ApiDoc("The event's key; the first event if the order spans several.") String event,
+      @ApiDoc(
+              "The event's key; the first event if the order spans several. Empty for"
+                  + " workspace.restored.")
+          String event,
       @ApiDoc(
               "Increases with each change to the event. Absent for scans and for changes to the"
                   + " event details.")

@@ -29,6 +29,9 @@ record ChangeFilter(String workspace, Set<String> events, ChangeTypeFilter types
 
   /** An order's change names only the first of its events. */
   boolean wants(WorkspaceChange change) {
+    if (change.type().equals(ChangeTypeFilter.RESTORED)) {
+      return true;
+    }
     String event = change.data().event();
     return types.has(change.type())
         && (isIn(workspace, event)

@@ -8,6 +8,9 @@ import java.util.function.Function;
 
 /** The change types that a consumer subscribes to. */
 record ChangeTypeFilter(Set<String> wanted) {
+  /** Sent to every webhook after a restore, whatever it subscribes to. */
+  static final String RESTORED = "workspace.restored";
+
   /** Every type. Programs rely on these words: add to them, and change none. */
   static final List<String> ALL =
       List.of(

@@ -66,12 +66,8 @@ final class WebhookDeliveryLoop {
       return false;
     }
     if (!feed.knows(ChangeFeedCursor.of(before.cursor()))) {
-      long since = before.reachedMillis() - OVERLAP_MILLIS;
-      store.note(
-          hook,
-          now ->
-              new WebhookProgress(
-                  feed.start().text(), since, now.failures(), now.parcels(), Map.of()));
+      long since = Math.max(before.fromMillis(), before.reachedMillis() - OVERLAP_MILLIS);
+      store.note(hook, now -> now.afterRestore(feed.start(), since, time.millis()));
       return true;
     }
     if (!stored.equals(before.cursor())) {

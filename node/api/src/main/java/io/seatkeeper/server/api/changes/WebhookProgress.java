@@ -1,6 +1,7 @@
 package io.seatkeeper.server.api.changes;
 
 import io.avaje.jsonb.Json;
+import io.seatkeeper.server.api.changes.ChangeBodies.ChangeData;
 import io.seatkeeper.server.api.changes.ChangeBodies.WorkspaceChange;
 import io.seatkeeper.server.retry.RetryPolicy;
 import io.seatkeeper.server.webhook.WebhookClient;
@@ -133,6 +134,19 @@ record WebhookProgress(
 
   static WebhookProgress from(ChangeFeedCursor cursor, long fromMillis) {
     return new WebhookProgress(cursor.text(), fromMillis, 0, List.of(), Map.of());
+  }
+
+  /** Begins again in another history, and tells the receiver to resynchronise. */
+  WebhookProgress afterRestore(ChangeFeedCursor start, long sinceMillis, long nowMillis) {
+    WorkspaceChange restored =
+        new WorkspaceChange(
+            "chg_r" + Long.toUnsignedString(start.incarnation(), Character.MAX_RADIX),
+            ChangeTypeFilter.RESTORED,
+            Instant.ofEpochMilli(nowMillis).toString(),
+            new ChangeData("", null, null, null, null, null, null, null, null));
+    List<Parcel> queued = new ArrayList<>(parcels);
+    queued.addFirst(new Parcel(restored, 0, 0, "", 0, 0, nowMillis, false, false));
+    return new WebhookProgress(start.text(), sinceMillis, failures, queued, Map.of());
   }
 
   /** When the last change happened that it has come to; not before its beginning. */

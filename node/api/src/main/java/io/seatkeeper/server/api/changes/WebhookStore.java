@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * name.
  */
 final class WebhookStore {
+  static final String FOLDER = "webhook/";
+
   private final TimeSource time;
   private final Shard catalogue;
   private final WebhookClient webhookClient;
@@ -62,7 +64,7 @@ final class WebhookStore {
     this.time = context.time();
     this.catalogue = context.catalogue();
     this.webhookClient = webhookClient;
-    this.hooks = context.documentStore("webhook/", Hook.class, Hook.NONE);
+    this.hooks = context.documentStore(FOLDER, Hook.class, Hook.NONE);
     this.progress =
         context.documentStore("deliveries/", WebhookProgress.class, WebhookProgress.NONE);
   }

@@ -4,6 +4,7 @@ import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.quarantine.Restores;
 import io.seatkeeper.server.exchange.AllowedOrigins;
 import io.seatkeeper.server.exchange.TrustedProxies;
 import io.seatkeeper.server.mail.ActiveMailServer;
@@ -34,6 +35,7 @@ public record ApiContext(
     EventDirectory events,
     EventArchive archive,
     EventAuditLog auditLog,
+    Restores restores,
     CommandDispatcher dispatcher,
     TokenLeaseConverter leases,
     TrustedProxies proxies,
@@ -66,6 +68,7 @@ public record ApiContext(
         events,
         new EventArchive(shards, events),
         new EventAuditLog(shards.ofEvents()),
+        new Restores(shards.catalogue()),
         new CommandDispatcher(events, metrics, scheduler.time()),
         new TokenLeaseConverter(shards),
         proxies,

@@ -256,8 +256,16 @@ public final class CommandDispatcher {
     }
   }
 
+  /** Sends a command to a shard and waits for its reply, which may be a refusal. */
+  public Reply ask(Shard shard, Request request) throws InterruptedException {
+    Reply reply = replyOf(shard, request);
+    awaitHere(shard, reply);
+    return reply;
+  }
+
   private Reply replyOf(Shard shard, Request wanted) throws InterruptedException {
-    Request request = commandVersionGuard.fitting(shard, wanted.by(CurrentApiKey.name()));
+    Request named = wanted.by().isEmpty() ? wanted.by(CurrentApiKey.name()) : wanted;
+    Request request = commandVersionGuard.fitting(shard, named);
     for (BeforeCommand listener : listeners) {
       Refused refused = listener.before(shard, request.command());
       if (refused != null) {

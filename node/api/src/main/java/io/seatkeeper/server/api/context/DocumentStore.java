@@ -14,6 +14,7 @@ import io.seatkeeper.core.command.Command.StorePaper;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Outcome.PaperStored;
 import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
@@ -25,6 +26,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -101,6 +103,20 @@ public final class DocumentStore<T extends Record> implements EventAttachedData 
     // Those that went with their events are not to stay here.
     parsed.keySet().retainAll(papers.stream().map(DocumentStore::place).collect(toSet()));
     return papers.stream().map(this::read).toList();
+  }
+
+  /** Reads one record from a backup's catalogue; null if it is not there. */
+  public static <T extends Record> @Nullable T read(
+      ShardView catalogue, String workspace, String name, Class<T> type) {
+    StoredDocument document = catalogue.paper(workspace, name);
+    return document == null ? null : Json.lenient(type).fromJson(document.bytes().toArray());
+  }
+
+  /** The command that stores a record in place of whatever is there. */
+  public static <T extends Record> StorePaper replace(
+      String workspace, String name, Class<T> type, T record) {
+    Bytes bytes = Bytes.copyOf(Json.type(type).toJsonBytes(record));
+    return new StorePaper(workspace, name, PaperCommand.ANY_REVISION, bytes);
   }
 
   /** A folder's papers in every workspace, as they are stored. */

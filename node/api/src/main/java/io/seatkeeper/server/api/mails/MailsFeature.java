@@ -18,6 +18,7 @@ import java.time.Duration;
 /** The routes and tasks for emails to buyers. */
 public final class MailsFeature extends ApiFeature {
   public final NotificationService desk;
+  public final AbandonedMails abandoned;
   public final OrderLinkRecovery lost;
 
   /**
@@ -36,7 +37,8 @@ public final class MailsFeature extends ApiFeature {
     OrderService orders = feature.orders;
     PersonalDataStore people = context.personalData();
     MailOutbox book = new MailOutbox(people, context.time());
-    desk = new NotificationService(orders, people, book, feature.times, context.mail());
+    abandoned = new AbandonedMails(context.restores(), people, book);
+    desk = new NotificationService(orders, people, book, feature.times, context.mail(), abandoned);
     DocumentStore<Reminder> hours =
         context.documentStore("reminder/", Reminder.class, new Reminder(0));
     attach(hours);
@@ -59,8 +61,10 @@ public final class MailsFeature extends ApiFeature {
                     texts.texts.pages(),
                     settings,
                     new OrderLinksEmail(lost, shows.book, texts.texts.pages(), settings),
-                    shows.profiles));
-    OutboxSender outboxSender = new OutboxSender(book, transport, handover, context.time());
+                    shows.profiles,
+                    context.restores()));
+    OutboxSender outboxSender =
+        new OutboxSender(book, abandoned, transport, handover, context.time());
     OrderNotificationTask task =
         new OrderNotificationTask(
             context.shards(), orders, people, desk, reminders, outboxSender, context.time());

@@ -40,6 +40,7 @@ public final class NotificationService {
   private final MailOutbox mail;
   private final BuyerRetentionPolicy policy;
   private final ActiveMailServer server;
+  private final AbandonedMails abandoned;
 
   /**
    * @param server the mail server; without one nothing waits for it
@@ -49,7 +50,9 @@ public final class NotificationService {
       PersonalDataStore people,
       MailOutbox mail,
       BuyerRetentionPolicy policy,
-      ActiveMailServer server) {
+      ActiveMailServer server,
+      AbandonedMails abandoned) {
+    this.abandoned = abandoned;
     this.orders = orders;
     this.people = people;
     this.mail = mail;
@@ -79,7 +82,7 @@ public final class NotificationService {
 
   /** Has the buyer of an order get what its state calls for, once. */
   public void look(Found found) throws InterruptedException {
-    boolean done = !sends();
+    boolean done = !sends() || !abandoned.release(found.order());
     while (!done) {
       Kept kept = buyerOf(found);
       OrderNotificationRule.Due due =
@@ -153,7 +156,7 @@ public final class NotificationService {
       }
       told++;
       BuyerMail before = buyer.mail(kind);
-      if (before != null && before.number() >= number) {
+      if (before != null && isSent(before, number)) {
         continue;
       }
       found.add(order);
@@ -164,6 +167,16 @@ public final class NotificationService {
     }
     send(found, batch, kind, number);
     return told;
+  }
+
+  /**
+   * A restore takes the revisions that number changes back, but not what buyers were sent. A
+   * reminder's number is the time of its event.
+   */
+  private boolean isSent(BuyerMail before, long number) {
+    return abandoned.includes(before)
+        ? before.kind().equals(REMINDER) && before.number() == number
+        : before.number() >= number;
   }
 
   private @Nullable Found bookedOf(EventMetadata metadata, Buyer buyer, String kind) {

@@ -7,6 +7,7 @@ import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.orders.OrderBodies.Order;
 import io.seatkeeper.server.api.orders.OrderService;
 import io.seatkeeper.server.api.payments.PaymentMethods;
+import io.seatkeeper.server.api.quarantine.Restores;
 import io.seatkeeper.server.api.shows.OrganiserProfileStore;
 import io.seatkeeper.server.api.tickets.OrderEventDetails;
 import io.seatkeeper.server.api.tickets.TicketService;
@@ -37,6 +38,7 @@ public final class OrderEmailComposer {
   private final MailSettings settings;
   private final OrderLinksEmail ofLostOrders;
   private final OrganiserProfileStore profiles;
+  private final Restores restores;
 
   public OrderEmailComposer(
       OrderService orders,
@@ -47,7 +49,9 @@ public final class OrderEmailComposer {
       PageTexts texts,
       MailSettings settings,
       OrderLinksEmail ofLostOrders,
-      OrganiserProfileStore profiles) {
+      OrganiserProfileStore profiles,
+      Restores restores) {
+    this.restores = restores;
     this.profiles = profiles;
     this.orders = orders;
     this.tickets = new TicketEmails(tickets, orderEventDetails, settings);
@@ -75,7 +79,7 @@ public final class OrderEmailComposer {
     }
     Buyer buyer = kept.buyer();
     if (queuedEmail.kind().equals(NotificationService.ORDERS)) {
-      return ofLostOrders.write(waiting, buyer);
+      return ofLostOrders.write(waiting, buyer, keys -> messageId(waiting, keys));
     }
     OrderService.Found found = find(waiting.workspace(), queuedEmail);
     boolean cancelled = queuedEmail.kind().equals(NotificationService.CANCELLED);
@@ -99,7 +103,7 @@ public final class OrderEmailComposer {
       return null;
     }
     return new EmailMessage(
-        messageId(waiting, found.keys(), settings),
+        messageId(waiting, found.keys()),
         buyer.mail(),
         draft.subject(),
         draft.text(),
@@ -133,10 +137,15 @@ public final class OrderEmailComposer {
     }
   }
 
-  /** The same whenever a mail is sent again: readers then show it once. */
-  static String messageId(Waiting waiting, OrderKeys keys, MailSettings settings) {
+  /**
+   * The same whenever a mail is sent again: readers then show it once. Different after a restore,
+   * which can give a number twice.
+   */
+  private String messageId(Waiting waiting, OrderKeys keys) {
     QueuedEmail queuedEmail = waiting.mail();
-    String name = queuedEmail.kind() + "/" + queuedEmail.number();
+    int series = restores.seriesAt(queuedEmail.since());
+    String name =
+        queuedEmail.kind() + "/" + queuedEmail.number() + (series == 0 ? "" : "/" + series);
     String domain = settings.from().substring(settings.from().lastIndexOf('@') + 1);
     return keys.mailId(waiting.group(), queuedEmail.order(), name) + "@" + domain;
   }

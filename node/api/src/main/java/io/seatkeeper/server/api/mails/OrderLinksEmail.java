@@ -5,6 +5,7 @@ import io.seatkeeper.server.api.orders.OrderBodies.Order;
 import io.seatkeeper.server.api.orders.OrderService;
 import io.seatkeeper.server.api.shows.EventDetailsStore;
 import io.seatkeeper.server.api.shows.ShowTimeParser;
+import io.seatkeeper.server.auth.OrderKeys;
 import io.seatkeeper.server.mail.EmailBody;
 import io.seatkeeper.server.mail.EmailMessage;
 import io.seatkeeper.server.mail.MailSettings;
@@ -13,6 +14,7 @@ import io.seatkeeper.server.ticketing.page.PageTexts;
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
 import io.seatkeeper.server.ticketing.personaldata.MailOutbox.Waiting;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +36,8 @@ public final class OrderLinksEmail {
   }
 
   /** The mail; null when there is no order any more. */
-  @Nullable EmailMessage write(Waiting waiting, Buyer buyer) {
+  @Nullable EmailMessage write(
+      Waiting waiting, Buyer buyer, Function<OrderKeys, String> messageId) {
     List<Lost> orders = lost.of(waiting.workspace(), buyer.mail());
     if (orders.isEmpty()) {
       return null;
@@ -45,7 +48,7 @@ public final class OrderLinksEmail {
     orders.forEach(order -> add(body, order, emailTexts));
     body.paragraph(emailTexts.ordersNot());
     return new EmailMessage(
-        OrderEmailComposer.messageId(waiting, orders.getFirst().shown().keys(), settings),
+        messageId.apply(orders.getFirst().shown().keys()),
         buyer.mail(),
         emailTexts.ordersSubject(),
         body,

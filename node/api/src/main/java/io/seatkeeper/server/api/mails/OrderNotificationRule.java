@@ -1,7 +1,6 @@
 package io.seatkeeper.server.api.mails;
 
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.server.api.orders.OrderMapper;
 import io.seatkeeper.server.api.tickets.TicketPlaceLookup;
 import io.seatkeeper.server.payment.LostDisputes;
 import io.seatkeeper.server.payment.OfflinePayment;
@@ -108,7 +107,7 @@ final class OrderNotificationRule {
 
   /** Without what banks have taken back. */
   private static long refunded(OrderView order) {
-    return OrderMapper.refunded(order) - LostDisputes.returned(order);
+    return order.refunded() - LostDisputes.returned(order);
   }
 
   /** The notified state to store once a mail about the order is sent. */

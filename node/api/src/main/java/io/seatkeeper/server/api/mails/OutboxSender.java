@@ -53,6 +53,7 @@ public final class OutboxSender implements AutoCloseable {
 
   private final TimeSource time;
   private final MailOutbox mailOutbox;
+  private final AbandonedMails abandoned;
   private final MailTransport transport;
   private final Duration handover;
   private final MailRateLimiter limiter = new MailRateLimiter();
@@ -83,7 +84,13 @@ public final class OutboxSender implements AutoCloseable {
    * @param handover how long a node that begins to lead leaves mails to the one before it, which
    *     may just be sending them
    */
-  OutboxSender(MailOutbox mailOutbox, MailTransport transport, Duration handover, TimeSource time) {
+  OutboxSender(
+      MailOutbox mailOutbox,
+      AbandonedMails abandoned,
+      MailTransport transport,
+      Duration handover,
+      TimeSource time) {
+    this.abandoned = abandoned;
     this.time = time;
     this.mailOutbox = mailOutbox;
     this.transport = transport;
@@ -156,7 +163,10 @@ public final class OutboxSender implements AutoCloseable {
       return;
     }
     List<Waiting> mails =
-        workspaces.stream().flatMap(workspace -> mailOutbox.waiting(workspace).stream()).toList();
+        workspaces.stream()
+            .flatMap(workspace -> mailOutbox.waiting(workspace).stream())
+            .filter(mail -> !abandoned.isOnHold(mail))
+            .toList();
     waiting = mails.size();
     List<Waiting> others =
         mails.stream()

@@ -9,7 +9,6 @@ import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.command.Prices.TicketType;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.EventView;
-import io.seatkeeper.core.state.OrderLedger;
 import io.seatkeeper.core.state.OrderLine;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Shard;
@@ -146,7 +145,7 @@ public final class OrderMapper {
         time(order.openedWallMillis()),
         time(order.changedWallMillis()),
         order.refundDue(),
-        refunded(order),
+        order.refunded(),
         key,
         link,
         origin + link,
@@ -194,11 +193,6 @@ public final class OrderMapper {
     return payment == null || !payment.way().isLater()
         ? null
         : new AwaitedPayment(payment.way().word(), time(payment.untilMillis()));
-  }
-
-  /** What was returned of an order's money, in minor units. */
-  public static long refunded(OrderView order) {
-    return order.refunds().stream().mapToLong(OrderLedger.Refund::amount).sum();
   }
 
   /** An order's lines. */

@@ -204,6 +204,21 @@ public final class OrderOperations {
             new Change(order.corrections().count(), items, List.of(), 0, 0));
   }
 
+  /**
+   * The command that confirms or ends an open order as a later state of it shows.
+   *
+   * @param payment the reference to confirm it with, unless it is free
+   */
+  public static OrderCommand closing(int event, OrderView open, OrderView later, String payment) {
+    if (later.state() == OrderState.FAILED) {
+      return new FailOrder(event, open.reference());
+    }
+    if (later.payment().isEmpty() && !later.state().isBooked()) {
+      return new CancelOrder(event, open.reference());
+    }
+    return new ConfirmOrder(event, open.reference(), open.isFree() ? "" : payment);
+  }
+
   /** Runs an operation; false when it is refused for one of some reasons. */
   public static boolean tolerating(CommandDispatcher.Attempt<?> operation, Rejection... tolerated)
       throws InterruptedException {

@@ -133,7 +133,7 @@ final class OrderRows implements TableRows {
       if (first) {
         table
             .amount(order.refundDue(), digits)
-            .amount(OrderMapper.refunded(order), digits)
+            .amount(order.refunded(), digits)
             .cell(String.join("; ", order.ledger().secondPayments()))
             .amount(order.paid(), digits)
             .amount(order.kept(), digits)

@@ -20,6 +20,7 @@ import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.orders.OrderBodies.Order;
+import io.seatkeeper.server.api.quarantine.Restores;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.auth.CurrentApiKey;
 import io.seatkeeper.server.auth.OrderKeys;
@@ -48,13 +49,16 @@ public final class OrderService implements PaymentOrderAccess {
   private final EventDirectory events;
   private final EventArchive archive;
   private final CommandDispatcher dispatcher;
+  private final Restores restores;
   private final Map<String, OrderKeys> keys = new ConcurrentHashMap<>();
 
   public OrderService(
       ShardRouter shards,
       EventDirectory events,
       EventArchive archive,
-      CommandDispatcher dispatcher) {
+      CommandDispatcher dispatcher,
+      Restores restores) {
+    this.restores = restores;
     this.shards = shards;
     this.events = events;
     this.archive = archive;
@@ -313,6 +317,13 @@ public final class OrderService implements PaymentOrderAccess {
   @Override
   public @Nullable Ordered findLatest(OrderName name) {
     return ordered(() -> findLatest(event(name), name.reference()));
+  }
+
+  @Override
+  public boolean isOnHold(OrderName name) {
+    Ordered ordered = restores.latest() == null ? null : find(name);
+    return ordered != null
+        && (restores.isQuarantined() || restores.laterSales().isOnHold(ordered.order()));
   }
 
   /** Payment providers name an order by event and reference, without its workspace. */

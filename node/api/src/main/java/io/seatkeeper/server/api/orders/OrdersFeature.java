@@ -20,9 +20,16 @@ public final class OrdersFeature extends ApiFeature {
   public OrdersFeature(ApiContext context, SalesRulesFeature terms, EventDetailsFeature shows) {
     orders =
         new OrderService(
-            context.shards(), context.events(), context.archive(), context.dispatcher());
+            context.shards(),
+            context.events(),
+            context.archive(),
+            context.dispatcher(),
+            context.restores());
     ProviderPollTrigger trigger =
-        new ProviderPollTrigger(context.catalogue(), context.shards().ofEvents(), context.time());
+        new ProviderPollTrigger(
+            () -> context.catalogue().status().leader() && context.restores().isReleased(),
+            context.shards().ofEvents(),
+            context.time());
     onClose(trigger::close);
     context.payments().providers().follow(trigger);
     payments = new PaymentProcessor(orders, context.payments(), context.time());

@@ -10,12 +10,13 @@ import io.seatkeeper.replication.AuditReader.AuditPage;
 import io.seatkeeper.replication.AuditReader.AuditQuery;
 import io.seatkeeper.replication.AuditReader.AuditRecord;
 import io.seatkeeper.replication.AuditReader.Direction;
+import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.EventAuditLog;
+import io.seatkeeper.server.api.quarantine.LaterSales;
 import io.seatkeeper.server.ticketing.receipt.OrderRevision;
 import io.seatkeeper.server.ticketing.receipt.OrderRevision.Taken;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,9 +30,9 @@ import java.util.TreeSet;
  * @param booked the states in which an order has its places: when it comes into one of them, its
  *     past begins
  */
-public record PaidOrderHistory(EventAuditLog trail, Set<OrderState> booked) {
-  public PaidOrderHistory(EventAuditLog trail) {
-    this(trail, EnumSet.of(OrderState.CAPTURED));
+public record PaidOrderHistory(EventAuditLog trail, LaterSales laterSales, Set<OrderState> booked) {
+  public PaidOrderHistory(ApiContext context, OrderState... booked) {
+    this(context.auditLog(), context.restores().laterSales(), Set.of(booked));
   }
 
   /** The order of what one log entry did: an order is told of after its places. */
@@ -127,7 +128,7 @@ public record PaidOrderHistory(EventAuditLog trail, Set<OrderState> booked) {
     List<OrderRevision> turns = new ArrayList<>();
     List<Taken> taken = new ArrayList<>();
     int returned = 0;
-    for (AuditRecord record : records) {
+    for (AuditRecord record : laterSales.withHistory(order, records)) {
       // The trail may know more by now than the order that was read.
       if (record.wallMillis() > order.changedWallMillis()) {
         break;

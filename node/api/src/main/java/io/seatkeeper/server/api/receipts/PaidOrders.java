@@ -18,7 +18,6 @@ import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.ticketing.receipt.OrderRevision;
 import io.seatkeeper.server.ticketing.receipt.ReceiptAmounts;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -46,9 +45,7 @@ public final class PaidOrders {
     this.shards = context.shards();
     this.events = context.events();
     this.service = service;
-    this.free =
-        new PaidOrderHistory(
-            context.auditLog(), EnumSet.of(OrderState.CONFIRMED, OrderState.CAPTURED));
+    this.free = new PaidOrderHistory(context, OrderState.CONFIRMED, OrderState.CAPTURED);
   }
 
   /**

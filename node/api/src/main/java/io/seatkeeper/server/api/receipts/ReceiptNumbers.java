@@ -14,8 +14,9 @@ import java.util.concurrent.ConcurrentHashMap;
 /**
  * Receipt numbers: the event's key in upper case and a sequence number, {@code GALA-2027-000123}.
  * Keys are lower case, so no two events share a prefix; an event that reuses a deleted event's key
- * gets a suffix: {@code GALA-2027/2-000001}. The engine assigns sequence numbers without gaps.
- * Orders paid before feature version 10 have none, and use their reference instead.
+ * gets a suffix: {@code GALA-2027/2-000001}. A restore begins a new series: {@code
+ * GALA-2027/R3FA91C-000001}. The engine assigns sequence numbers without gaps. Orders paid before
+ * feature version 10 have none, and use their reference instead.
  */
 final class ReceiptNumbers {
   private final EventArchive archive;
@@ -43,7 +44,9 @@ final class ReceiptNumbers {
       beginning = event.toUpperCase(Locale.ROOT) + (series == 1 ? "" : "/" + series);
       beginnings.put(order.event(), beginning);
     }
+    int restored = order.marks().receiptSeries();
     return beginning
+        + (restored == 0 ? "" : "/R%06X".formatted(restored))
         + "-"
         + (order.receipt() == 0 ? order.reference() : "%06d".formatted(order.receipt()));
   }

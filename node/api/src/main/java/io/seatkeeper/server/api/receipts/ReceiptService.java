@@ -40,7 +40,7 @@ public final class ReceiptService {
 
   ReceiptService(ApiContext context, ReceiptWordingArchive receiptWordingArchive, TaxStore taxes) {
     this.archive = context.archive();
-    this.history = new PaidOrderHistory(context.auditLog());
+    this.history = new PaidOrderHistory(context, OrderState.CAPTURED);
     this.receiptWordingArchive = receiptWordingArchive;
     this.taxes = taxes;
     this.people = context.personalData();

@@ -40,7 +40,8 @@ import org.jspecify.annotations.Nullable;
  * the old wording is stored for all receipts issued so far (ADR 0043). Not for event loops.
  */
 final class ReceiptWordingArchive implements CommandDispatcher.BeforeCommand {
-  private static final String SELLER = "seller";
+  static final String FOLDER = "wording/";
+  static final String SELLER = "seller";
   private static final Duration CATCH_UP = Duration.ofSeconds(5);
 
   private final ApiContext context;
@@ -54,7 +55,7 @@ final class ReceiptWordingArchive implements CommandDispatcher.BeforeCommand {
     this.context = context;
     this.shows = shows;
     this.sellers = sellers;
-    this.histories = context.documentStore("wording/", WordingHistory.class, WordingHistory.NONE);
+    this.histories = context.documentStore(FOLDER, WordingHistory.class, WordingHistory.NONE);
   }
 
   @Override
@@ -158,7 +159,11 @@ final class ReceiptWordingArchive implements CommandDispatcher.BeforeCommand {
 
   /** What a receipt issued now says of an event. The key of a deleted one may be another's. */
   EventWording current(Named event) {
-    Show show = event.deleted ? Show.NONE : shows.of(event.workspace, event.key).record();
+    return wording(event, shows.of(event.workspace, event.key).record());
+  }
+
+  static EventWording wording(Named event, Show ofKey) {
+    Show show = event.deleted ? Show.NONE : ofKey;
     EventWording own = event.wording;
     String zone = SaleScheduleBuilder.timeZone(show.timeZone());
     return new EventWording(
@@ -188,7 +193,10 @@ final class ReceiptWordingArchive implements CommandDispatcher.BeforeCommand {
   }
 
   private ReceiptSeller currentSeller(String workspace) {
-    Seller seller = sellers.of(workspace);
+    return wording(sellers.of(workspace));
+  }
+
+  static ReceiptSeller wording(Seller seller) {
     return new ReceiptSeller(
         text(seller.name()),
         text(seller.address()),

@@ -22,7 +22,8 @@ public final class ReceiptsFeature extends ApiFeature {
       OrdersFeature orders) {
     taxes =
         new TaxStore(
-            context.documentStore("taxes/", TaxHistory.class, TaxHistory.NONE), context.time());
+            context.documentStore(TaxStore.FOLDER, TaxHistory.class, TaxHistory.NONE),
+            context.time());
     sellers =
         new SellerEndpoints(
             context.documentStore(SellerEndpoints.FOLDER, Seller.class, Seller.NONE));

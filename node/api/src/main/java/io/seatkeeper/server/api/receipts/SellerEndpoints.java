@@ -25,6 +25,7 @@ public final class SellerEndpoints {
   static final String FOLDER = "seller/";
   private static final String PATH = "/v1/seller";
   private static final String NAME = "workspace";
+  static final String DOCUMENT = FOLDER + NAME;
   private static final JsonBody<Seller> BODY = JsonBody.of(Seller.class);
 
   private final DocumentStore<Seller> folder;

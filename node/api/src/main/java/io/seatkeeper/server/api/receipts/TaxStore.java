@@ -18,6 +18,8 @@ import java.util.List;
  * receipts can still be requested.
  */
 public final class TaxStore implements EventAttachedData {
+  static final String FOLDER = "taxes/";
+
   private static final int MAX_VERSIONS = 500;
 
   private final TimeSource time;

@@ -43,6 +43,7 @@ final class GoLiveExclusions {
           Map.entry("dispute", Reason.SALES),
           Map.entry("wording", Reason.SALES),
           Map.entry("series", Reason.SALES),
+          Map.entry("later", Reason.SALES),
           Map.entry("till", Reason.TILLS),
           Map.entry("collected", Reason.TILLS),
           Map.entry("doors", Reason.DOOR),
@@ -56,6 +57,7 @@ final class GoLiveExclusions {
           Map.entry("webhook", Reason.NOTHING_LOST),
           Map.entry("deliveries", Reason.NOTHING_LOST),
           Map.entry("response", Reason.NOTHING_LOST),
+          Map.entry("restore", Reason.NOTHING_LOST),
           Map.entry("trial", Reason.NOTHING_LOST));
 
   /** By the kind of a record of personal data. */

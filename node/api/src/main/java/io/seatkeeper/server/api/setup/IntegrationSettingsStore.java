@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * settings take precedence.
  */
 final class IntegrationSettingsStore implements CertificateRenewer.Store {
-  private static final String FOLDER = "connection/";
+  static final String FOLDER = "connection/";
   static final String MAIL = "mail";
   static final String CARDS = "cards";
   static final String ADDRESS = "address";
@@ -183,6 +183,6 @@ final class IntegrationSettingsStore implements CertificateRenewer.Store {
 
   @Override
   public boolean leads() {
-    return context.catalogue().status().leader() && !workspaces().isEmpty();
+    return context.catalogue().status().leader() && context.restores().isReleased();
   }
 }

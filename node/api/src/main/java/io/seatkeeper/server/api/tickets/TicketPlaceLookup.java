@@ -3,8 +3,8 @@ package io.seatkeeper.server.api.tickets;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.EventArchive;
-import io.seatkeeper.server.api.context.EventAuditLog;
 import io.seatkeeper.server.api.receipts.PaidOrderHistory;
 import io.seatkeeper.server.ticketing.receipt.OrderRevision;
 import io.seatkeeper.server.ticketing.receipt.OrderRevisions;
@@ -12,7 +12,6 @@ import io.seatkeeper.server.ticketing.ticket.TicketPlaces;
 import io.seatkeeper.server.ticketing.ticket.TicketPlaces.Areas;
 import io.seatkeeper.server.ticketing.ticket.TicketPlaces.Exchange;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,9 +29,9 @@ public final class TicketPlaceLookup {
   private final PaidOrderHistory trail;
   private final Map<Version, TicketPlaces> known = new ConcurrentHashMap<>();
 
-  public TicketPlaceLookup(EventArchive archive, EventAuditLog trail) {
-    this.archive = archive;
-    this.trail = new PaidOrderHistory(trail, EnumSet.of(OrderState.CAPTURED, OrderState.CONFIRMED));
+  public TicketPlaceLookup(ApiContext context) {
+    this.archive = context.archive();
+    this.trail = new PaidOrderHistory(context, OrderState.CAPTURED, OrderState.CONFIRMED);
   }
 
   /** An order as it was after its last change. */

@@ -19,7 +19,7 @@ public final class TicketsFeature extends ApiFeature {
       CustomTextsFeature texts,
       OrdersFeature orders) {
     EventAuditLog auditLog = context.auditLog();
-    places = new TicketPlaceLookup(context.archive(), auditLog);
+    places = new TicketPlaceLookup(context);
     scans = new ScanStore(context.shards(), context.dispatcher());
     tickets =
         new TicketService(

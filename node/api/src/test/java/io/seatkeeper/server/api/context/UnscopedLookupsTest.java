@@ -36,7 +36,7 @@ class UnscopedLookupsTest {
             Stream.of(PUBLIC, NAMED_FROM_OUTSIDE, UNIQUE_NAMES).flatMap(List::stream).toList());
   }
 
-  /** The live map is public, and a deleted event is restored only while nobody has its key. */
+  /** The live map is public, and an event is restored or recreated only while its key is free. */
   @Test
   void shouldReadAShardsEventsByKeyOnlyThroughAScope() throws IOException {
     assertThat(classesWith("\\beventByKey\\b"))
@@ -45,7 +45,8 @@ class UnscopedLookupsTest {
             "EventDirectory",
             "EncodedSeatMapCache",
             "ShardFeed",
-            "DeletionEndpoints");
+            "DeletionEndpoints",
+            "LaterEvents");
   }
 
   private static List<String> classesWith(String regex) throws IOException {

@@ -90,7 +90,7 @@ final class StaleAuthorisationSweep {
   }
 
   /** The order that a payment is for; null for one of another shop. */
-  private static @Nullable OrderName nameOf(PaymentIntent intent) {
+  static @Nullable OrderName nameOf(PaymentIntent intent) {
     Map<String, String> names = intent.getMetadata();
     String event = names == null ? null : names.get(StripeApiClient.EVENT);
     String order = names == null ? null : names.get(StripeApiClient.ORDER);

@@ -7,8 +7,10 @@ import com.stripe.exception.InvalidRequestException;
 import com.stripe.exception.PermissionException;
 import com.stripe.exception.RateLimitException;
 import com.stripe.exception.StripeException;
+import com.stripe.model.HasId;
 import com.stripe.model.PaymentIntent;
 import com.stripe.model.Refund;
+import com.stripe.model.StripeCollection;
 import com.stripe.model.StripeError;
 import com.stripe.model.StripeSearchResult;
 import com.stripe.net.StripeResponse;
@@ -18,6 +20,7 @@ import com.stripe.param.PaymentIntentCancelParams.CancellationReason;
 import com.stripe.param.PaymentIntentConfirmParams;
 import com.stripe.param.PaymentIntentCreateParams;
 import com.stripe.param.PaymentIntentCreateParams.CaptureMethod;
+import com.stripe.param.PaymentIntentListParams;
 import com.stripe.param.PaymentIntentSearchParams;
 import com.stripe.param.RefundCreateParams;
 import com.stripe.param.RefundListParams;
@@ -38,6 +41,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The Stripe API calls that payments need, each kind paced to the account's rate limit. */
@@ -330,5 +334,35 @@ final class StripeApiClient {
     }
     String text = ask(Kind.EVENTS, () -> events.list(params.build())).getLastResponse().body();
     return StripeFields.of(text.getBytes(UTF_8));
+  }
+
+  /** All payments that were created since a time. Unlike a search, a list is never behind. */
+  List<PaymentIntent> paymentsSince(Instant since) throws StripeException, InterruptedException {
+    PaymentIntentListParams.Builder params =
+        PaymentIntentListParams.builder()
+            .setCreated(
+                PaymentIntentListParams.Created.builder().setGte(since.getEpochSecond()).build())
+            .setLimit(PAGE);
+    return all(after -> () -> intents.list(params.setStartingAfter(after).build()));
+  }
+
+  /** All refunds that were created since a time. */
+  List<Refund> refundsSince(Instant since) throws StripeException, InterruptedException {
+    RefundListParams.Builder params =
+        RefundListParams.builder()
+            .setCreated(RefundListParams.Created.builder().setGte(since.getEpochSecond()).build())
+            .setLimit(PAGE);
+    return all(after -> () -> refunds.list(params.setStartingAfter(after).build()));
+  }
+
+  private <T extends HasId> List<T> all(Function<@Nullable String, Call<StripeCollection<T>>> pages)
+      throws StripeException, InterruptedException {
+    List<T> all = new ArrayList<>();
+    StripeCollection<T> page;
+    do {
+      page = ask(Kind.READ, pages.apply(all.isEmpty() ? null : all.getLast().getId()));
+      all.addAll(page.getData());
+    } while (Boolean.TRUE.equals(page.getHasMore()) && !page.getData().isEmpty());
+    return all;
   }
 }

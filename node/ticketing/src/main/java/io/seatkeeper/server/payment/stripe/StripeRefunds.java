@@ -61,7 +61,7 @@ final class StripeRefunds {
     return client.refunds(payment).stream().map(refund -> made(refund, currency)).toList();
   }
 
-  private static MadeRefund made(Refund refund, String currency) {
+  static MadeRefund made(Refund refund, String currency) {
     MadeRefund.State state =
         is(refund, "succeeded")
             ? MadeRefund.State.RETURNED

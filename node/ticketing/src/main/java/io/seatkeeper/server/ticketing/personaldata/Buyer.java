@@ -70,6 +70,12 @@ public record Buyer(
         news == null ? told : news);
   }
 
+  /** The same without some mails, and with what the buyer knows then. */
+  Buyer without(List<BuyerMail> gone, @Nullable NotifiedState known) {
+    List<BuyerMail> left = mails.stream().filter(each -> !gone.contains(each)).toList();
+    return new Buyer(event, order, name, mail, language, bought, left, unconfirmed, known);
+  }
+
   /** The same whose order has its places in another event by now. */
   public Buyer movedTo(String other) {
     return new Buyer(other, order, name, mail, language, bought, mails, unconfirmed, told);

@@ -153,6 +153,25 @@ public final class MailOutbox {
     }
   }
 
+  /**
+   * Forgets emails, sent or waiting, so that others of their kinds can be queued.
+   *
+   * @param known what the buyer knows without them
+   * @return false when the buyer was changed meanwhile, and nothing was done
+   */
+  public boolean forget(
+      String workspace, Kept kept, List<BuyerMail> mails, @Nullable NotifiedState known)
+      throws InterruptedException {
+    List<PersonalDataChange> changes = new ArrayList<>();
+    changes.add(PersonalDataStore.storing(workspace, kept, kept.buyer().without(mails, known)));
+    for (BuyerMail mail : mails) {
+      String key = key(mail.kind(), kept.buyer().order(), kept.group());
+      changes.add(
+          PersonalDataChange.forget(workspace, UNSENT, key, PersonalDataChange.ANY_REVISION));
+    }
+    return change(changes);
+  }
+
   /** Whether it still waits, and not another of its kind in its place. */
   public boolean waits(Waiting waiting) {
     PersonalDataRecord record = people.record(waiting.workspace, UNSENT, keyOf(waiting));

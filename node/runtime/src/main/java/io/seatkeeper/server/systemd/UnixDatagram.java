@@ -1,4 +1,4 @@
-package io.seatkeeper.server.cli;
+package io.seatkeeper.server.systemd;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

@@ -1,4 +1,4 @@
-package io.seatkeeper.server.cli;
+package io.seatkeeper.server.systemd;
 
 import java.io.IOException;
 import java.util.Map;
@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
  * there is no listener. While the process is live it pings the watchdog twice per interval, so a
  * process that is not live or hangs is restarted.
  */
-final class SystemdNotifier implements AutoCloseable {
+public final class SystemdNotifier implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SystemdNotifier.class);
   private static final long STATUS_NANOS = TimeUnit.SECONDS.toNanos(10);
   private static final int MAX_STATUS_CHARACTERS = 400;
@@ -35,7 +35,7 @@ final class SystemdNotifier implements AutoCloseable {
    *
    * @param pid the process's own id: a watchdog may be meant for another one
    */
-  static SystemdNotifier of(Map<String, String> environment, long pid) {
+  public static SystemdNotifier of(Map<String, String> environment, long pid) {
     String socket = environment.getOrDefault("NOTIFY_SOCKET", "");
     String meant = environment.getOrDefault("WATCHDOG_PID", "");
     boolean ours = meant.isEmpty() || meant.equals(String.valueOf(pid));
@@ -53,7 +53,7 @@ final class SystemdNotifier implements AutoCloseable {
    * @param live whether it does what it should
    * @param status how it fares, in a line
    */
-  void ready(BooleanSupplier live, Supplier<String> status) {
+  public void ready(BooleanSupplier live, Supplier<String> status) {
     tell("READY=1\n" + status(status.get()));
     if (!socket.isEmpty()) {
       thread = Thread.ofPlatform().name("service manager").daemon().start(() -> run(live, status));
@@ -61,7 +61,7 @@ final class SystemdNotifier implements AutoCloseable {
   }
 
   /** The process is about to end. */
-  void stopping(String why) {
+  public void stopping(String why) {
     tell("STOPPING=1\n" + status(why));
   }
 

@@ -1,0 +1,29 @@
+package io.seatkeeper.replication.backup;
+
+import io.seatkeeper.replication.personaldata.PersonalDataView;
+import io.seatkeeper.replication.storage.DataDirectory;
+import io.seatkeeper.replication.storage.NodeIdentity;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/** A backup to restore from: a point in a continuous backup, or a full backup. */
+public sealed interface BackupSource permits RestorePoint, FullBackup {
+  /**
+   * Makes the empty data directory the first node's of a new cluster.
+   *
+   * @param finish the last step, without which the directory does not become a node's
+   * @throws StorageException when the directory is not empty, or the backup is damaged
+   */
+  NodeIdentity restore(Path dataDirectory, DataDirectory.Filling finish)
+      throws IOException, InterruptedException;
+
+  /** The sales as a restore brings them back. */
+  BackupContents atRestorePoint() throws IOException, InterruptedException;
+
+  /** The sales at the end of the copy that reaches furthest; null if there is no later copy. */
+  @Nullable BackupContents atEnd() throws IOException, InterruptedException;
+
+  /** The latest personal data; null if the backup has none. */
+  @Nullable PersonalDataView people() throws IOException, InterruptedException;
+}

@@ -1,0 +1,65 @@
+package io.seatkeeper.replication.backup;
+
+import io.seatkeeper.core.log.StateMachineProgressView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.cluster.BackupManifest;
+import io.seatkeeper.replication.cluster.ClusterBackup;
+import io.seatkeeper.replication.personaldata.PersonalDataState;
+import io.seatkeeper.replication.personaldata.PersonalDataView;
+import io.seatkeeper.replication.state.OfflineState;
+import io.seatkeeper.replication.state.ReplicatedState;
+import io.seatkeeper.replication.state.SeatEngineStateMachine;
+import io.seatkeeper.replication.storage.DataDirectory;
+import io.seatkeeper.replication.storage.NodeIdentity;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** A backup that {@code admin backup} has made. It has nothing after its restore point. */
+public record FullBackup(Path directory) implements BackupSource {
+  @Override
+  public NodeIdentity restore(Path dataDirectory, DataDirectory.Filling finish) throws IOException {
+    return ClusterBackup.restore(directory, dataDirectory, finish);
+  }
+
+  @Override
+  public BackupContents atRestorePoint() throws IOException {
+    BackupManifest manifest = BackupManifest.verified(directory);
+    Map<String, ShardView> logs = new TreeMap<>();
+    for (String log : manifest.snapshots().keySet()) {
+      if (!log.equals(NodeIdentity.PEOPLE)) {
+        logs.put(log, (ShardView) read(manifest, log, SeatEngineStateMachine.FACTORY));
+      }
+    }
+    return BackupContents.of(logs);
+  }
+
+  @Override
+  public @Nullable BackupContents atEnd() {
+    return null;
+  }
+
+  @Override
+  public @Nullable PersonalDataView people() throws IOException {
+    BackupManifest manifest = BackupManifest.verified(directory);
+    return manifest.snapshots().containsKey(NodeIdentity.PEOPLE)
+        ? (PersonalDataView) read(manifest, NodeIdentity.PEOPLE, PersonalDataState.FACTORY)
+        : null;
+  }
+
+  private StateMachineProgressView read(
+      BackupManifest manifest, String log, ReplicatedState.Factory states) throws IOException {
+    try (OfflineState state =
+        OfflineState.from(
+            ClusterBackup.snapshotFile(directory, log),
+            Objects.requireNonNull(manifest.snapshots().get(log)),
+            manifest.incarnation(),
+            states,
+            null)) {
+      return state.readLog(view -> view);
+    }
+  }
+}

@@ -1,0 +1,98 @@
+package io.seatkeeper.replication.backup;
+
+import io.seatkeeper.core.codec.CommandCodec;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.outcome.Outcome;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.entry.EntryFormat;
+import io.seatkeeper.replication.snapshot.SnapshotId;
+import io.seatkeeper.replication.snapshot.SnapshotStore;
+import io.seatkeeper.replication.state.OfflineState;
+import io.seatkeeper.replication.state.SeatEngineStateMachine;
+import io.seatkeeper.replication.storage.DataDirectory;
+import io.seatkeeper.replication.storage.DurableFiles;
+import io.seatkeeper.replication.storage.RaftGroupDirectory;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/**
+ * The logs that sell in a restored data directory, before its node first starts. Commands are
+ * applied at each log's own time, so nothing expires meanwhile.
+ */
+public final class RestoredLogs implements AutoCloseable {
+  private final DataDirectory directory;
+  private final Map<String, OfflineState> states = new TreeMap<>();
+
+  private RestoredLogs(DataDirectory directory) {
+    this.directory = directory;
+  }
+
+  /** Reads each log's snapshot, which checks its state hash and its audit logs. */
+  public static RestoredLogs open(DataDirectory directory) throws IOException {
+    RestoredLogs logs = new RestoredLogs(directory);
+    try {
+      for (String log : directory.identity().groups()) {
+        RaftGroupDirectory files = directory.group(log);
+        SnapshotId snapshot = SnapshotStore.in(files.snapshots()).getLast();
+        logs.states.put(
+            log,
+            OfflineState.from(
+                files.snapshots().resolve(snapshot.fileName()),
+                snapshot,
+                directory.identity().incarnation(),
+                SeatEngineStateMachine.FACTORY,
+                files.audit()));
+      }
+      return logs;
+    } catch (IOException | RuntimeException e) {
+      logs.close();
+      throw e;
+    }
+  }
+
+  /** Views that follow each command. */
+  public BackupContents contents() {
+    Map<String, ShardView> logs = new TreeMap<>();
+    states.forEach((log, state) -> logs.put(log, state.read(view -> view)));
+    return BackupContents.of(logs);
+  }
+
+  /** Applies one request as an entry of its own. */
+  public Outcome apply(String log, Request request) throws IOException {
+    OfflineState state = Objects.requireNonNull(states.get(log));
+    byte[] entry =
+        state.read(
+            view ->
+                EntryFormat.write(
+                    view.logMillis(), view.wallMillis(), List.of(CommandCodec.encode(request))));
+    SnapshotId next = new SnapshotId(0, state.last().index() + 1);
+    return Objects.requireNonNull(state.apply(next, entry)).applied().getFirst().outcome();
+  }
+
+  /** Checks all invariants of every log, and throws if one does not hold. */
+  public void verify() {
+    states.values().forEach(OfflineState::verify);
+  }
+
+  /** Replaces the snapshots that were opened. */
+  public void save() throws IOException, InterruptedException {
+    for (Map.Entry<String, OfflineState> log : states.entrySet()) {
+      Path snapshots = directory.group(log.getKey()).snapshots();
+      DurableFiles.deleteTree(snapshots);
+      log.getValue()
+          .writeTo(
+              SnapshotStore.open(snapshots),
+              directory.identity().incarnation(),
+              SeatEngineStateMachine.FACTORY);
+    }
+  }
+
+  @Override
+  public void close() {
+    states.values().forEach(OfflineState::close);
+  }
+}

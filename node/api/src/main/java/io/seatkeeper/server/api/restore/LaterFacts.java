@@ -1,0 +1,95 @@
+package io.seatkeeper.server.api.restore;
+
+import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.StoredDocument;
+import io.seatkeeper.core.state.WorkspaceView;
+import io.seatkeeper.server.api.context.DeletedEventDocuments;
+import io.seatkeeper.server.api.receipts.LaterReceipts;
+import io.seatkeeper.server.api.restore.BackupEvents.Located;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Carries over the documents that record what happened outside: a restore cannot undo a check-in, a
+ * dispute, a till's cash or a logout. All other documents return to the restore point.
+ *
+ * @param later the catalogue at the end of the backup
+ */
+record LaterFacts(
+    OfflineCluster cluster, BackupEvents laterEvents, ShardView later, LaterEvents events) {
+  /** Numbers an event's receipts, by the event's number. */
+  static final String SERIES = "series/";
+
+  private static final List<String> OF_WORKSPACE =
+      List.of("sessions/", "revoked/", "dispute/", "till/", "collected/");
+
+  /** Check-ins, and the revocation of scanners' passes, by the event's key. */
+  private static final List<String> OF_EVENT = List.of("scan/", "doors/");
+
+  /** Folders whose documents are not named after events, although a name may equal a key. */
+  private static final List<String> NOT_OF_EVENTS =
+      List.of("webhook/", "deliveries/", "connection/", "drawing/", "taxes/", "wording/", SERIES);
+
+  /** Whether a document is stored under an event's key. */
+  static boolean isAbout(StoredDocument document, String key) {
+    String name = document.name().substring(document.name().indexOf('/') + 1);
+    return (name.equals(key) || name.startsWith(key + DeletedEventDocuments.PART))
+        && NOT_OF_EVENTS.stream().noneMatch(document.name()::startsWith);
+  }
+
+  void carryOver(List<SaleDifference> differences) throws IOException {
+    for (WorkspaceView workspace : cluster.catalogue().workspaces()) {
+      for (String folder : OF_WORKSPACE) {
+        for (StoredDocument document : later.papers(workspace.workspace(), folder)) {
+          cluster.copy(document, document.name());
+        }
+      }
+    }
+    for (Located end : laterEvents.all()) {
+      EventView event = end.event();
+      if (events.has(event.event()) && !event.deleted()) {
+        ofEvent(event);
+      }
+    }
+    receipts(differences);
+  }
+
+  private void ofEvent(EventView event) throws IOException {
+    for (String folder : OF_EVENT) {
+      for (StoredDocument document : later.papers(event.workspace(), folder + event.key())) {
+        if (isAbout(document, event.key())) {
+          cluster.copy(document, document.name());
+        }
+      }
+    }
+  }
+
+  private void receipts(List<SaleDifference> differences) throws IOException {
+    Map<Integer, Long> lastIssued = new TreeMap<>();
+    Map<String, Long> lastOfWorkspace = new TreeMap<>();
+    for (SaleDifference difference : differences) {
+      for (int event : difference.events()) {
+        if (difference.after() != null && events.has(event) && laterEvents.find(event) != null) {
+          lastIssued.merge(event, difference.changedMillis(), Math::max);
+          lastOfWorkspace.merge(
+              difference.event().workspace(), difference.changedMillis(), Math::max);
+        }
+      }
+    }
+    LaterReceipts receipts = new LaterReceipts(cluster.catalogue(), later);
+    for (Map.Entry<Integer, Long> last : lastIssued.entrySet()) {
+      EventView event = laterEvents.get(last.getKey()).event();
+      for (StorePaper document :
+          receipts.ofEvent(event, events.numberOf(event.event()), last.getValue())) {
+        cluster.store(document);
+      }
+    }
+    for (Map.Entry<String, Long> last : lastOfWorkspace.entrySet()) {
+      cluster.store(receipts.ofSeller(last.getKey(), last.getValue()));
+    }
+  }
+}

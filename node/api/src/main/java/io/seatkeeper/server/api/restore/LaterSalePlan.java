@@ -1,0 +1,231 @@
+package io.seatkeeper.server.api.restore;
+
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.command.Command.ReleaseObjects;
+import io.seatkeeper.core.command.Command.RestoreBookings;
+import io.seatkeeper.core.command.Command.RestoredBooking;
+import io.seatkeeper.core.command.Selection;
+import io.seatkeeper.core.outcome.Change.EventChanged;
+import io.seatkeeper.core.outcome.Change.ObjectChanged;
+import io.seatkeeper.core.outcome.Change.OrderChanged;
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.EventView.AreaShareView;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.WorkspaceView;
+import io.seatkeeper.replication.AuditReader.AuditRecord;
+import io.seatkeeper.replication.backup.BackupContents;
+import io.seatkeeper.server.api.orders.OrderOperations;
+import io.seatkeeper.server.api.quarantine.LaterSale;
+import io.seatkeeper.server.api.quarantine.LaterSale.LaterOrder;
+import io.seatkeeper.server.api.quarantine.LaterSale.LaterPlace;
+import io.seatkeeper.server.api.quarantine.LaterSale.LaterStep;
+import io.seatkeeper.server.api.quarantine.LaterSales;
+import io.seatkeeper.server.api.restore.BackupEvents.Located;
+import io.seatkeeper.server.problem.Problem;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Stores the sales after the restore point as pending, and takes their seats off sale. */
+final class LaterSalePlan {
+  private final OfflineCluster cluster;
+  private final BackupEvents restored;
+  private final LaterEvents events;
+  private final int series;
+  private final LaterSales abandoned;
+  private final Map<String, List<AuditRecord>> changes = new HashMap<>();
+
+  /**
+   * @param events has recreated what the sales need
+   */
+  LaterSalePlan(
+      OfflineCluster cluster,
+      BackupContents end,
+      BackupEvents later,
+      LaterEvents events,
+      int series) {
+    this.cluster = cluster;
+    this.restored = new BackupEvents(cluster.contents);
+    this.events = events;
+    this.series = series;
+    this.abandoned = new LaterSales(end.catalogue()::papers);
+    for (AuditRecord record : end.changes()) {
+      Located event = later.find(record.change().event());
+      String reference =
+          switch (record.change()) {
+            case OrderChanged order -> order.order();
+            case ObjectChanged place -> place.order();
+            case EventChanged _ -> "";
+          };
+      if (event != null) {
+        changes
+            .computeIfAbsent(event.event().group() + "/" + reference, _ -> new ArrayList<>())
+            .add(record);
+      }
+    }
+  }
+
+  /**
+   * Ends or confirms the orders that were open at the restore point and did not stay so. Otherwise
+   * they would expire, and their shops would be told that a paid order had.
+   */
+  static void closeOpenOrders(OfflineCluster cluster, BackupEvents restored, BackupEvents later)
+      throws IOException {
+    for (Located end : later.all()) {
+      Located start = restored.find(end.event().event());
+      if (start == null) {
+        continue;
+      }
+      for (OrderView after : end.orders().get()) {
+        OrderView open = start.shard().order(end.event().event(), after.reference());
+        if (open != null && open.state() == OrderState.OPEN && after.state() != OrderState.OPEN) {
+          String payment = after.payment().isEmpty() ? LaterSale.BY_RESTORE : after.payment();
+          var _ =
+              cluster.attempt(
+                  start.log(), OrderOperations.closing(end.event().event(), open, after, payment));
+        }
+      }
+    }
+  }
+
+  void store(List<SaleDifference> differences) throws IOException {
+    for (WorkspaceView each : cluster.catalogue().workspaces()) {
+      String workspace = each.workspace();
+      List<LaterSale> sales =
+          differences.stream()
+              .filter(difference -> difference.event().workspace().equals(workspace))
+              .map(this::saleOf)
+              .toList();
+      Map<String, List<LaterSale>> documents =
+          sales.stream()
+              .collect(Collectors.groupingBy(sale -> LaterSales.documentOf(sale.reference())));
+      for (Map.Entry<String, List<LaterSale>> document : documents.entrySet()) {
+        store(workspace, document.getKey(), document.getValue());
+      }
+      for (LaterSale sale : sales) {
+        withhold(sale);
+      }
+    }
+  }
+
+  /** A sale replaces the one that an earlier restore has left pending for the same order. */
+  private void store(String workspace, String document, List<LaterSale> sales) throws IOException {
+    Set<String> keys = sales.stream().map(LaterSale::key).collect(Collectors.toSet());
+    List<LaterSale> all = new ArrayList<>(sales);
+    for (LaterSale earlier :
+        new LaterSales(cluster.catalogue()::papers).read(workspace, document).sales()) {
+      Located home = restored.find(earlier.event());
+      if (!earlier.pending() || !keys.contains(earlier.key())) {
+        all.add(earlier);
+      } else if (home != null) {
+        book(home, WithheldSeats.release(home.shard(), earlier));
+        send(home, WithheldSeats.unblock(home.shard(), List.of(earlier)));
+      }
+    }
+    cluster.store(LaterSales.store(workspace, document, PaperCommand.ANY_REVISION, all));
+  }
+
+  private LaterSale saleOf(SaleDifference difference) {
+    EventView event = difference.event();
+    boolean lost = difference.events().stream().anyMatch(each -> events.numberOf(each) == 0);
+    OrderView after = difference.after();
+    OrderView order = after == null ? null : events.renumbered(after);
+    return new LaterSale(
+        series,
+        event.group(),
+        difference.reference(),
+        events.numberOf(event.event()),
+        event.key(),
+        difference.change(),
+        order == null ? null : LaterOrder.of(order, SaleDifference.find(restored, order)),
+        difference.places().stream()
+            .map(
+                place ->
+                    new LaterPlace(
+                        events.numberOf(place.event()),
+                        place.object(),
+                        place.label(),
+                        place.before(),
+                        place.after()))
+            .toList(),
+        after == null ? List.of() : history(after),
+        true,
+        lost ? "Its event was created after the restore point, and could not be recreated." : "");
+  }
+
+  private List<LaterStep> history(OrderView order) {
+    List<AuditRecord> records =
+        changes.getOrDefault(order.group() + "/" + order.reference(), List.of()).stream()
+            .sorted(Comparator.comparingLong(AuditRecord::wallMillis))
+            .toList();
+    return abandoned.withHistory(order, records).stream()
+        .map(record -> LaterStep.of(record, events.numberOf(record.change().event())))
+        .filter(Objects::nonNull)
+        .toList();
+  }
+
+  /** Standing places for which there is no room are withheld when another sale frees them. */
+  private void withhold(LaterSale sale) throws IOException {
+    Located home = restored.find(sale.event());
+    if (home == null) {
+      return;
+    }
+    ShardView shard = home.shard();
+    for (LaterPlace place : sale.places()) {
+      int missing = WithheldSeats.missing(shard, sale, place);
+      if (missing > WithheldSeats.free(shard, place)) {
+        releaseHolds(home, place);
+      }
+      int more = Math.min(missing, WithheldSeats.free(shard, place));
+      if (more > 0 && WithheldSeats.isArea(shard, place)) {
+        book(home, List.of(WithheldSeats.withhold(shard, sale, place, more)));
+      }
+    }
+    send(home, WithheldSeats.block(shard, sale));
+  }
+
+  /** The engine refuses to release what an order that is still open needs. */
+  private void releaseHolds(Located home, LaterPlace place) throws IOException {
+    EventView event = WithheldSeats.eventOf(home.shard(), place);
+    int object = place.object();
+    if (event == null || (event.venue().areaOf(object) >= 0 && event.areaHeld(object) == 0)) {
+      return;
+    }
+    List<AreaShareView> holds =
+        event.venue().areaOf(object) < 0
+            ? List.of(new AreaShareView("", event.token(object), "", 1))
+            : event.areaShares(object);
+    for (AreaShareView hold : holds) {
+      if (hold.token() != 0) {
+        Selection held =
+            Selection.withQuantities(
+                place.event(), new int[] {object}, new int[] {hold.quantity()});
+        var _ = cluster.attempt(home.log(), new ReleaseObjects(hold.token(), "", List.of(held)));
+      }
+    }
+  }
+
+  private void book(Located home, List<RestoredBooking> bookings) throws IOException {
+    send(home, List.of(new RestoreBookings(home.event().event(), List.of(), bookings)));
+  }
+
+  private void send(Located home, List<? extends Command> commands) throws IOException {
+    for (Command command : commands) {
+      if (cluster.attempt(home.log(), command) instanceof Refused refused) {
+        cluster.notices.add(
+            "Seats of %s could not be withheld: %s"
+                .formatted(home.event().key(), Problem.of(refused).detail()));
+      }
+    }
+  }
+}

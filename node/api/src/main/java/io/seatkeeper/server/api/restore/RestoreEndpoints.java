@@ -1,0 +1,140 @@
+package io.seatkeeper.server.api.restore;
+
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+
+import io.seatkeeper.core.codec.OrderCodec;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.quarantine.LaterSale;
+import io.seatkeeper.server.api.quarantine.LaterSale.LaterOrder;
+import io.seatkeeper.server.api.quarantine.LaterSale.LaterPlace;
+import io.seatkeeper.server.api.quarantine.Restores;
+import io.seatkeeper.server.api.restore.RestoreBodies.PendingSale;
+import io.seatkeeper.server.api.restore.RestoreBodies.PendingSalePage;
+import io.seatkeeper.server.api.restore.RestoreBodies.Promotion;
+import io.seatkeeper.server.api.restore.RestoreBodies.ReconciliationRequest;
+import io.seatkeeper.server.api.restore.RestoreBodies.ReconciliationResult;
+import io.seatkeeper.server.api.restore.RestoreBodies.RestoreStatus;
+import io.seatkeeper.server.api.salesrules.PriceBodies;
+import io.seatkeeper.server.auth.ApiKeyCache;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Endpoint;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
+import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.json.JsonBody;
+import io.vertx.core.http.HttpMethod;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Endpoints that show the latest restore, decide its later sales, and end its quarantine. */
+final class RestoreEndpoints {
+  private static final Logger LOG = LoggerFactory.getLogger(RestoreEndpoints.class);
+  private static final String PATH = "/v1/restore";
+  private static final JsonBody<ReconciliationRequest> REQUEST =
+      JsonBody.of(ReconciliationRequest.class);
+  private static final JsonBody<Promotion> PROMOTION = JsonBody.of(Promotion.class);
+
+  private final ApiContext context;
+  private final Restores restores;
+  private final PendingSales pending;
+
+  RestoreEndpoints(ApiContext context, PendingSales pending) {
+    this.context = context;
+    this.restores = context.restores();
+    this.pending = pending;
+  }
+
+  List<Route> routes(ApiKeyCache keys) {
+    return List.of(
+        Route.get(PATH, RouteAccess.SECRET, Endpoint.blocking(this::status))
+            .allowing(READER, BOX_OFFICE),
+        Route.get(PATH + "/later-sales", RouteAccess.SECRET, Endpoint.blocking(this::list))
+            .taking("after", "limit")
+            .allowing(READER, BOX_OFFICE),
+        Route.change(
+            HttpMethod.POST,
+            PATH + "/reconciliations",
+            RouteAccess.SECRET,
+            Endpoint.blocking(this::reconcile)),
+        Route.change(
+                HttpMethod.POST,
+                PATH + "/promotion",
+                RouteAccess.SECRET,
+                Endpoint.blocking(this::promote))
+            .forAllNodes(keys));
+  }
+
+  private ApiResponse status(Exchange exchange) {
+    Restores.Stored latest = restores.latest();
+    RestoreStatus status =
+        latest == null
+            ? new RestoreStatus(false, 0, null, null)
+            : new RestoreStatus(
+                latest.restore().quarantined(),
+                restores.laterSales().pending(exchange.credential().workspace()).count(),
+                Instant.ofEpochMilli(latest.restore().restorePointMillis()).toString(),
+                Instant.ofEpochMilli(latest.restore().backupEndMillis()).toString());
+    return ApiResponse.json(200, Json.type(RestoreStatus.class), status);
+  }
+
+  private ApiResponse list(Exchange exchange) {
+    String after = Objects.requireNonNullElse(exchange.query("after"), "");
+    int limit = (int) exchange.query("limit", 1, 1000, 100);
+    List<LaterSale> sales =
+        restores
+            .laterSales()
+            .pending(exchange.credential().workspace())
+            .filter(sale -> cursor(sale).compareTo(after) > 0)
+            .sorted(Comparator.comparing(RestoreEndpoints::cursor))
+            .limit(limit + 1L)
+            .toList();
+    PendingSalePage page =
+        new PendingSalePage(
+            sales.stream().limit(limit).map(RestoreEndpoints::shown).toList(),
+            sales.size() > limit ? cursor(sales.get(limit - 1)) : null);
+    return ApiResponse.json(200, Json.type(PendingSalePage.class), page);
+  }
+
+  private static String cursor(LaterSale sale) {
+    return sale.eventKey() + "," + sale.reference();
+  }
+
+  private static PendingSale shown(LaterSale sale) {
+    LaterOrder later = sale.order();
+    OrderView order = later == null ? null : OrderCodec.decode(later.bytes());
+    return new PendingSale(
+        sale.eventKey(),
+        sale.reference(),
+        sale.change(),
+        LaterPlace.labels(sale.places(), place -> place.after() - place.before()),
+        LaterPlace.labels(sale.places(), place -> place.before() - place.after()),
+        order == null ? null : order.total(),
+        order == null ? null : order.currency(),
+        order == null ? null : PriceBodies.digits(order.currency()));
+  }
+
+  private ApiResponse reconcile(Exchange exchange) throws InterruptedException {
+    ReconciliationResult result =
+        pending.decide(exchange.credential().workspace(), exchange.body(REQUEST));
+    return ApiResponse.json(200, Json.type(ReconciliationResult.class), result);
+  }
+
+  private ApiResponse promote(Exchange exchange) throws InterruptedException {
+    var _ = exchange.body(PROMOTION);
+    Restores.Stored latest = restores.latest();
+    if (latest != null && latest.restore().quarantined()) {
+      Request promotion = Request.unkeyed(latest.restore().promoted().store(latest.workspace()));
+      context.dispatcher().sendAndWait(context.catalogue(), null, promotion);
+      LOG.info("The cluster was promoted: it sells and contacts outside services from now on");
+    }
+    return status(exchange);
+  }
+}

@@ -1,0 +1,152 @@
+package io.seatkeeper.server.cli;
+
+import io.seatkeeper.core.codec.UnreadableException;
+import io.seatkeeper.core.engine.StateDivergedException;
+import io.seatkeeper.core.state.InvariantBrokenException;
+import io.seatkeeper.replication.AuditDamagedException;
+import io.seatkeeper.replication.backup.BackupDecryption;
+import io.seatkeeper.replication.backup.BackupSource;
+import io.seatkeeper.replication.backup.FullBackup;
+import io.seatkeeper.replication.backup.RestorePoint;
+import io.seatkeeper.replication.storage.DurableFiles;
+import io.seatkeeper.replication.storage.StorageException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options that name a backup to read, and the scratch space for decrypting it. */
+final class BackupInput {
+  @Option(
+      names = "--from",
+      required = true,
+      paramLabel = "DIR",
+      description = "A backup made by 'admin backup', or the continuous backup folder.")
+  private @Nullable Path from;
+
+  @Option(
+      names = "--identity",
+      paramLabel = "FILE",
+      description =
+          "For an encrypted backup: the file with its private key. The backup is decrypted to a"
+              + " temporary directory in $TMPDIR.")
+  private @Nullable Path identity;
+
+  /** Works with a backup. */
+  @FunctionalInterface
+  interface Use {
+    int run(BackupSource source) throws IOException, InterruptedException;
+  }
+
+  /** Works in a directory. */
+  @FunctionalInterface
+  interface InDirectory<T> {
+    T run(Path directory) throws IOException, InterruptedException;
+  }
+
+  /** Runs work in a private directory that is deleted afterwards, also after Ctrl-C. */
+  static <T> T inScratch(InDirectory<T> work) throws IOException, InterruptedException {
+    String parent = Objects.requireNonNullElse(System.getenv("TMPDIR"), "");
+    Path scratch =
+        parent.isEmpty()
+            ? Files.createTempDirectory("seatkeeper-")
+            : Files.createTempDirectory(Path.of(parent), "seatkeeper-");
+    Thread cleanup = new Thread(() -> delete(scratch));
+    Runtime.getRuntime().addShutdownHook(cleanup);
+    try {
+      return work.run(scratch);
+    } finally {
+      delete(scratch);
+      Runtime.getRuntime().removeShutdownHook(cleanup);
+    }
+  }
+
+  private static void delete(Path scratch) {
+    try {
+      DurableFiles.deleteTree(scratch);
+    } catch (IOException e) {
+      System.err.println("seatkeeper: delete " + scratch + ", which has unencrypted data: " + e);
+    }
+  }
+
+  /**
+   * Opens the backup at a point in time.
+   *
+   * @param wanted null for the latest
+   * @param noTime thrown if a time is wanted of what is not a continuous backup
+   * @param failure begins the message if the backup cannot be read
+   */
+  int open(@Nullable Instant wanted, CommandException noTime, String failure, Use use)
+      throws InterruptedException {
+    Path backup = Objects.requireNonNull(from);
+    try {
+      if (!BackupDecryption.isNeeded(backup)) {
+        return use.run(source(backup, wanted, noTime));
+      }
+      BackupDecryption decryption = new BackupDecryption(identityFile());
+      return inScratch(
+          plain -> {
+            decryption.copy(backup, plain);
+            try {
+              return use.run(source(plain, wanted, noTime));
+            } catch (StorageException e) {
+              String message = String.valueOf(e.getMessage());
+              throw new StorageException(message.replace(plain.toString(), backup.toString()), e);
+            }
+          });
+    } catch (StorageException e) {
+      throw new CommandException(ExitCode.BROKEN, String.valueOf(e.getMessage()), e);
+    } catch (IOException
+        | InvariantBrokenException
+        | StateDivergedException
+        | UnreadableException
+        | AuditDamagedException e) {
+      throw new CommandException(ExitCode.BROKEN, failure + ": " + e.getMessage(), e);
+    }
+  }
+
+  private Path identityFile() {
+    if (identity == null) {
+      throw new CommandException(
+          ExitCode.USAGE,
+          from + " is encrypted. Specify the file with its private key: --identity FILE.");
+    }
+    if (!Files.isReadable(identity) || Files.isDirectory(identity)) {
+      throw new CommandException(
+          ExitCode.USAGE, identity + " is not a file that this user can read.");
+    }
+    return identity;
+  }
+
+  private static BackupSource source(Path backup, @Nullable Instant wanted, CommandException noTime)
+      throws IOException, InterruptedException {
+    if (RestorePoint.isIn(backup)) {
+      return RestorePoint.find(backup, wanted == null ? null : wanted.toEpochMilli());
+    }
+    if (wanted != null) {
+      throw noTime;
+    }
+    return new FullBackup(backup);
+  }
+
+  /** The error for an option that names a time, if the backup has only one. */
+  CommandException notContinuous(int exitCode, String option) {
+    return new CommandException(
+        exitCode, from + " is not a continuous backup. For a full backup, omit " + option + ".");
+  }
+
+  /** The time that an option names; null if it is absent. */
+  static @Nullable Instant time(@Nullable String text) {
+    return text == null
+        ? null
+        : TimestampArgument.read(text, ZoneId.systemDefault(), RestoreCommand.TIME.instant());
+  }
+
+  static String show(long wallMillis) {
+    return TimestampArgument.show(Instant.ofEpochMilli(wallMillis), ZoneId.systemDefault());
+  }
+}

@@ -1,0 +1,90 @@
+package io.seatkeeper.server.cli;
+
+import io.seatkeeper.server.api.restore.LaterSalesReport;
+import io.seatkeeper.server.payment.stripe.StripeKeys;
+import io.seatkeeper.server.payment.stripe.StripeSettings;
+import io.seatkeeper.server.payment.stripe.StripeStatement;
+import io.seatkeeper.server.payment.stripe.StripeStatement.ProviderPayment;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Lists the orders that a restore takes back, with their buyers. */
+@Command(
+    name = "later-sales",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Lists the orders that were sold, paid, moved, cancelled or refunded after a point in time,"
+          + " with their buyers, as CSV.",
+      "Reads the backup and changes nothing."
+    })
+final class LaterSalesCommand implements Callable<Integer> {
+  @Mixin private BackupInput backup = new BackupInput();
+
+  @Option(
+      names = "--after",
+      paramLabel = "TIME",
+      description =
+          "With a continuous backup: the point in time, in the format of 'admin restore --until'"
+              + " (default: the latest).")
+  private @Nullable String after;
+
+  @Option(
+      names = "--stripe",
+      description = "Also lists the payments and refunds that Stripe has and the backup lacks.")
+  private boolean stripe;
+
+  @Option(
+      names = "--config",
+      paramLabel = "FILE",
+      description = "With --stripe: the node's configuration file, if that names the Stripe keys.")
+  private @Nullable Path config;
+
+  @Override
+  public Integer call() throws InterruptedException {
+    return backup.open(
+        BackupInput.time(after),
+        backup.notContinuous(ExitCode.BROKEN, "--after"),
+        "The backup cannot be read",
+        source -> {
+          LaterSalesReport report = new LaterSalesReport(source);
+          report.write(stripe ? payments(report) : List.of(), System.out);
+          System.err.println(
+              "The list is complete up to "
+                  + BackupInput.show(report.backupEnd().toEpochMilli())
+                  + (stripe
+                      ? ". After that it has only Stripe's payments: cash, bank transfers and your"
+                          + " shop's own payments are unknown."
+                      : ". For later sales, check the payment provider: add --stripe."));
+          return ExitCode.WELL;
+        });
+  }
+
+  private List<ProviderPayment> payments(LaterSalesReport report) throws InterruptedException {
+    Configuration configuration = Configuration.read(config);
+    StripeSettings settings = configuration.stripe();
+    StripeKeys stored = report.stripeKeys();
+    if (settings == null && stored != null) {
+      settings = StripeSettings.of(stored).answeredBy(configuration.outside().stripeStandIn());
+    }
+    if (settings == null) {
+      throw new CommandException(
+          ExitCode.USAGE,
+          "The backup has no Stripe keys. Specify a configuration file that names them: --config"
+              + " FILE.");
+    }
+    try {
+      return StripeStatement.since(settings, report.restorePoint(), RestoreCommand.TIME);
+    } catch (IOException e) {
+      throw new CommandException(
+          ExitCode.NOT_VERIFIED,
+          e.getMessage() + ". Check the key and try again, or omit --stripe.",
+          e);
+    }
+  }
+}

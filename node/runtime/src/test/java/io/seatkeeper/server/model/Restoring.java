@@ -1,0 +1,164 @@
+package io.seatkeeper.server.model;
+
+import static io.seatkeeper.server.model.Run.objects;
+
+import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.server.model.Ledger.Event;
+import io.seatkeeper.server.model.Ledger.Order;
+import io.seatkeeper.server.model.Ledger.Stage;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Collectors;
+
+/**
+ * Restores the node to a random moment, reconciles and promotes it. The organiser's settings go
+ * back. The ledger's orders, which are what buyers, the bank and the shop have seen, do not.
+ */
+final class Restoring {
+  private Restoring() {}
+
+  /** What a restore takes back. */
+  record Settings(
+      Map<Event, Long> prices, Set<Event> cancelled, Map<Workspace, Boolean> imported) {}
+
+  /** The start of a step. */
+  record Moment(long wallMillis, String step, Settings settings) {}
+
+  static void mark(Run run, String step) {
+    Settings settings =
+        new Settings(
+            run.ledger.events.stream()
+                .collect(Collectors.toMap(event -> event, event -> event.price)),
+            run.ledger.events.stream().filter(event -> event.cancelled).collect(Collectors.toSet()),
+            Map.copyOf(run.imported));
+    run.moments.add(new Moment(run.node.server().restorePoint(), step, settings));
+  }
+
+  static void restore(Run run) {
+    run.eventually(() -> MailChecks.all(run));
+    int at = run.random.nextInt(run.moments.size());
+    Moment moment = run.moments.get(at);
+    long point = moment.wallMillis + withinStep(run, at);
+    run.log.add("  to the step " + moment.step + ", " + (run.moments.size() - at) + " steps back");
+    run.node.restore(point);
+    goBack(run, moment);
+    checkQuarantine(run);
+    // A second restore may return to before the decision.
+    mark(run, "reconcile");
+    for (Workspace workspace : run.node.workspaces) {
+      JsonObject result =
+          run.change(
+              workspace.owner(),
+              "POST /v1/restore/reconciliations",
+              JsonObject.of("decision", "apply"));
+      Fault.requireEqual(
+          "all later sales are applied: " + result.getValue("conflicts"),
+          result.getLong("pending"),
+          0L);
+    }
+    run.change(
+        run.node.workspaces.getFirst().owner(), "POST /v1/restore/promotion", new JsonObject());
+    forgetCheckouts(run);
+    run.node.passMailHandover();
+    resynchronise(run);
+    // Holds are back whose orders are not.
+    Disturbances.expire(run);
+    run.node.server().advance(Duration.ofMinutes(5));
+    OrderChecks.receipts(run);
+  }
+
+  /** Some way into a step, unless that changes what a restore takes back. */
+  private static long withinStep(Run run, int at) {
+    Moment moment = run.moments.get(at);
+    Moment next = run.moments.get(Math.min(at + 1, run.moments.size() - 1));
+    boolean safe = moment.settings.equals(next.settings) && !moment.step.equals("delete event");
+    return safe ? (long) (run.random.nextDouble() * (next.wallMillis - moment.wallMillis)) : 0;
+  }
+
+  private static void goBack(Run run, Moment moment) {
+    for (Event event : run.ledger.events) {
+      event.price = moment.settings.prices.getOrDefault(event, event.price);
+      event.cancelled = moment.settings.cancelled.contains(event);
+    }
+    run.imported.clear();
+    run.imported.putAll(moment.settings.imported);
+    // The idempotency cache begins anew (ADR 0056).
+    run.history.clear();
+    run.moments.clear();
+  }
+
+  private static void checkQuarantine(Run run) {
+    run.node.toldToResynchronise.clear();
+    run.node.delivered.clear();
+    int mails = run.node.post.letters().size();
+    run.node.passMailHandover();
+    Fault.requireEqual(
+        "a quarantined node tells nobody anything",
+        List.of(run.node.post.letters().size(), run.node.delivered, run.node.toldToResynchronise),
+        List.of(mails, Map.of(), Set.of()));
+    Response token =
+        run.send("POST", "/v1/hold-tokens", run.node.workspaces.getFirst().owner(), "{}", Map.of());
+    Fault.requireEqual("a quarantined node sells nothing", token.code(), "QUARANTINED");
+    for (Order order : run.ledger.orders) {
+      for (Ledger.Seat seat :
+          order.is(Stage.OPEN, Stage.ENDED) ? List.<Ledger.Seat>of() : order.seats) {
+        requireOffSale(run, seat.event(), seat.label());
+      }
+    }
+    run.ledger.events.forEach(
+        event -> event.bookings.forEach(label -> requireOffSale(run, event, label)));
+  }
+
+  private static void requireOffSale(Run run, Event event, String label) {
+    JsonObject seat =
+        run.read(event.workspace.owner(), "/v1/events/" + event.key + "/objects/" + label);
+    Fault.require(
+        "a sold seat stays off sale after a restore",
+        seat.getString("status").equals("booked") || seat.getBoolean("blocked"),
+        seat);
+  }
+
+  /** Orders that began after the restore point and never got past the checkout are gone. */
+  private static void forgetCheckouts(Run run) {
+    run.ledger.orders.removeIf(
+        order ->
+            order.is(Stage.OPEN, Stage.ENDED)
+                && order.charged == 0
+                && order.payment.isEmpty()
+                && order.way.isEmpty()
+                && MailChecks.received(run, order).isEmpty()
+                && run.send("GET", Run.path(order), order.event.workspace.owner(), null, Map.of())
+                        .status()
+                    == 404);
+    run.ledger.baskets.removeIf(basket -> !run.ledger.orders.containsAll(basket.orders()));
+    run.ledger.erased.keySet().retainAll(run.ledger.orders);
+  }
+
+  /**
+   * The shop, which has dropped its copy, reads the change feed from its start when it is told to.
+   */
+  private static void resynchronise(Run run) {
+    for (Workspace workspace : run.node.workspaces) {
+      String path = Organiser.webhookPath(run, workspace);
+      run.eventually(
+          () ->
+              Fault.require(
+                  "a shop is told of a restore",
+                  run.node.toldToResynchronise.contains(path),
+                  path));
+      for (Event event : run.ledger.events) {
+        if (event.workspace.equals(workspace)) {
+          String feed = "/v1/changes?types=order&limit=1000&event=" + event.key;
+          run.node
+              .delivered
+              .computeIfAbsent(path, _ -> new ConcurrentLinkedQueue<>())
+              .addAll(objects(run.read(workspace.reader(), feed), "items"));
+        }
+      }
+    }
+  }
+}

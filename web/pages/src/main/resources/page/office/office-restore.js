@@ -1,0 +1,163 @@
+// @ts-check
+import { css, html, nothing } from 'lit';
+import { OfficePart } from './office-part.js';
+import { office } from './office-style.js';
+import { money, number, when } from './office-words.js';
+import { text } from './setup-words.js';
+
+const PATH = '/v1/restore';
+const SHOWN = 200;
+/** Applying a whole on-sale takes longer than other requests. */
+const PATIENCE_MILLIS = 300_000;
+
+/** @typedef {{quarantined: boolean, pending: number, restorePoint?: string, backupEnd?: string}} Status */
+/** @typedef {{event: string, order: string, change: string, taken: string[], returned: string[], total?: number, currency?: string, digits?: number}} Sale */
+/** @typedef {{event: string, order: string, reason: string}} Conflict */
+/** @typedef {{question: string, button: string, action: () => Promise<void>}} Confirmation */
+
+/** After a restore: a notice on every page, and on its own page the later sales and the promotion. */
+export class OfficeRestore extends OfficePart {
+  static properties = {
+    open: { type: Boolean },
+    owner: { type: Boolean },
+    status: { state: true },
+    sales: { state: true },
+    conflicts: { state: true },
+    confirmation: { state: true },
+  };
+
+  static styles = [office, css`
+    :host { display: contents; }
+    #restore-notice { margin-bottom: 18px; }
+    #restore { max-width: 920px; }
+    ul { list-style: none; margin: 0; padding: 0; }
+    li { padding: 10px 0; border-top: 1px solid var(--line); }
+    li p { margin: 0; overflow-wrap: anywhere; }
+    li .grow { flex-basis: 260px; }
+  `];
+
+  constructor() {
+    super();
+    this.open = false;
+    this.owner = false;
+    /** @type {Status | null} */
+    this.status = null;
+    /** @type {Sale[]} */
+    this.sales = [];
+    /** @type {Conflict[]} */
+    this.conflicts = [];
+    /** @type {Confirmation | null} */
+    this.confirmation = null;
+  }
+
+  /** @param {Map<string, unknown>} changed */
+  willUpdate(changed) {
+    if (changed.has('open') && (this.open || !this.status)) {
+      this.load();
+    }
+  }
+
+  /** Only the page itself reports a failure: other pages have their own errors to show. */
+  async load() {
+    const ask = () => Promise.all([this.desk.get(PATH), this.open ? this.desk.get(`${PATH}/later-sales?limit=${SHOWN}`) : { items: [] }]);
+    await this.latest(ask, (/** @type {[Status, {items: Sale[]}]} */ [status, { items }]) => {
+      this.status = status;
+      this.sales = items;
+    });
+  }
+
+  /** @param {Error & {status?: number}} error */
+  refused(error) {
+    if (this.open || error.status === undefined) {
+      super.refused(error);
+    }
+  }
+
+  /**
+   * @param {'apply' | 'discard'} decision
+   * @param {Sale} [sale] none for all
+   */
+  async decide(decision, sale) {
+    await this.attempt(async () => {
+      const body = { decision, event: sale?.event, orders: sale && [sale.order] };
+      const { decided, conflicts } = await this.desk.ask('POST', `${PATH}/reconciliations`, body, undefined, { patienceMillis: PATIENCE_MILLIS });
+      this.conflicts = conflicts;
+      this.say(conflicts.length > 0 ? text('restore.conflicts', { done: number(decided) }) : text(`restore.done.${decision}`, { done: number(decided) }),
+        conflicts.length > 0 ? 'warn' : 'good');
+      await this.load();
+    });
+  }
+
+  async promote() {
+    await this.attempt(async () => {
+      this.status = await this.desk.post(`${PATH}/promotion`, {});
+      this.say(text('restore.promoted'));
+    });
+  }
+
+  /** @param {Confirmation} confirmation */
+  async confirm(confirmation) {
+    this.confirmation = confirmation;
+    await this.updateComplete;
+    this.renderRoot.querySelector('dialog')?.showModal();
+  }
+
+  render() {
+    const { status } = this;
+    if (!status) {
+      return nothing;
+    }
+    if (this.open) {
+      return this.renderPage(status);
+    }
+    return status.quarantined || status.pending > 0 ? html`<div class="notice warn" id="restore-notice" role="status">
+      ${status.quarantined ? html`<strong>${text('restore.quarantined')}</strong>` : nothing}
+      <span>${status.pending > 0 ? text('restore.pending', { pending: number(status.pending) }) : nothing}
+        <a href="/admin#/restore">${text('restore.review')}</a></span></div>` : nothing;
+  }
+
+  /** @param {Status} status */
+  renderPage({ quarantined, pending, restorePoint, backupEnd }) {
+    const promote = () => this.confirm({ question: text('restore.promoteAsk'), button: text('restore.promote'), action: () => this.promote() });
+    return html`<div class="stack" id="restore"><h1>${text('restore.title')}</h1>
+      <p>${restorePoint ? text('restore.point', { point: when(restorePoint), end: when(backupEnd) }) : text('restore.never')}</p>
+      ${restorePoint ? this.renderSales(pending) : nothing}
+      ${quarantined ? html`<section class="card stack"><h2>${text('restore.quarantine')}</h2>
+        <p>${text('restore.quarantined')} ${text('restore.promoteHint')}</p>
+        ${this.owner ? html`<div><button class=${pending > 0 ? 'plain' : 'go'} id="promote" ?disabled=${this.busy} @click=${promote}>${text('restore.promote')}</button></div>` : nothing}
+      </section>` : nothing}
+      ${this.renderConfirmation()}</div>`;
+  }
+
+  /** @param {number} pending */
+  renderSales(pending) {
+    return html`<section class="card stack"><div class="line ends"><h2>${text('restore.sales')}</h2>
+        ${pending > 0 && this.owner ? html`<button class="go" id="apply-all" ?disabled=${this.busy} @click=${() => this.decide('apply')}>${text('restore.applyAll')}</button>` : nothing}</div>
+      ${pending === 0 ? html`<p>${text('restore.none')}</p>` : html`<p class="hint">${text('restore.hint')}
+          ${pending > this.sales.length ? text('restore.more', { shown: number(this.sales.length), total: number(pending) }) : ''}</p>
+        <ul>${this.sales.map((sale) => this.renderSale(sale))}</ul>`}</section>`;
+  }
+
+  /** @param {Sale} sale */
+  renderSale(sale) {
+    const { event, order, change, taken, returned, total, currency, digits } = sale;
+    const conflict = this.conflicts.find((each) => each.event === event && each.order === order);
+    const seats = [...taken.map((label) => `+ ${label}`), ...returned.map((label) => `− ${label}`)].join(', ');
+    const discard = () => this.confirm({ question: text('restore.discardAsk', { order }), button: text('restore.discard'), action: () => this.decide('discard', sale) });
+    return html`<li class="line"><div class="grow">
+        <p><strong>${text(`restore.change.${change}`)}</strong> <code>${order}</code>${total === undefined ? '' : ` · ${money(total, currency ?? '', digits ?? 0)}`}</p>
+        <p class="hint">${this.desk.names.of(event)}${seats ? ` · ${seats}` : ''}</p>
+        ${conflict ? html`<p class="notice warn" lang="en">${conflict.reason}</p>` : nothing}</div>
+      ${this.owner ? html`<button class="plain apply" ?disabled=${this.busy} @click=${() => this.decide('apply', sale)}>${text('restore.apply')}</button>
+        <button class="plain discard" ?disabled=${this.busy} @click=${discard}>${text('restore.discard')}</button>` : nothing}</li>`;
+  }
+
+  renderConfirmation() {
+    const { confirmation } = this;
+    return confirmation ? html`<dialog aria-labelledby="question"><form method="dialog" class="stack"><p id="question">${confirmation.question}</p>
+      <div class="line"><button class="stop" id="confirm" @click=${confirmation.action}>${confirmation.button}</button>
+        <button class="plain" autofocus>${text('restore.cancel')}</button></div></form></dialog>` : nothing;
+  }
+}
+
+customElements.define('office-restore', OfficeRestore);
