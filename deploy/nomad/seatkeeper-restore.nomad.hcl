@@ -26,6 +26,12 @@ variable "until" {
   default = ""
 }
 
+# Whether the cluster stays read-only until `seatkeeper admin promote`. Recommended.
+variable "quarantine" {
+  type    = bool
+  default = false
+}
+
 job "seatkeeper-restore" {
   datacenters = ["*"]
   type        = "batch"
@@ -81,13 +87,14 @@ case $FROM in
   latest) from=$(dirname "$(ls /mnt/backup/full/20*/manifest | tail -n 1)") ;;
   *) from=/mnt/backup/full/$FROM ;;
 esac
-exec seatkeeper admin restore --config /local/seatkeeper.yaml --from "$from" $${UNTIL:+--until "$UNTIL"}
+exec seatkeeper admin restore --config /local/seatkeeper.yaml --from "$from" $${UNTIL:+--until "$UNTIL"} $QUARANTINE
 EOT
       }
 
       env {
-        FROM  = var.from
-        UNTIL = var.until
+        FROM       = var.from
+        UNTIL      = var.until
+        QUARANTINE = var.quarantine ? "--quarantine" : ""
       }
 
       volume_mount {

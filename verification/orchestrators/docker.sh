@@ -77,5 +77,6 @@ step_compose_upgrade() {
 step_compose_restore() {
   begin
   manual compose-restore
+  manual compose-promote
   finish compose-restore outage
 }

@@ -158,6 +158,7 @@ step_restore() {
   manual kubernetes-stop
   helm_manual kubernetes-restore
   helm_manual kubernetes-start
+  manual kubernetes-promote
   finish restore outage
 }
 
@@ -167,6 +168,7 @@ step_restore_full() {
   buyers forget-since-mark
   helm_manual kubernetes-restore 's/=continuous/=latest/'
   helm_manual kubernetes-start
+  manual kubernetes-promote
   finish restore-full outage
 }
 

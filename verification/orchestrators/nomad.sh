@@ -186,6 +186,7 @@ restore_from() {
   manual nomad-restore "s/=continuous/=$1/"
   await 120 prints complete nomad job allocs -t '{{range .}}{{.ClientStatus}}{{end}}' seatkeeper-restore
   manual nomad-start
+  manual nomad-promote
 }
 
 step_restore() {

@@ -56,6 +56,26 @@ groups:
           action: 'Have the file renewed that `{{ $labels.certificate }}` names. The node reads it by itself.'
           runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeepercertificateexpiring'
 
+      - alert: SeatkeeperQuarantined
+        expr: max by (cluster) (seatkeeper_quarantined) > 0
+        for: 5m
+        labels:
+          severity: ticket
+        annotations:
+          summary: '{{ $labels.cluster }} was restored from a backup and is quarantined: it sells and sends nothing.'
+          action: 'Review the restore, then run `seatkeeper admin promote --config FILE`.'
+          runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeeperquarantined'
+
+      - alert: SeatkeeperLaterSalesPending
+        expr: max by (cluster) (seatkeeper_later_sales_pending) > 0
+        for: 30m
+        labels:
+          severity: ticket
+        annotations:
+          summary: 'Sales after the restore point of {{ $labels.cluster }} await a decision: their tickets do not work.'
+          action: 'Run `seatkeeper admin reconcile --config FILE` to list them, then add --apply or --discard.'
+          runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeeperlatersalespending'
+
       - alert: SeatkeeperBackupBehind
         # Of the nodes that copy their logs, none has copied anything of the last ten minutes.
         expr: time() - max by (cluster) (seatkeeper_backup_copied_timestamp_seconds) > 600

@@ -98,6 +98,36 @@ tests:
               runbook_url: 'https://wiki.example/operations#seatkeepercertificateexpiring'
       - {eval_time: 3h, alertname: SeatkeeperCertificateExpiring, exp_alerts: []}
 
+  # A restored cluster is reconciled and promoted after 40 minutes.
+  - interval: 1m
+    external_labels: {runbooks: 'https://wiki.example/operations'}
+    input_series:
+      - series: 'seatkeeper_quarantined{cluster="main", instance="n1"}'
+        values: '1x40 0x10'
+      - series: 'seatkeeper_later_sales_pending{cluster="main", instance="n1"}'
+        values: '12x40 0x10'
+    alert_rule_test:
+      - {eval_time: 4m, alertname: SeatkeeperQuarantined, exp_alerts: []}
+      - eval_time: 35m
+        alertname: SeatkeeperQuarantined
+        exp_alerts:
+          - exp_labels: {cluster: main, severity: ticket}
+            exp_annotations:
+              summary: 'main was restored from a backup and is quarantined: it sells and sends nothing.'
+              action: 'Review the restore, then run `seatkeeper admin promote --config FILE`.'
+              runbook_url: 'https://wiki.example/operations#seatkeeperquarantined'
+      - {eval_time: 45m, alertname: SeatkeeperQuarantined, exp_alerts: []}
+      - {eval_time: 4m, alertname: SeatkeeperLaterSalesPending, exp_alerts: []}
+      - eval_time: 35m
+        alertname: SeatkeeperLaterSalesPending
+        exp_alerts:
+          - exp_labels: {cluster: main, severity: ticket}
+            exp_annotations:
+              summary: 'Sales after the restore point of main await a decision: their tickets do not work.'
+              action: 'Run `seatkeeper admin reconcile --config FILE` to list them, then add --apply or --discard.'
+              runbook_url: 'https://wiki.example/operations#seatkeeperlatersalespending'
+      - {eval_time: 45m, alertname: SeatkeeperLaterSalesPending, exp_alerts: []}
+
   # n1 copies until its disk is away for half an hour; n2's has been away for long.
   - interval: 1m
     external_labels: {runbooks: 'https://wiki.example/operations'}

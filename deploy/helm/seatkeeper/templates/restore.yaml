@@ -47,7 +47,7 @@ spec:
                 latest) from=$(dirname "$(printf '%s\n' /backup/20*/manifest | tail -n 1)") ;;
                 *) from=/backup/$FROM ;;
               esac
-              exec seatkeeper admin restore --config /etc/seatkeeper/seatkeeper.yaml --from "$from" ${UNTIL:+--until "$UNTIL"}
+              exec seatkeeper admin restore --config /etc/seatkeeper/seatkeeper.yaml --from "$from" ${UNTIL:+--until "$UNTIL"}{{ if $restore.quarantine }} --quarantine{{ end }}
           env:
             - name: FROM
               value: {{ $restore.from | quote }}

@@ -27,6 +27,8 @@ class SystemdUnitsTest {
   private static final String GATEWAY = "seatkeeper-gateway@.service";
   private static final String BACKUP = "seatkeeper-backup@.service";
   private static final String BACKUP_TIMER = "seatkeeper-backup@.timer";
+  private static final String DRILL = "seatkeeper-drill@.service";
+  private static final String DRILL_TIMER = "seatkeeper-drill@.timer";
 
   /** The exposure that systemd counts, in tenths: 0 for none, 100 for a unit without hardening. */
   private static final int MAX_EXPOSURE = 20;
@@ -49,7 +51,7 @@ class SystemdUnitsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {NODE, GATEWAY, BACKUP, BACKUP_TIMER})
+  @ValueSource(strings = {NODE, GATEWAY, BACKUP, BACKUP_TIMER, DRILL, DRILL_TIMER})
   void shouldBeRightForSystemd(String unit) throws Exception {
     Ran ran = verify(unit, text(unit));
 
@@ -102,7 +104,7 @@ class SystemdUnitsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {NODE, GATEWAY, BACKUP})
+  @ValueSource(strings = {NODE, GATEWAY, BACKUP, DRILL})
   void shouldBeHardened(String unit) throws Exception {
     Ran ran =
         analyze(
