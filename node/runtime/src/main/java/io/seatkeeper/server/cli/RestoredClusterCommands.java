@@ -150,7 +150,7 @@ final class RestoredClusterCommands {
               .fromJson(
                   LocalNodeClient.on(node().dataDirectory())
                       .ask("POST", ROUTE + "/promotion", "{}"));
-      System.out.println("The cluster is not quarantined.");
+      System.out.println("The cluster is promoted: it sells, and contacts outside services.");
       if (status.pending() > 0) {
         System.out.println(
             "Later sales still pending: %d. Their seats stay off sale until 'admin reconcile'."
