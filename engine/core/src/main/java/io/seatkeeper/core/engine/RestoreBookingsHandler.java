@@ -33,10 +33,6 @@ import org.jspecify.annotations.Nullable;
  * states, so a retry changes nothing. All releases precede all bookings, so orders can swap seats.
  */
 final class RestoreBookingsHandler implements Handler<RestoreBookings> {
-  private static final Comparator<Claim> BY_PLACE =
-      Comparator.comparingInt(Claim::event)
-          .thenComparingInt(Claim::object)
-          .thenComparing(Claim::reference);
 
   private final ShardState state;
   private final SelectionCheck selectionCheck;
@@ -54,13 +50,19 @@ final class RestoreBookingsHandler implements Handler<RestoreBookings> {
     this.orders = orders;
   }
 
-  private record Claim(int event, int object, String reference) {}
+  private record Claim(int event, int object, String reference) {
+    static Comparator<Claim> byPlace() {
+      return Comparator.comparingInt(Claim::event)
+          .thenComparingInt(Claim::object)
+          .thenComparing(Claim::reference);
+    }
+  }
 
   /** What a command changes. */
   private static final class Plan {
     final List<OrderView> orders = new ArrayList<>();
     final Map<String, String> buyers = new TreeMap<>();
-    final Map<Claim, Integer> quantities = new TreeMap<>(BY_PLACE);
+    final Map<Claim, Integer> quantities = new TreeMap<>(Claim.byPlace());
     final Set<String> receipts = new TreeSet<>();
     int newOrders;
   }
@@ -228,7 +230,7 @@ final class RestoreBookingsHandler implements Handler<RestoreBookings> {
   }
 
   private @Nullable Refused room(Plan plan) {
-    Map<Claim, Long> needed = new TreeMap<>(BY_PLACE);
+    Map<Claim, Long> needed = new TreeMap<>(Claim.byPlace());
     for (Claim claim : plan.quantities.keySet()) {
       needed.merge(new Claim(claim.event, claim.object, ""), (long) more(plan, claim), Long::sum);
     }
