@@ -348,7 +348,7 @@ public sealed interface Command
    */
   record RestoredOrder(Bytes order, long replacesWallMillis) {}
 
-  /** How much of an object is to be booked under a reference that is not an order's. */
+  /** The target quantity of a booking that has no order. */
   record RestoredBooking(int event, int object, String reference, int quantity) {}
 
   /** Lets time pass: deadlines are met even when nobody asks for anything. */

@@ -33,7 +33,6 @@ import org.jspecify.annotations.Nullable;
  * states, so a retry changes nothing. All releases precede all bookings, so orders can swap seats.
  */
 final class RestoreBookingsHandler implements Handler<RestoreBookings> {
-
   private final ShardState state;
   private final SelectionCheck selectionCheck;
   private final OwnershipChanges transfers;
@@ -58,7 +57,7 @@ final class RestoreBookingsHandler implements Handler<RestoreBookings> {
     }
   }
 
-  /** What a command changes. */
+  /** The validated changes of one command. */
   private static final class Plan {
     final List<OrderView> orders = new ArrayList<>();
     final Map<String, String> buyers = new TreeMap<>();
@@ -84,7 +83,7 @@ final class RestoreBookingsHandler implements Handler<RestoreBookings> {
     if (refused != null) {
       return refused;
     }
-    boolean same = plan.quantities.keySet().stream().allMatch(claim -> more(plan, claim) == 0);
+    boolean same = plan.quantities.keySet().stream().allMatch(claim -> delta(plan, claim) == 0);
     return same && plan.orders.isEmpty() ? new StatusChanged(0) : null;
   }
 
@@ -232,7 +231,7 @@ final class RestoreBookingsHandler implements Handler<RestoreBookings> {
   private @Nullable Refused room(Plan plan) {
     Map<Claim, Long> needed = new TreeMap<>(Claim.byPlace());
     for (Claim claim : plan.quantities.keySet()) {
-      needed.merge(new Claim(claim.event, claim.object, ""), (long) more(plan, claim), Long::sum);
+      needed.merge(new Claim(claim.event, claim.object, ""), (long) delta(plan, claim), Long::sum);
     }
     for (Map.Entry<Claim, Long> place : needed.entrySet()) {
       EventState event = selectionCheck.event(place.getKey().event);
@@ -251,8 +250,8 @@ final class RestoreBookingsHandler implements Handler<RestoreBookings> {
     return null;
   }
 
-  /** How much a reference still has to book; negative for a release. */
-  private int more(Plan plan, Claim claim) {
+  /** The target quantity minus the booked quantity; negative for a release. */
+  private int delta(Plan plan, Claim claim) {
     EventState event = selectionCheck.event(claim.event);
     int booked =
         event.objects().isArea(claim.object)
@@ -269,20 +268,20 @@ final class RestoreBookingsHandler implements Handler<RestoreBookings> {
     }
     int changed = 0;
     for (Claim claim : plan.quantities.keySet()) {
-      int more = more(plan, claim);
-      if (more < 0) {
+      int delta = delta(plan, claim);
+      if (delta < 0) {
         transfers.releaseBooked(
-            selectionCheck.event(claim.event), claim.object, -more, claim.reference);
+            selectionCheck.event(claim.event), claim.object, -delta, claim.reference);
         changed++;
       }
     }
     for (Claim claim : plan.quantities.keySet()) {
-      int more = more(plan, claim);
-      if (more > 0) {
+      int delta = delta(plan, claim);
+      if (delta > 0) {
         transfers.bookFree(
             selectionCheck.event(claim.event),
             claim.object,
-            more,
+            delta,
             PurchaseScope.EVERY,
             claim.reference,
             plan.buyers.getOrDefault(claim.reference, ""));

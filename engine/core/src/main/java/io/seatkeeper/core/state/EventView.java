@@ -141,7 +141,7 @@ public interface EventView {
   /** Who has how much of an area, in a stable order. */
   List<AreaShareView> areaShares(int object);
 
-  /** How much of an object is booked under a reference: people in an area, otherwise 1 or 0. */
+  /** The quantity of an object that is booked under a reference; 1 or 0 for a seat. */
   default int bookedBy(int object, String reference) {
     if (venue().areaOf(object) < 0) {
       return order(object).equals(reference) ? 1 : 0;

@@ -264,7 +264,7 @@ final class BackupSegment {
     return ByteBuffer.allocate(magic.length + 8).put(magic).putLong(incarnation).array();
   }
 
-  /** What precedes an entry's bytes. */
+  /** An entry's header: length, checksum, term and index. */
   private static byte[] prefix(Entry entry) {
     byte[] place =
         ByteBuffer.allocate(PLACE_BYTES)

@@ -142,14 +142,14 @@ final class LogBackupWriter {
     LogEntryProto own = replica.member().division().getRaftLog().get(last.place().index());
     if (own == null
         || own.getTerm() != last.place().term()
-        || !Arrays.equals(shown(new Entry(last.place(), commands(own))), last.bytes())) {
+        || !Arrays.equals(plaintext(new Entry(last.place(), commands(own))), last.bytes())) {
       throw new BackupHistoryMismatchException(
           folder.place() + " ends with an entry that is not in the log");
     }
   }
 
-  /** What the backup shows of an entry without a private key. */
-  private byte[] shown(Entry entry) {
+  /** The part of an entry that is stored unencrypted. */
+  private byte[] plaintext(Entry entry) {
     return encryption.isOn() ? entry.stamp() : entry.bytes();
   }
 

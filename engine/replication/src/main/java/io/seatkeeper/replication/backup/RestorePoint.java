@@ -131,8 +131,8 @@ public record RestorePoint(
   /** The copy that ends where the furthest does, and has most of the time since this point. */
   private BackedUpLog covering(Furthest furthest) throws IOException, InterruptedException {
     BackedUpLog best = furthest.log;
+    String log = String.valueOf(furthest.log.folder().place().getFileName());
     for (Path node : cluster.nodes()) {
-      String log = String.valueOf(furthest.log.folder().place().getFileName());
       for (BackedUpLog copy : BackedUpLog.in(cluster.log(node, log), cluster.incarnation())) {
         if (best.beginWallMillis() > wallMillis
             && copy.beginWallMillis() < best.beginWallMillis()

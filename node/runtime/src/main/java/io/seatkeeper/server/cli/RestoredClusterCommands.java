@@ -24,7 +24,7 @@ final class RestoredClusterCommands {
   private static final String ROUTE = "/v1/restore";
 
   /** A hundred thousand orders take a while. */
-  private static final Duration PATIENCE = Duration.ofMinutes(15);
+  private static final Duration TIMEOUT = Duration.ofMinutes(15);
 
   private RestoredClusterCommands() {}
 
@@ -83,7 +83,7 @@ final class RestoredClusterCommands {
               .toJson(new ReconciliationRequest(apply ? "apply" : "discard", event, orders));
       ReconciliationResult result =
           Json.type(ReconciliationResult.class)
-              .fromJson(node.ask("POST", ROUTE + "/reconciliations", request, PATIENCE));
+              .fromJson(node.ask("POST", ROUTE + "/reconciliations", request, TIMEOUT));
       for (SaleConflict conflict : result.conflicts()) {
         System.out.println(
             conflict.event() + " " + printable(conflict.order() + ": " + conflict.reason()));

@@ -74,7 +74,7 @@ public record LaterSale(
     }
   }
 
-  /** How much of an object was booked at the restore point, and at the end of the backup. */
+  /** An object's booked quantity at the restore point and at the end of the backup. */
   @io.avaje.jsonb.Json
   public record LaterPlace(int event, int object, String label, int before, int after) {
     /** The sorted labels of the places with a positive quantity, such as {@code Floor x2}. */
@@ -157,7 +157,7 @@ public record LaterSale(
     return group + "/" + reference;
   }
 
-  /** What stays of it once it is applied. */
+  /** The record that is kept after the sale is applied. */
   public LaterSale applied() {
     return new LaterSale(
         series, group, reference, event, eventKey, change, null, List.of(), history, false, "");

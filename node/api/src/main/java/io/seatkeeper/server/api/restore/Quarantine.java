@@ -21,7 +21,7 @@ public final class Quarantine implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Quarantine.class);
   private static final long EVERY_MILLIS = 200;
 
-  /** What an operator needs before promoting, and check-in. None of it calls an outside service. */
+  /** Routes needed before promotion, and for check-in. None calls an outside service. */
   private static final List<String> ALLOWED =
       List.of("/v1/restore", "/admin/session", "/v1/keys", "/v1/door", "/v1/events/{event}/sale/");
 

@@ -33,20 +33,20 @@ final class WithheldSeats {
     return !object.isGone() && object.label().equals(place.label()) ? event : null;
   }
 
-  /** How much of a place is booked under a reference. */
+  /** The quantity that is booked under a reference. */
   static int booked(ShardView shard, LaterPlace place, String reference) {
     EventView event = eventOf(shard, place);
     return event == null ? 0 : event.bookedBy(place.object(), reference);
   }
 
-  /** How much of a place a sale needs that is neither its own nor withheld for it. */
+  /** The quantity that a sale needs and has neither booked nor withheld. */
   static int missing(ShardView shard, LaterSale sale, LaterPlace place) {
     return place.after()
         - booked(shard, place, sale.reference())
         - booked(shard, place, sale.withheldAs());
   }
 
-  /** How much of a place is free. */
+  /** The free quantity. */
   static int free(ShardView shard, LaterPlace place) {
     EventView event = eventOf(shard, place);
     int object = place.object();
