@@ -89,6 +89,7 @@
     <ratis.version>3.3.0</ratis.version>
     <slf4j.version>2.0.18</slf4j.version>
     <snakeyaml-engine.version>3.1</snakeyaml-engine.version>
+    <sqlite.version>3.54.1.0</sqlite.version>
     <surefire.version>3.5.4</surefire.version>
     <teavm.version>0.16.0</teavm.version>
     <vertx.version>5.2.3</vertx.version>
@@ -418,6 +419,11 @@
         <version>${bouncycastle.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>org.xerial</groupId>
+        <artifactId>sqlite-jdbc</artifactId>
+        <version>${sqlite.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.pdfbox</groupId>

@@ -83,7 +83,8 @@ export class OfficeBooks extends OfficePart {
       <section class="card line ends choice">${event ? html`<div><h2>${text('title')}</h2><p class="hint">${text('ofEvening')}</p></div>` : this.renderDays()}
         <div class="line"><button class="go" id="print" ?disabled=${!settlement} @click=${() => window.print()}>${text('print')}</button>
           <a class="button" id="settlement-sheet" href=${this.path('.xlsx')} download>${text('workbook')}</a>
-          ${receipts ? html`<a class="button" id="month-receipts" href=${receipts} download>${text('receipts')}</a>` : nothing}</div></section>
+          ${receipts ? html`<a class="button" id="month-receipts" href=${receipts} download>${text('receipts')}</a>` : nothing}
+          ${!event && this.desk.session?.role === 'owner' ? html`<a class="button" id="sql-snapshot" href="/v1/sales.sqlite" download>${text('snapshot')}</a>` : nothing}</div></section>
       ${settlement === null ? html`<p class="hint">${text('counting')}</p>`
         : settlement.sheets.length + settlement.tills.length === 0 ? html`<div class="card empty">${text('nothing')}</div>` : renderSettlement(settlement, !event)}
       ${event ? nothing : html`<p class="hint unprinted">${text('ofDays')}</p>`}</div>`;

@@ -64,7 +64,7 @@ export class OfficeCorrection extends OfficePart {
     const choice = new OfficeChoice(where);
     choice.addEventListener('change', () => this.requestUpdate());
     Object.assign(this, { where, choice, prices: null });
-    this.latest(() => this.desk.get(eventPath(where, 'prices')), (/** @type {any} */ found) => {
+    this.latest(() => this.desk.names.learn([where]).then(() => this.desk.get(eventPath(where, 'prices'))), (/** @type {any} */ found) => {
       this.prices = new PriceList(found);
       choice.takeAllPrices(found);
     });

@@ -125,7 +125,7 @@ export class OfficeDesk {
         return answer;
       }
       this.noteEnd(refusal);
-      if (!again || attempt >= TRIES || refusal.code === 'QUARANTINED') {
+      if (!again || attempt >= TRIES || ['QUARANTINED', 'MEMORY_LOW', 'TOO_MUCH_STATE'].includes(refusal.code)) {
         refusal.message = refusalWords(refusal, refusal.problem, (name) => this.names.of(name));
         throw refusal;
       }
@@ -155,8 +155,9 @@ export class OfficeDesk {
     this.loggedOut(why);
   }
 
-  /** All pages of a list that has `items` and `next`, up to a number of items. */
-  async all(path, most) {
+  /** The first pages of a list that has `items` and `next`, and whether more follow. */
+  async pages(path, count) {
+    let left = count;
     const items = [];
     let next = null;
     do {
@@ -165,8 +166,8 @@ export class OfficeDesk {
       const page = await this.get(`${path}${after}`);
       items.push(...page.items);
       next = page.next ?? null;
-    } while (next !== null && items.length < most);
-    return items;
+    } while (next !== null && --left > 0);
+    return { items, more: next !== null };
   }
 }
 

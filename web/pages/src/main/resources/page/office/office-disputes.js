@@ -48,7 +48,8 @@ export class OfficeDisputes extends OfficePart {
   connectedCallback() {
     super.connectedCallback();
     this.repeat(EVERY_MILLIS, async () => {
-      const [{ items }] = await Promise.all([this.desk.get('/v1/disputes'), this.desk.names.learn()]);
+      const { items } = await this.desk.get('/v1/disputes');
+      await this.desk.names.learnOf(items);
       this.disputes = items;
     });
   }

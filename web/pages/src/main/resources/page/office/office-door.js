@@ -2,7 +2,7 @@
 import { css, html, nothing, svg } from 'lit';
 import { number, timeAt } from './formats.js';
 import { eventPath } from './office-desk.js';
-import { eveningName, isOver } from './office-names.js';
+import { eveningName } from './office-names.js';
 import { OfficePart } from './office-part.js';
 import { office, tiles } from './office-style.js';
 import { clock } from './office-time.js';
@@ -54,9 +54,9 @@ export class OfficeDoor extends OfficePart {
     super.connectedCallback();
     this.repeat(EVERY_MILLIS, async () => (this.figures = await this.desk.get(eventPath(this.event, 'door'))));
     const { names } = this.desk;
-    const [chart] = await Promise.all([names.learnSeats(this.event), names.learn()]);
+    const [chart] = await Promise.all([names.learnSeats(this.event), names.learnUpcoming()]);
     this.entrances = [...new Set((chart?.sections ?? []).map((/** @type {{entrance: string}} */ { entrance }) => entrance).filter(Boolean))];
-    this.others = [...names.evenings.values()].filter((other) => other.key !== this.event && !other.calledOff && !isOver(other)).slice(0, MOST_OTHERS);
+    this.others = names.upcoming.filter((/** @type {import('./office-names.js').Evening} */ other) => other.key !== this.event && !other.calledOff);
   }
 
   /** @param {SubmitEvent} event */
@@ -94,7 +94,8 @@ export class OfficeDoor extends OfficePart {
             <button class="go" id="open-door" ?disabled=${this.busy}>${text('door.show')}</button></div>
           <datalist id="entrances">${this.entrances.map((entrance) => html`<option value=${entrance}></option>`)}</datalist>
           ${this.others.length > 0 ? html`<details><summary>${text('door.others')}</summary><fieldset aria-label=${text('door.others')}>
-            ${this.others.map((other) => html`<label class="check"><input type="checkbox" name="other" value=${other.key}>${eveningName(other)}</label>`)}</fieldset></details>` : nothing}
+            ${this.others.slice(0, MOST_OTHERS).map((other) => html`<label class="check"><input type="checkbox" name="other" value=${other.key}>${eveningName(other)}</label>`)}</fieldset>
+            ${this.others.length > MOST_OTHERS ? html`<p class="hint">${text('door.mostOthers', { count: MOST_OTHERS })}</p>` : nothing}</details>` : nothing}
         </form>
         ${this.pass ? this.renderPass(this.pass) : nothing}</section>
       <section class="card line ends"><div><h2>${text('door.end')}</h2><p class="hint">${text('door.endHint')}</p></div>

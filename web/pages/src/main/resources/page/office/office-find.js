@@ -40,8 +40,10 @@ export class OfficeFind extends OfficePart {
   }
 
   async read() {
+    const { names } = this.desk;
+    const lists = await Promise.all([names.list('/v1/upcoming-events'), names.list(`/v1/past-events?limit=${MOST_EVENINGS}`)]);
     /** @type {import('./office-names.js').Evening[]} */
-    const evenings = await this.desk.names.read();
+    const evenings = lists.flatMap(({ items }) => items);
     return Promise.all(evenings.filter(({ saleState }) => saleState !== 'draft').slice(0, MOST_EVENINGS)
       .map(({ key }) => this.desk.get(`${eventPath(key, 'orders')}?direction=newest&limit=${MOST_ORDERS}`)));
   }

@@ -5,8 +5,8 @@ import { placeName } from './map-words.js';
 
 /** @typedef {{key: string, name: string, startsAt?: string, timeZone?: string, calledOff?: boolean, saleState?: string}} Evening */
 
-const MOST_EVENTS = 2000;
-const FRESH_MILLIS = 5000;
+const UPCOMING_FRESH_MILLIS = 5000;
+const NAME_FRESH_MILLIS = 60_000;
 
 /**
  * When an evening is: "Fri, Feb 5, 2027, 7:30 PM"; empty where nobody has said it.
@@ -39,40 +39,74 @@ export function byDate(evenings) {
  * The counter and the door work on after a show has begun.
  * @param {{startsAt?: string}} evening
  */
-export function isOver({ startsAt }) {
+function isOver({ startsAt }) {
   return startsAt !== undefined && Date.parse(startsAt) < Date.now() - 12 * 3_600_000;
 }
 
 /** What people call the evenings and seats that the API knows by keys and labels. */
 export class OfficeNames {
-  /** @param {{get(path: string): Promise<any>, all(path: string, most: number): Promise<any[]>}} desk */
+  /** @param {{get(path: string): Promise<any>, pages(path: string, count: number): Promise<{items: any[], more: boolean}>}} desk */
   constructor(desk) {
     this.desk = desk;
     /** @type {Map<string, Evening>} */
     this.evenings = new Map();
-    this.readAt = 0;
+    /** When each event was last asked for, also one that does not exist. @type {Map<string, number>} */
+    this.askedAt = new Map();
+    /** The events that are not over, by date. @type {Evening[]} */
+    this.upcoming = [];
+    this.upcomingAt = 0;
     /** The hall that was asked for last: a large one takes much memory. @type {{event: string, coming: Promise<unknown>, chart?: Chart} | null} */
     this.hall = null;
   }
 
-  /** Reads all evenings, and answers them by their dates. */
-  async read() {
-    const evenings = byDate(/** @type {Evening[]} */ (await this.desk.all('/v1/events?limit=500', MOST_EVENTS)));
-    this.evenings = new Map(evenings.map((evening) => [evening.key, evening]));
-    this.readAt = Date.now();
-    return evenings;
+  /**
+   * Reads the first pages of a list of events.
+   * @param {string} path
+   * @param {number} [pages]
+   * @returns {Promise<{items: Evening[], more: boolean}>}
+   */
+  async list(path, pages = 1) {
+    const list = await this.desk.pages(path, pages);
+    list.items.forEach((evening) => this.take(evening));
+    return list;
   }
 
-  /** Knows the evenings afterwards, if the node tells them. */
-  async learn() {
-    if (Date.now() - this.readAt > FRESH_MILLIS) {
-      await this.read().catch(() => null);
+  /** Updates `upcoming`, if the node answers. */
+  async learnUpcoming() {
+    if (Date.now() - this.upcomingAt > UPCOMING_FRESH_MILLIS) {
+      await this.list('/v1/upcoming-events?limit=500', Infinity).then(({ items }) => {
+        this.upcoming = items;
+        this.upcomingAt = Date.now();
+      }, () => null);
     }
+  }
+
+  /**
+   * Knows these events afterwards, unless they were deleted or the node does not answer.
+   * @param {string[]} keys
+   */
+  async learn(keys) {
+    const stale = [...new Set(keys)].filter((key) => key && Date.now() - (this.askedAt.get(key) ?? 0) > NAME_FRESH_MILLIS);
+    await Promise.all(stale.map((key) => this.desk.get(`/v1/events/${encodeURIComponent(key)}`).then((evening) => this.take(evening), (error) => {
+      if (error.status === 404) {
+        this.evenings.delete(key);
+        this.askedAt.set(key, Date.now());
+      }
+    })));
+  }
+
+  /**
+   * The same for the events of some orders.
+   * @param {{event: string, lines?: {event: string}[]}[]} orders
+   */
+  learnOf(orders) {
+    return this.learn(orders.flatMap(({ event, lines = [] }) => [event, ...lines.map((line) => line.event)]));
   }
 
   /** @param {Evening} evening */
   take(evening) {
     this.evenings.set(evening.key, evening);
+    this.askedAt.set(evening.key, Date.now());
   }
 
   /**

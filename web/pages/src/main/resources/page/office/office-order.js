@@ -77,9 +77,10 @@ export class OfficeOrder extends OfficePart {
 
   /** An order; or seats that were booked without an order of ours, by the reference that the shop gave. */
   async find(reference) {
-    await this.desk.names.learn();
     try {
-      return { order: await this.desk.get(eventPath(this.event, 'orders', reference)) };
+      const order = await this.desk.get(eventPath(this.event, 'orders', reference));
+      await this.desk.names.learnOf([order]);
+      return { order };
     } catch (error) {
       if (error.status !== 404) {
         throw error;
@@ -88,7 +89,7 @@ export class OfficeOrder extends OfficePart {
     if (this.past) {
       return { missing: true };
     }
-    const owners = await this.desk.all(`${eventPath(this.event, 'owners')}?limit=10000`, 1_000_000);
+    const { items: owners } = await this.desk.pages(`${eventPath(this.event, 'owners')}?limit=10000`, Infinity);
     await this.desk.names.learnSeats(this.event);
     const bookings = owners.filter(({ order }) => order === reference);
     // Behind the last ticket the node has none to make, and names the page all the same.

@@ -1,4 +1,4 @@
-import { LitElement, html } from 'lit';
+import { LitElement, html, nothing } from 'lit';
 import { textsOf } from './texts.js';
 import { UnsavedWork } from './unsaved-work.js';
 
@@ -79,6 +79,16 @@ export class OfficePart extends LitElement {
         this.refused(error);
       }
     }
+  }
+
+  /**
+   * The button below a list that has further pages.
+   * @param {string} id
+   * @param {boolean} more
+   * @param {() => Promise<unknown>} load
+   */
+  renderMore(id, more, load) {
+    return more ? html`<div><button class="plain" id=${id} ?disabled=${this.busy} @click=${() => this.attempt(load)}>${text('showMore')}</button></div>` : nothing;
   }
 
   refused(error) {

@@ -10,7 +10,7 @@ import { textsOf } from './texts.js';
 const text = textsOf('money');
 
 const EVERY_MILLIS = 10_000;
-const MOST = 1000;
+const PAGE = 1000;
 const SOON_MILLIS = 24 * 3600_000;
 
 /**
@@ -39,6 +39,8 @@ export class OfficePayments extends OfficePart {
     /** @type {Order[] | null} */
     this.orders = null;
     this.search = '';
+    this.pages = 1;
+    this.more = false;
     this.failure = '';
     /** The order for which somebody paid twice, as long as that is asked about. @type {Order | null} */
     this.again = null;
@@ -54,10 +56,11 @@ export class OfficePayments extends OfficePart {
   async load() {
     const { search } = this;
     try {
-      await this.desk.names.learn();
-      const orders = await this.desk.all(`/v1/payments-due?limit=200${search && `&search=${encodeURIComponent(search)}`}`, MOST);
+      const { items, more } = await this.desk.pages(`/v1/payments-due?limit=${PAGE}${search && `&search=${encodeURIComponent(search)}`}`, this.pages);
+      await this.desk.names.learnOf(items);
       if (search === this.search) {
-        this.orders = orders;
+        this.orders = items;
+        this.more = more;
         this.failure = '';
       }
     } catch (error) {
@@ -70,7 +73,13 @@ export class OfficePayments extends OfficePart {
   find(event) {
     event.preventDefault();
     this.search = /** @type {HTMLInputElement} */ (this.renderRoot.querySelector('#search')).value.trim();
+    this.pages = 1;
     return this.latest(() => this.load(), () => undefined);
+  }
+
+  loadMore() {
+    this.pages++;
+    return this.load();
   }
 
   /**
@@ -122,7 +131,8 @@ export class OfficePayments extends OfficePart {
         <label class="grow">${text('due.search')} <input id="search" type="search" maxlength="40" autocomplete="off" spellcheck="false" placeholder="K7Q2-9XFD"></label>
         <button class="go low" id="find">${text('due.find')}</button></form>
       <section class="card stack">${orders === null ? html`<p class="hint">${text('moment')}</p>`
-        : orders.length === 0 ? html`<p class="empty">${this.search ? text('due.noneSuch') : text('due.none')}</p>` : this.renderTable(orders)}</section>
+        : orders.length === 0 ? html`<p class="empty">${this.search ? text('due.noneSuch') : text('due.none')}</p>` : this.renderTable(orders)}
+        ${this.renderMore('more', this.more, () => this.loadMore())}</section>
       ${this.renderTwice()}${this.renderAmount()}</div>`;
   }
 

@@ -9,7 +9,7 @@ import { textsOf } from './texts.js';
 const text = textsOf('sell');
 
 const EVERY_MILLIS = 10_000;
-const MOST = 1000;
+const PAGE = 1000;
 
 /** Every order of the workspace whose money has to be returned. */
 export class OfficeRefunds extends OfficePart {
@@ -20,6 +20,8 @@ export class OfficeRefunds extends OfficePart {
   constructor() {
     super();
     this.orders = null;
+    this.pages = 1;
+    this.more = false;
     this.failure = '';
   }
 
@@ -30,13 +32,20 @@ export class OfficeRefunds extends OfficePart {
 
   async load() {
     try {
-      await this.desk.names.learn();
-      this.orders = await this.desk.all('/v1/refunds-due?limit=100', MOST);
+      const { items, more } = await this.desk.pages(`/v1/refunds-due?limit=${PAGE}`, this.pages);
+      await this.desk.names.learnOf(items);
+      this.orders = items;
+      this.more = more;
       this.failure = '';
     } catch (error) {
       this.failure = error.message;
       throw error;
     }
+  }
+
+  loadMore() {
+    this.pages++;
+    return this.load();
   }
 
   render() {
@@ -46,8 +55,9 @@ export class OfficeRefunds extends OfficePart {
       ${this.failure ? html`<p class="notice warn" role="alert">${this.failure}</p>` : nothing}
       <section class="card stack">${orders === null ? html`<p class="hint">${text('moment')}</p>`
         : orders.length === 0 ? html`<p class="empty">${text('refunds.none')}</p>`
-          : html`<p>${text('refunds.waiting', { count: orders.length })}</p>
-            <div class="scroll" tabindex="0" role="region" aria-label=${text('refunds.title')}>${orderTable(orders, { zone: ownZone(), evenings: this.desk.names })}</div>`}</section>
+          : html`<p>${this.more ? text('refunds.waitingMore', { count: orders.length }) : text('refunds.waiting', { count: orders.length })}</p>
+            <div class="scroll" tabindex="0" role="region" aria-label=${text('refunds.title')}>${orderTable(orders, { zone: ownZone(), evenings: this.desk.names })}</div>`}
+        ${this.renderMore('more', this.more, () => this.loadMore())}</section>
       <office-disputes .desk=${this.desk}></office-disputes></div>`;
   }
 }

@@ -59,7 +59,8 @@ export class OfficeRestore extends OfficePart {
 
   /** Only the page itself reports a failure: other pages have their own errors to show. */
   async load() {
-    const ask = () => Promise.all([this.desk.get(PATH), this.open ? this.desk.get(`${PATH}/later-sales?limit=${SHOWN}`) : { items: [] }]);
+    const ask = () => Promise.all([this.desk.get(PATH), this.open ? this.desk.get(`${PATH}/later-sales?limit=${SHOWN}`) : { items: [] }])
+      .then((both) => this.desk.names.learnOf(both[1].items).then(() => both));
     await this.latest(ask, (/** @type {[Status, {items: Sale[]}]} */ [status, { items }]) => {
       this.status = status;
       this.sales = items;

@@ -2,7 +2,7 @@
 import { css, html, nothing } from 'lit';
 import './office-correction.js';
 import { eventPath } from './office-desk.js';
-import { eveningName, isOver } from './office-names.js';
+import { byDate, eveningName } from './office-names.js';
 import { OfficePart } from './office-part.js';
 import { eventPlace } from './office-places.js';
 import { office, tiles } from './office-style.js';
@@ -19,6 +19,7 @@ import './till-sale.js';
 const text = textsOf('money');
 
 const MEMORY = 'seatkeeper:till';
+const CLOSED_PAGE = 50;
 
 /**
  * @typedef {import('./till-desk.js').Till} Till
@@ -59,6 +60,8 @@ export class OfficeTill extends OfficePart {
     this.prices = null;
     /** @type {Till[] | null} */
     this.tills = null;
+    this.closedPages = 1;
+    this.moreClosed = false;
     this.counting = false;
     /** An order from elsewhere, to be paid or returned here. @type {Order | null} */
     this.found = null;
@@ -79,7 +82,19 @@ export class OfficeTill extends OfficePart {
   }
 
   load() {
-    return this.latest(() => Promise.all([this.desk.get('/v1/tills'), this.desk.names.learn()]), (/** @type {[{items: Till[]}]} */ [{ items }]) => (this.tills = items));
+    const { desk } = this;
+    const ask = () => Promise.all([
+      desk.pages('/v1/open-tills', Infinity), desk.pages(`/v1/closed-tills?limit=${CLOSED_PAGE}`, this.closedPages), desk.names.learnUpcoming(), desk.names.learn([this.event]),
+    ]);
+    return this.latest(ask, (/** @type {{items: Till[], more: boolean}[]} */ [open, closed]) => {
+      this.tills = [...open.items, ...closed.items];
+      this.moreClosed = closed.more;
+    });
+  }
+
+  loadMore() {
+    this.closedPages++;
+    return this.load();
   }
 
   /** The till of this browser, as long as it is open. */
@@ -178,13 +193,16 @@ export class OfficeTill extends OfficePart {
           ${open.map((till) => html`<button type="button" class="plain" @click=${() => this.use(till)}>${text('till.goOn', { name: till.name })}</button>`)}</div></form>
       ${closed.length > 0 ? html`<section class="card stack"><h2>${text('till.before')}</h2><div class="scroll" tabindex="0" role="region" aria-label=${text('till.before')}><table>
         <thead><tr><th>${text('till.name')}</th><th>${text('till.closedAt')}</th><th class="number">${text('till.expected')}</th><th class="number">${text('till.counted')}</th><th class="number">${text('till.difference')}</th></tr></thead>
-        <tbody>${closed.slice(0, 50).map((till) => html`<tr><td>${till.name}</td><td>${when(till.closedAt, this.zone)}</td>
-          ${[till.expected, till.counted ?? 0, till.difference ?? 0].map((amount) => html`<td class="number">${money(amount, till.currency, till.currencyDigits)}</td>`)}</tr>`)}</tbody></table></div></section>` : nothing}</div>`;
+        <tbody>${closed.map((till) => html`<tr><td>${till.name}</td><td>${when(till.closedAt, this.zone)}</td>
+          ${[till.expected, till.counted ?? 0, till.difference ?? 0].map((amount) => html`<td class="number">${money(amount, till.currency, till.currencyDigits)}</td>`)}</tr>`)}</tbody></table></div>
+        ${this.renderMore('more-tills', this.moreClosed, () => this.loadMore())}</section>` : nothing}</div>`;
   }
 
   /** @param {Till} till */
   renderOpen(till) {
-    const evenings = [...this.desk.names.evenings.values()].filter((each) => each.key === this.event || !(each.calledOff || isOver(each)));
+    const { names } = this.desk;
+    const others = names.upcoming.filter((/** @type {import('./office-names.js').Evening} */ each) => each.key !== this.event && !each.calledOff);
+    const evenings = byDate([...others, names.evenings.get(this.event) ?? { key: this.event, name: this.evening }]);
     return html`<div class="stack"><div class="card bar" role="group" aria-label=${till.name}>
         <select id="evening" aria-label=${text('till.evening')} @change=${(/** @type {any} */ { target }) => (location.hash = eventPlace(target.value, 'till'))}>
           ${evenings.map((each) => html`<option value=${each.key} .selected=${each.key === this.event}>${eveningName(each)}</option>`)}</select>

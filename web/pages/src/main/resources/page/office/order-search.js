@@ -1,6 +1,7 @@
 // @ts-check
 import { css, html, nothing } from 'lit';
 import { eventPath } from './office-desk.js';
+import { byDate } from './office-names.js';
 import { OfficePart } from './office-part.js';
 import { office } from './office-style.js';
 import { ownZone } from './office-time.js';
@@ -41,8 +42,8 @@ export class OrderSearch extends OfficePart {
     submit.preventDefault();
     const typed = /** @type {HTMLInputElement} */ (this.renderRoot.querySelector('#reference')).value.trim();
     return this.attempt(async () => {
-      await this.desk.names.learn();
       const found = await this.search(typed);
+      await this.desk.names.learnOf(found);
       const [only] = found;
       // What a shop has booked under a text of its own is no order, and has a page all the same.
       const meant = found.length === 1 && (!this.event || only.lines.some(({ event }) => event === this.event)) ? only
@@ -62,25 +63,32 @@ export class OrderSearch extends OfficePart {
     // Keys that only look are not told who people are.
     const { items } = /** @type {{items: {event: string, order: string, name: string, mail: string}[]}} */ (
       await this.desk.post('/v1/people/search', { text: typed }).catch((/** @type {any} */ error) => (error.status === 403 ? { items: [] } : Promise.reject(error))));
-    const evenings = [this.event, ...this.desk.names.evenings.keys()];
+    const { names } = this.desk;
+    await names.learnOf(items);
+    const evenings = [this.event, ...byDate(items.flatMap(({ event }) => names.evenings.get(event) ?? [])).map(({ key }) => key)];
     const rank = (/** @type {string} */ event) => (evenings.includes(event) ? evenings.indexOf(event) : evenings.length);
     const buyers = items.toSorted((one, other) => rank(one.event) - rank(other.event));
     this.names = new Map(buyers.map(({ order, name, mail }) => [order, name || mail]));
     this.more = buyers.length > MOST_SHOWN;
-    const wanted = buyers.length > 0 ? buyers.slice(0, MOST_SHOWN) : this.byReference(typed);
-    const orders = await Promise.all(wanted.map(({ event, order }) => this.desk.get(eventPath(event, 'orders', order)).catch(() => null)));
+    const orders = buyers.length === 0 ? await this.byReference(typed)
+      : await Promise.all(buyers.slice(0, MOST_SHOWN).map(({ event, order }) => this.desk.get(eventPath(event, 'orders', order)).catch(() => null)));
     const found = [...new Map(orders.filter(Boolean).map((order) => [order.order, order])).values()];
+    if (found.length > 0) {
+      return found;
+    }
     // Who has bought in a shop of the house's own knows only that shop's name for the order.
-    return found.length > 0 ? found : (await this.desk.get(`/v1/orders?${new URLSearchParams({ reference: typed, limit: String(MOST_SHOWN) })}`)).items;
+    const ofShop = await this.desk.pages(`/v1/orders?${new URLSearchParams({ reference: typed, limit: String(MOST_SHOWN) })}`, 1);
+    this.more = ofShop.more;
+    return ofShop.items;
   }
 
   /**
-   * Where an order without a name may be: in this evening, or in one of the next.
+   * Finds an order that has no buyer's name.
    * @param {string} order
+   * @returns {Promise<Listed[]>}
    */
-  byReference(order) {
-    const evenings = this.event ? [this.event] : [...this.desk.names.evenings.keys()].slice(0, MOST_SHOWN);
-    return /^\w{4}[- ]?\w{4}$/.test(order) ? evenings.map((event) => ({ event, order })) : [];
+  async byReference(order) {
+    return /^\w{4}[- ]?\w{4}$/.test(order) ? (await this.desk.get(`/v1/orders/${encodeURIComponent(order)}`)).items : [];
   }
 
   /** A list needs the whole width. */

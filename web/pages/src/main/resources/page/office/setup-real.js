@@ -29,7 +29,7 @@ export class SetupReal extends OfficePart {
     super.connectedCallback();
     await this.latest(() => this.desk.get('/v1/connections'), (/** @type {any} */ state) => (this.state = state));
     // A link alone must not end a trial that has anything in it.
-    if (this.now && this.state?.real === false && (await this.desk.names.read()).length === 0) {
+    if (this.now && this.state?.real === false && (await this.desk.get('/v1/events?limit=1')).items.length === 0) {
       this.start();
     }
   }

@@ -20,8 +20,11 @@ public interface AuditReader {
    */
   AuditPage read(AuditQuery query);
 
-  /** The numbers of the events that were changed by the entry with an index, or by a later one. */
-  List<Integer> changedSince(long index);
+  /** The events that were changed by the entry with an index, or by a later one. */
+  List<LastChange> changedSince(long index);
+
+  /** The index of the last log entry that changed an event. */
+  record LastChange(int event, long index) {}
 
   /** The direction of a page. */
   enum Direction {

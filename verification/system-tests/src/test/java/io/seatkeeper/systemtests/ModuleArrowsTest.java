@@ -80,6 +80,7 @@ class ModuleArrowsTest {
           "cluster",
           "export",
           "quarantine",
+          "index",
           "context",
           "salesrules",
           "seats",
@@ -98,6 +99,7 @@ class ModuleArrowsTest {
           "buyers",
           "imports",
           "events",
+          "analytics",
           "seatsio",
           "setup",
           "restore");

@@ -6,6 +6,7 @@ import io.seatkeeper.core.codec.wire.AddKeyMessage;
 import io.seatkeeper.core.codec.wire.KeyRoleWire;
 import io.seatkeeper.core.codec.wire.PaperMessage;
 import io.seatkeeper.core.codec.wire.PaperPartMessage;
+import io.seatkeeper.core.codec.wire.RenamePaperMessage;
 import io.seatkeeper.core.codec.wire.RequestMessage;
 import io.seatkeeper.core.codec.wire.RevokeKeyMessage;
 import io.seatkeeper.core.codec.wire.WorkspaceKeyMessage;
@@ -110,6 +111,11 @@ final class CatalogueWire {
       case Command.StorePaper store ->
           request.setStorePaper(message.setBytes(CommandWriter.bytes(store.bytes())));
       case Command.RemovePaper _ -> request.setRemovePaper(message);
+      case Command.RenamePaper rename ->
+          request.setRenamePaper(
+              RenamePaperMessage.newBuilder()
+                  .setPaper(message)
+                  .setNewName(ProtobufEnvelope.text(rename.newName())));
     }
   }
 
@@ -124,6 +130,11 @@ final class CatalogueWire {
   static Command remove(PaperMessage message) {
     return new Command.RemovePaper(
         message.getWorkspace(), message.getName(), message.getRevision());
+  }
+
+  static Command rename(PaperMessage paper, String newName) {
+    return new Command.RenamePaper(
+        paper.getWorkspace(), paper.getName(), paper.getRevision(), newName);
   }
 
   static PaperPartMessage write(StoredDocument document) {

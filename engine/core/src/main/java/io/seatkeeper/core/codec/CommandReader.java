@@ -68,6 +68,10 @@ final class CommandReader {
       case REVOKE_KEY -> CatalogueWire.read(known(request.getRevokeKey()));
       case STORE_PAPER -> CatalogueWire.store(known(request.getStorePaper()));
       case REMOVE_PAPER -> CatalogueWire.remove(known(request.getRemovePaper()));
+      case RENAME_PAPER ->
+          CatalogueWire.rename(
+              known(known(request.getRenamePaper()).getPaper()),
+              request.getRenamePaper().getNewName());
       case STORE_CHART_CHUNK -> storeChunk(known(request.getStoreChartChunk()));
       case CREATE_EVENT -> createEvent(known(request.getCreateEvent()));
       case UPDATE_EVENT -> updateEvent(known(request.getUpdateEvent()));

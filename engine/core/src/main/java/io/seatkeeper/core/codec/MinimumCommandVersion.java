@@ -89,6 +89,7 @@ public final class MinimumCommandVersion {
   private static final int THIRTEENTH = 13;
   private static final int FOURTEENTH = 14;
   private static final int SEVENTEENTH = 17;
+  private static final int EIGHTEENTH = 18;
 
   private MinimumCommandVersion() {}
 
@@ -115,6 +116,7 @@ public final class MinimumCommandVersion {
       case RevokeKey(_, _) -> FOURTH;
       case StorePaper(_, _, _, _) -> EIGHTH;
       case RemovePaper(_, _, _) -> EIGHTH;
+      case Command.RenamePaper(_, _, _, _) -> EIGHTEENTH;
     };
   }
 

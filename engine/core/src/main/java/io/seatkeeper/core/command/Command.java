@@ -106,6 +106,10 @@ public sealed interface Command
   /** Forgets a paper. */
   record RemovePaper(String workspace, String name, long revision) implements PaperCommand {}
 
+  /** Renames a paper, replacing the one with the new name. It gets a new revision. */
+  record RenamePaper(String workspace, String name, long revision, String newName)
+      implements PaperCommand {}
+
   /**
    * Brings a piece of an encoded venue; the last missing piece makes the chart's next version.
    *

@@ -107,7 +107,10 @@ public enum VersionedFeature {
   UNPAID_CORRECTIONS(16),
 
   /** Orders and bookings can be re-applied after a restore, and receipts have series. */
-  RESTORING(17);
+  RESTORING(17),
+
+  /** A document can be renamed, which needs no free space, and the store has higher limits. */
+  DOCUMENT_RESERVE(18);
 
   private final int since;
 

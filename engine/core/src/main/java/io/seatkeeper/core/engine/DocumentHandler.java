@@ -1,7 +1,9 @@
 package io.seatkeeper.core.engine;
 
+import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.core.command.Command.RemovePaper;
+import io.seatkeeper.core.command.Command.RenamePaper;
 import io.seatkeeper.core.command.Command.StorePaper;
 import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.outcome.Outcome;
@@ -12,6 +14,7 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.DocumentTable;
 import io.seatkeeper.core.state.ShardState;
 import io.seatkeeper.core.state.StoredDocument;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -32,18 +35,23 @@ final class DocumentHandler implements Handler<PaperCommand> {
 
   @Override
   public @Nullable Outcome check(PaperCommand command) {
-    Refused refused = check.behaviour(VersionedFeature.PAPERS);
+    Refused refused =
+        check.behaviour(
+            command instanceof RenamePaper
+                ? VersionedFeature.DOCUMENT_RESERVE
+                : VersionedFeature.PAPERS);
     if (refused != null) {
       return refused;
     }
-    if (!NAME.matcher(command.name()).matches()) {
+    if (!NAME.matcher(command.name()).matches()
+        || (command instanceof RenamePaper rename && !NAME.matcher(rename.newName()).matches())) {
       return new Refused(Rejection.MALFORMED_COMMAND, "name");
     }
     if (state.catalogue().workspace(command.workspace()) == null) {
       return new Refused(Rejection.WORKSPACE_UNKNOWN, command.workspace());
     }
     StoredDocument there = papers.paper(command.workspace(), command.name());
-    if (there == null && command instanceof RemovePaper) {
+    if (there == null && !(command instanceof StorePaper)) {
       return new Refused(Rejection.PAPER_UNKNOWN, command.name());
     }
     long revision = there == null ? 0 : there.revision();
@@ -59,8 +67,9 @@ final class DocumentHandler implements Handler<PaperCommand> {
       return new Refused(Rejection.MALFORMED_COMMAND, "bytes");
     }
     long others = papers.bytes() - (there == null ? 0 : there.bytes().length());
-    boolean full = others + length > Limits.ALL_PAPER_BYTES;
-    return full || (there == null && papers.size() >= Limits.PAPERS)
+    int version = state.behaviourVersion();
+    boolean full = others + length > Limits.documentBytes(version);
+    return full || (there == null && papers.size() >= Limits.documents(version))
         ? new Refused(Rejection.TOO_MUCH_STATE, "papers")
         : null;
   }
@@ -68,15 +77,23 @@ final class DocumentHandler implements Handler<PaperCommand> {
   @Override
   public Outcome carryOut(PaperCommand command) {
     return switch (command) {
-      case StorePaper(String workspace, String name, long _, var bytes) -> {
-        long revision = state.position();
-        papers.put(new StoredDocument(workspace, name, revision, state.wallMillis(), bytes));
-        yield new PaperStored(name, revision);
+      case StorePaper(String workspace, String name, long _, var bytes) ->
+          store(workspace, name, bytes);
+      case RenamePaper(String workspace, String name, long _, String newName) -> {
+        Bytes bytes = Objects.requireNonNull(papers.paper(workspace, name)).bytes();
+        papers.remove(workspace, name);
+        yield store(workspace, newName, bytes);
       }
       case RemovePaper(String workspace, String name, long _) -> {
         papers.remove(workspace, name);
         yield new PaperRemoved(name);
       }
     };
+  }
+
+  private Outcome store(String workspace, String name, Bytes bytes) {
+    long revision = state.position();
+    papers.put(new StoredDocument(workspace, name, revision, state.wallMillis(), bytes));
+    return new PaperStored(name, revision);
   }
 }

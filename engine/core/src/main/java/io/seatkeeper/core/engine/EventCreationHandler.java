@@ -117,7 +117,7 @@ final class EventCreationHandler {
     @Override
     public Outcome carryOut(UpdateEvent command) {
       EventState event = event(command.event());
-      event.describe(name(command, event), settings(command, event));
+      state.describe(event, name(command, event), settings(command, event));
       changes.event(event, EventFact.UPDATED, event.key());
       return new EventUpdated(command.event());
     }

@@ -1,5 +1,7 @@
 package io.seatkeeper.core.engine;
 
+import io.seatkeeper.core.command.VersionedFeature;
+
 /** The engine's size and count limits. */
 public final class Limits {
   /** Objects in one command. */
@@ -64,6 +66,12 @@ public final class Limits {
 
   /** Papers of all workspaces. */
   public static final int PAPERS = 100_000;
+
+  /** Replaces {@link #ALL_PAPER_BYTES} from feature version 18. */
+  public static final long ALL_DOCUMENT_BYTES = 384L << 20;
+
+  /** Replaces {@link #PAPERS} from feature version 18. */
+  public static final int DOCUMENTS = 400_000;
 
   /** Keys of one workspace. */
   public static final int KEYS = 100;
@@ -175,4 +183,14 @@ public final class Limits {
   public static final int REQUEST_CAPACITY = 16_000_000;
 
   private Limits() {}
+
+  /** The limit on the bytes of all documents at a feature version. */
+  public static long documentBytes(int version) {
+    return VersionedFeature.DOCUMENT_RESERVE.isIn(version) ? ALL_DOCUMENT_BYTES : ALL_PAPER_BYTES;
+  }
+
+  /** The limit on the number of documents at a feature version. */
+  public static int documents(int version) {
+    return VersionedFeature.DOCUMENT_RESERVE.isIn(version) ? DOCUMENTS : PAPERS;
+  }
 }

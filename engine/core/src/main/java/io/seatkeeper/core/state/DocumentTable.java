@@ -1,5 +1,7 @@
 package io.seatkeeper.core.state;
 
+import io.seatkeeper.core.log.ChangeJournal;
+import io.seatkeeper.core.state.ShardView.DocumentKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -8,18 +10,10 @@ import org.jspecify.annotations.Nullable;
 /** The stored documents of all workspaces. */
 public final class DocumentTable {
   private final StateHash hash;
-  private final TreeMap<PaperName, Paper> papers = new TreeMap<>();
+  private final TreeMap<DocumentKey, Paper> papers = new TreeMap<>();
+  private final ChangeJournal<DocumentKey> journal = new ChangeJournal<>();
   private long bytes;
   private long highestRevision;
-
-  /** What a paper is found by, in the order of workspaces, then names. */
-  private record PaperName(String workspace, String name) implements Comparable<PaperName> {
-    @Override
-    public int compareTo(PaperName other) {
-      int byWorkspace = workspace.compareTo(other.workspace);
-      return byWorkspace == 0 ? name.compareTo(other.name) : byWorkspace;
-    }
-  }
 
   /** A paper, with its part of the state hash: its bytes are only read once for it. */
   private record Paper(StoredDocument view, long term) {
@@ -34,7 +28,7 @@ public final class DocumentTable {
 
   /** The paper with a name, or null. */
   public @Nullable StoredDocument paper(String workspace, String name) {
-    Paper paper = papers.get(new PaperName(workspace, name));
+    Paper paper = papers.get(new DocumentKey(workspace, name));
     return paper == null ? null : paper.view;
   }
 
@@ -55,9 +49,10 @@ public final class DocumentTable {
 
   /** Stores a paper, in place of the one with its name. */
   public void put(StoredDocument view) {
-    remove(view.workspace(), view.name());
+    DocumentKey key = DocumentKey.of(view);
     Paper paper = Paper.of(view);
-    papers.put(new PaperName(view.workspace(), view.name()), paper);
+    subtract(papers.put(key, paper));
+    journal.add(key);
     bytes += view.bytes().length();
     hash.add(paper.term);
     highestRevision = Math.max(highestRevision, view.revision());
@@ -65,7 +60,16 @@ public final class DocumentTable {
 
   /** Forgets a paper, if it is there. */
   public void remove(String workspace, String name) {
-    Paper paper = papers.remove(new PaperName(workspace, name));
+    DocumentKey key = new DocumentKey(workspace, name);
+    subtract(papers.remove(key));
+    journal.add(key);
+  }
+
+  ChangeJournal<DocumentKey> journal() {
+    return journal;
+  }
+
+  private void subtract(@Nullable Paper paper) {
     if (paper != null) {
       bytes -= paper.view.bytes().length();
       hash.remove(paper.term);
@@ -75,7 +79,7 @@ public final class DocumentTable {
   /** A workspace's papers whose names begin with a text, by name. */
   List<StoredDocument> papers(String workspace, String beginning) {
     List<StoredDocument> found = new ArrayList<>();
-    for (Paper paper : papers.tailMap(new PaperName(workspace, beginning)).values()) {
+    for (Paper paper : papers.tailMap(new DocumentKey(workspace, beginning)).values()) {
       StoredDocument view = paper.view;
       if (!view.workspace().equals(workspace) || !view.name().startsWith(beginning)) {
         break;

@@ -1,7 +1,9 @@
 package io.seatkeeper.core.state;
 
 import io.seatkeeper.core.command.GroupState;
+import io.seatkeeper.core.log.ChangeJournal;
 import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.state.ShardView.OrderKey;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -34,6 +36,8 @@ public final class OrderTable {
   private final Int2ObjectHashMap<EventRevenueView> money = new Int2ObjectHashMap<>();
   private final PromoCodeUsageTable codes = new PromoCodeUsageTable();
   private final Receipts receipts = new Receipts();
+  private final TreeMap<String, TreeSet<OrderView>> baskets = new TreeMap<>();
+  private final ChangeJournal<OrderKey> journal = new ChangeJournal<>();
   private int size;
 
   OrderTable(StateHash hash, PlacementGroupMoveTable groups) {
@@ -88,6 +92,25 @@ public final class OrderTable {
       leave(before);
     }
     enter(order);
+    journal.add(OrderKey.of(order));
+  }
+
+  ChangeJournal<OrderKey> journal() {
+    return journal;
+  }
+
+  List<String> groups() {
+    return List.copyOf(orders.keySet());
+  }
+
+  long hashOf(String group) {
+    PlacementGroupOrders ofGroup = orders.get(group);
+    return ofGroup == null ? 0 : ofGroup.hash();
+  }
+
+  List<OrderView> ofBasket(String basket) {
+    TreeSet<OrderView> found = baskets.get(basket);
+    return found == null ? List.of() : List.copyOf(found);
   }
 
   /** The orders of an event, by reference. */
@@ -165,9 +188,7 @@ public final class OrderTable {
     for (OrderView order : ofGroup(group)) {
       if (order.state() == OrderState.OPEN) {
         OrderView later = order.payableUntil(order.payByLogMillis() + stoodMillis);
-        var _ = replace(later);
-        hash.replace(StateHashTerms.order(order), StateHashTerms.order(later));
-        open(later);
+        put(later);
       }
     }
   }
@@ -202,7 +223,7 @@ public final class OrderTable {
     return all().stream().mapToLong(StateHashTerms::order).sum();
   }
 
-  private List<OrderView> ofGroup(String group) {
+  List<OrderView> ofGroup(String group) {
     PlacementGroupOrders ofGroup = orders.get(group);
     return ofGroup == null ? List.of() : ofGroup.list();
   }
@@ -220,11 +241,18 @@ public final class OrderTable {
       }
     }
     size--;
+    journal.add(OrderKey.of(order));
     leave(order);
   }
 
   private void enter(OrderView order) {
-    hash.add(StateHashTerms.order(order));
+    long term = StateHashTerms.order(order);
+    hash.add(term);
+    addToGroupHash(order, term);
+    String basket = order.marks().note().basket();
+    if (!basket.isEmpty()) {
+      baskets.computeIfAbsent(basket, _ -> new TreeSet<>(byReference)).add(order);
+    }
     for (int event : order.events()) {
       money.put(event, money(event).plus(order, event));
     }
@@ -240,13 +268,27 @@ public final class OrderTable {
   }
 
   private void leave(OrderView order) {
-    hash.remove(StateHashTerms.order(order));
+    long term = StateHashTerms.order(order);
+    hash.remove(term);
+    addToGroupHash(order, -term);
+    String basket = order.marks().note().basket();
+    TreeSet<OrderView> ofBasket = basket.isEmpty() ? null : baskets.get(basket);
+    if (ofBasket != null && ofBasket.remove(order) && ofBasket.isEmpty()) {
+      baskets.remove(basket);
+    }
     for (int event : order.events()) {
       money.put(event, money(event).minus(order, event));
     }
     codes.leave(order);
     refundsDue.remove(order);
     close(order);
+  }
+
+  private void addToGroupHash(OrderView order, long term) {
+    PlacementGroupOrders ofGroup = orders.get(order.group());
+    if (ofGroup != null) {
+      ofGroup.addToHash(term);
+    }
   }
 
   private void open(OrderView order) {

@@ -11,6 +11,16 @@ import org.jspecify.annotations.Nullable;
 final class PlacementGroupOrders {
   private final TreeMap<String, OrderView> byReference = new TreeMap<>();
   private @Nullable List<OrderView> list;
+  private long hash;
+
+  /** The sum of the orders' terms in the state hash. */
+  long hash() {
+    return hash;
+  }
+
+  void addToHash(long term) {
+    hash += term;
+  }
 
   @Nullable OrderView find(String reference) {
     return byReference.get(reference);

@@ -2,7 +2,11 @@ package io.seatkeeper.core.state;
 
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.command.Selection;
+import io.seatkeeper.core.log.ChangeJournal.Changes;
+import io.seatkeeper.core.log.ChangeJournal.Cursor;
 import io.seatkeeper.core.outcome.Outcome;
+import io.seatkeeper.core.state.ShardView.DocumentKey;
+import io.seatkeeper.core.state.ShardView.OrderKey;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -281,6 +285,65 @@ final class ShardReader implements ShardView {
   @Override
   public long requestWindowMillis() {
     return state.requestWindowMillis();
+  }
+
+  @Override
+  public Indexes indexes() {
+    return new IndexReader();
+  }
+
+  private final class IndexReader implements Indexes {
+    @Override
+    public Changes<OrderKey> changedOrders(@Nullable Cursor after) {
+      return state.orders().journal().after(after);
+    }
+
+    @Override
+    public Changes<Integer> changedEvents(@Nullable Cursor after) {
+      return state.eventJournal().after(after);
+    }
+
+    @Override
+    public Changes<DocumentKey> changedDocuments(@Nullable Cursor after) {
+      return state.papers().journal().after(after);
+    }
+
+    @Override
+    public @Nullable OrderView order(OrderKey key) {
+      return state.orders().find(key.group(), key.reference());
+    }
+
+    @Override
+    public List<OrderView> ordersOfGroup(String group) {
+      return state.orders().ofGroup(group);
+    }
+
+    @Override
+    public List<OrderView> ordersOfBasket(String basket) {
+      return state.orders().ofBasket(basket);
+    }
+
+    @Override
+    public List<String> groupsWithOrders() {
+      return state.orders().groups();
+    }
+
+    @Override
+    public long hashOfOrders(String group) {
+      return state.orders().hashOf(group);
+    }
+
+    @Override
+    public Usage usage() {
+      return new Usage(
+          state.eventObjectCount(),
+          state.papers().size(),
+          state.papers().bytes(),
+          state.catalogue().chartVersionCount(),
+          state.catalogue().chartObjectCount(),
+          state.catalogue().workspaceCount(),
+          state.placements().size());
+    }
   }
 
   /** What a token holds: events in the order of their first holding. */

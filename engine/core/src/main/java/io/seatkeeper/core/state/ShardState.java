@@ -3,6 +3,7 @@ package io.seatkeeper.core.state;
 import io.seatkeeper.core.command.EventSettings;
 import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.command.WaitingRoomSettings;
+import io.seatkeeper.core.log.ChangeJournal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -32,6 +33,7 @@ public final class ShardState {
   private final Int2ObjectHashMap<EventState> eventByNumber = new Int2ObjectHashMap<>();
   private final Object2ObjectHashMap<String, EventState> eventByKey = new Object2ObjectHashMap<>();
   private final List<EventState> events = new ArrayList<>();
+  private final ChangeJournal<Integer> eventJournal = new ChangeJournal<>();
   private final ShardView view = new ShardReader(this);
   private long index;
   private long position;
@@ -218,6 +220,16 @@ public final class ShardState {
   /** The event to whose sale time does something next; there must be one. */
   public EventState nextToOpen() {
     return Objects.requireNonNull(eventByNumber.get(saleTimes.nextEvent()));
+  }
+
+  /** Changes an event's name and settings. */
+  public void describe(EventState event, String name, EventSettings settings) {
+    event.describe(name, settings);
+    eventJournal.add(event.number());
+  }
+
+  ChangeJournal<Integer> eventJournal() {
+    return eventJournal;
   }
 
   /** Changes where an event's sale stands. */
@@ -462,12 +474,14 @@ public final class ShardState {
     if (!event.isDeleted()) {
       eventByKey.put(event.key(), event);
     }
+    eventJournal.add(event.number());
     saleTimes.add(event);
     deletionTimes.add(event);
   }
 
   private void leaveLists(EventState event) {
     eventByKey.remove(event.key(), event);
+    eventJournal.add(event.number());
     saleTimes.remove(event);
     deletionTimes.remove(event);
   }

@@ -1,6 +1,8 @@
 package io.seatkeeper.core.state;
 
 import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.core.log.ChangeJournal.Changes;
+import io.seatkeeper.core.log.ChangeJournal.Cursor;
 import io.seatkeeper.core.log.StateMachineProgressView;
 import io.seatkeeper.core.outcome.Outcome;
 import java.util.List;
@@ -114,4 +116,65 @@ public interface ShardView extends StateMachineProgressView {
   int requestCapacity();
 
   long requestWindowMillis();
+
+  /** Access for data that is derived from the state. Models of the engine do not have it. */
+  default Indexes indexes() {
+    throw new UnsupportedOperationException("only the engine's state has indexes");
+  }
+
+  /** Lookups and change journals on which no command depends. */
+  interface Indexes {
+    Changes<OrderKey> changedOrders(@Nullable Cursor after);
+
+    /** The numbers of events that were added, renamed, deleted, restored or removed. */
+    Changes<Integer> changedEvents(@Nullable Cursor after);
+
+    Changes<DocumentKey> changedDocuments(@Nullable Cursor after);
+
+    @Nullable OrderView order(OrderKey key);
+
+    /** A placement group's orders, by reference. */
+    List<OrderView> ordersOfGroup(String group);
+
+    /** A basket's orders, by group. */
+    List<OrderView> ordersOfBasket(String basket);
+
+    /** The placement groups that have orders. */
+    List<String> groupsWithOrders();
+
+    /** A hash of all of a group's orders; 0 if it has none. */
+    long hashOfOrders(String group);
+
+    Usage usage();
+  }
+
+  /** Identifies an order; references are unique within a placement group. */
+  record OrderKey(String group, String reference) {
+    public static OrderKey of(OrderView order) {
+      return new OrderKey(order.group(), order.reference());
+    }
+  }
+
+  /** Identifies a document. Sorts by workspace, then name. */
+  record DocumentKey(String workspace, String name) implements Comparable<DocumentKey> {
+    public static DocumentKey of(StoredDocument document) {
+      return new DocumentKey(document.workspace(), document.name());
+    }
+
+    @Override
+    public int compareTo(DocumentKey other) {
+      int byWorkspace = workspace.compareTo(other.workspace);
+      return byWorkspace == 0 ? name.compareTo(other.name) : byWorkspace;
+    }
+  }
+
+  /** The counts to which the engine's limits apply, besides those of events and orders. */
+  record Usage(
+      long eventObjects,
+      int documents,
+      long documentBytes,
+      int chartVersions,
+      long chartObjects,
+      int workspaces,
+      int placements) {}
 }

@@ -86,6 +86,10 @@ final class Samples {
         Command.RemovePaper.class,
         random -> new Command.RemovePaper(text(random), text(random), random.nextLong()));
     kinds.put(
+        Command.RenamePaper.class,
+        random ->
+            new Command.RenamePaper(text(random), text(random), random.nextLong(), text(random)));
+    kinds.put(
         Command.StoreChartChunk.class,
         random ->
             new Command.StoreChartChunk(

@@ -13,6 +13,7 @@ import io.seatkeeper.core.command.Command.CreateWorkspace;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.core.command.Command.RemovePaper;
+import io.seatkeeper.core.command.Command.RenamePaper;
 import io.seatkeeper.core.command.Command.StorePaper;
 import io.seatkeeper.core.command.Command.SwitchBehaviour;
 import io.seatkeeper.core.command.Request;
@@ -123,6 +124,29 @@ class PaperTest {
 
     store("picture/0", PaperCommand.ANY_REVISION, FIRST);
     store(NAME, 0, FIRST);
+  }
+
+  @Test
+  void shouldRenameInAFullStore() {
+    house.done(new SwitchBehaviour(VersionedFeature.DOCUMENT_RESERVE.since()));
+    Bytes longest = Bytes.copyOf(new byte[Limits.PAPER_BYTES]);
+    for (int paper = 0; paper < Limits.ALL_DOCUMENT_BYTES / Limits.PAPER_BYTES; paper++) {
+      StorePaper store = new StorePaper(WORKSPACE, "picture/" + paper, 0, longest);
+      assertThat(house.applyUnchecked(store).outcome()).isInstanceOf(PaperStored.class);
+    }
+    house.refused(new StorePaper(WORKSPACE, NAME, 0, FIRST), Rejection.TOO_MUCH_STATE);
+
+    house.done(new RenamePaper(WORKSPACE, "picture/0", PaperCommand.ANY_REVISION, NAME));
+
+    assertThat(house.engine.view().paper(WORKSPACE, "picture/0")).isNull();
+    assertThat(house.engine.view().paper(WORKSPACE, NAME).bytes()).isEqualTo(longest);
+  }
+
+  @Test
+  void shouldNotRenameBeforeVersion18() {
+    long revision = store(NAME, 0, FIRST);
+
+    house.refused(new RenamePaper(WORKSPACE, NAME, revision, "a/b"), Rejection.BEHAVIOUR_TOO_OLD);
   }
 
   @Test

@@ -4,6 +4,7 @@ import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.replication.AuditDamagedException;
 import io.seatkeeper.replication.AuditReader;
 import io.seatkeeper.replication.AuditReader.AuditPage;
+import io.seatkeeper.replication.AuditReader.LastChange;
 import io.seatkeeper.replication.ShardUnavailableException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -49,15 +50,12 @@ final class AuditLogReader implements AuditReader {
   }
 
   @Override
-  public List<Integer> changedSince(long index) {
+  public List<LastChange> changedSince(long index) {
     awaitWritten();
-    return logs.heads().stream()
-        .filter(head -> head.index() >= index)
-        .map(AuditHead::event)
-        .toList();
+    return logs.changedSince(index);
   }
 
-  private void awaitWritten() {
+  void awaitWritten() {
     try {
       if (!logs.awaitWritten(changedIndex.getAsLong(), WAIT_NANOS)) {
         throw new ShardUnavailableException(

@@ -1,6 +1,7 @@
 package io.seatkeeper.replication.audit;
 
 import io.seatkeeper.core.outcome.Change;
+import io.seatkeeper.replication.AuditReader.LastChange;
 import io.seatkeeper.replication.storage.DurableFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -8,12 +9,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,15 +32,34 @@ final class AuditLogWriter {
 
   private final Path root;
   private final Map<Integer, AuditHead> heads = new ConcurrentHashMap<>();
+  private final NavigableSet<LastChange> lastChanges =
+      new ConcurrentSkipListSet<>(
+          Comparator.comparingLong(LastChange::index).thenComparingInt(LastChange::event));
   private final LinkedHashMap<Integer, FileChannel> open = new LinkedHashMap<>(16, 0.75f, true);
   private final Set<Path> unsyncedFiles = new LinkedHashSet<>();
   private final Set<Path> unsyncedDirectories = new LinkedHashSet<>();
 
   AuditLogWriter(Path root, List<AuditHead> recovered) {
     this.root = root;
-    for (AuditHead head : recovered) {
-      heads.put(head.event(), head);
+    recovered.forEach(this::put);
+  }
+
+  /** Adds before it removes, so that a concurrent reader misses no event. */
+  private void put(AuditHead head) {
+    AuditHead before = heads.put(head.event(), head);
+    lastChanges.add(new LastChange(head.event(), head.index()));
+    if (before != null && before.index() != head.index()) {
+      lastChanges.remove(new LastChange(before.event(), before.index()));
     }
+  }
+
+  /** See {@link io.seatkeeper.replication.AuditReader#changedSince}. */
+  List<LastChange> changedSince(long index) {
+    Map<Integer, LastChange> latest = new LinkedHashMap<>();
+    for (LastChange change : lastChanges.tailSet(new LastChange(Integer.MIN_VALUE, index))) {
+      latest.put(change.event(), change);
+    }
+    return List.copyOf(latest.values());
   }
 
   @Nullable AuditHead head(int event) {
@@ -71,8 +94,7 @@ final class AuditLogWriter {
     int length = sealed.bytes().remaining();
     DurableFiles.writeFully(channel(head), sealed.bytes());
     unsyncedFiles.add(AuditSegment.file(root, event, head.segment()));
-    heads.put(
-        event,
+    put(
         new AuditHead(
             event,
             head.segment(),

@@ -4,17 +4,18 @@ import io.seatkeeper.core.snapshot.SnapshotCodec;
 import io.seatkeeper.core.state.DeletedEvent;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.DeletedEvents;
-import io.seatkeeper.replication.ShardUnavailableException;
+import io.seatkeeper.replication.DeletedEvents.Name;
 import io.seatkeeper.replication.snapshot.SnapshotFile;
 import io.seatkeeper.replication.storage.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -29,17 +30,22 @@ import org.slf4j.LoggerFactory;
  * <p>A file is durable before the next snapshot is. A node that stops before then reapplies the
  * deletion and writes the same file.
  */
-final class DeletedEventFiles implements DeletedEvents {
+final class DeletedEventFiles {
   private static final Logger LOG = LoggerFactory.getLogger(DeletedEventFiles.class);
-  private static final long WAIT_NANOS = Duration.ofSeconds(5).toNanos();
   private static final String BETWEEN = "~";
 
   private final Path root;
-  private final ShardAuditLogs logs;
 
-  DeletedEventFiles(Path trailsRoot, ShardAuditLogs logs) {
+  /** The events that have a first part, by number, the latest first. */
+  private final Map<Integer, Name> names = new ConcurrentSkipListMap<>(Comparator.reverseOrder());
+
+  DeletedEventFiles(Path trailsRoot) throws IOException {
     this.root = trailsRoot.resolve("deleted");
-    this.logs = logs;
+    for (Part part : parts()) {
+      if (part.first) {
+        names.put(part.event.number(), part.event);
+      }
+    }
   }
 
   /** Writes an event's files. */
@@ -56,12 +62,16 @@ final class DeletedEventFiles implements DeletedEvents {
       }
     }
     DurableFiles.syncDirectory(root);
+    if (Files.exists(file(name, 0))) {
+      names.put(name.number(), name);
+    }
   }
 
   /** Deletes the files of some events. */
   void drop(IntPredicate unwanted) throws IOException {
     for (Part part : parts()) {
       if (unwanted.test(part.event().number())) {
+        names.remove(part.event().number());
         Files.delete(part.file());
       }
     }
@@ -87,37 +97,55 @@ final class DeletedEventFiles implements DeletedEvents {
     return parts;
   }
 
-  @Override
-  public List<Name> named(String key) {
-    return names(name -> name.key().equals(key));
+  /** Reads the files, after waiting for those that are still to be written. */
+  DeletedEvents reader(Runnable awaitWritten) {
+    return new Reader(awaitWritten);
   }
 
-  @Override
-  public List<Name> of(String workspace) {
-    return names(name -> name.workspace().equals(workspace));
-  }
+  private final class Reader implements DeletedEvents {
+    private final Runnable awaitWritten;
 
-  @Override
-  public @Nullable Name numbered(int number) {
-    List<Name> names = names(name -> name.number() == number);
-    return names.isEmpty() ? null : names.getFirst();
-  }
-
-  @Override
-  public int parts(Name event) {
-    int parts = 1;
-    while (Files.exists(file(event, parts))) {
-      parts++;
+    Reader(Runnable awaitWritten) {
+      this.awaitWritten = awaitWritten;
     }
-    return parts;
-  }
 
-  @Override
-  public ShardView read(Name event, int part) {
-    try (SnapshotFile.Reader reader = new SnapshotFile.Reader(file(event, part))) {
-      return SnapshotCodec.restore(reader::next).view();
-    } catch (IOException e) {
-      throw new UncheckedIOException("the deleted event " + event.key() + " cannot be read", e);
+    @Override
+    public List<Name> named(String key) {
+      return matching(name -> name.key().equals(key));
+    }
+
+    @Override
+    public List<Name> of(String workspace) {
+      return matching(name -> name.workspace().equals(workspace));
+    }
+
+    private List<Name> matching(Predicate<Name> wanted) {
+      awaitWritten.run();
+      return names.values().stream().filter(wanted).toList();
+    }
+
+    @Override
+    public @Nullable Name numbered(int number) {
+      awaitWritten.run();
+      return names.get(number);
+    }
+
+    @Override
+    public int parts(Name event) {
+      int parts = 1;
+      while (Files.exists(file(event, parts))) {
+        parts++;
+      }
+      return parts;
+    }
+
+    @Override
+    public ShardView read(Name event, int part) {
+      try (SnapshotFile.Reader reader = new SnapshotFile.Reader(file(event, part))) {
+        return SnapshotCodec.restore(reader::next).view();
+      } catch (IOException e) {
+        throw new UncheckedIOException("the deleted event " + event.key() + " cannot be read", e);
+      }
     }
   }
 
@@ -129,25 +157,5 @@ final class DeletedEventFiles implements DeletedEvents {
             event.key(),
             Integer.toString(event.number()),
             Integer.toString(part)));
-  }
-
-  private List<Name> names(Predicate<Name> wanted) {
-    try {
-      if (!logs.awaitWritten(WAIT_NANOS)) {
-        throw new ShardUnavailableException(
-            "The deleted event's data is still being written. Try again in a second.");
-      }
-      return parts().stream()
-          .filter(Part::first)
-          .map(Part::event)
-          .filter(wanted)
-          .sorted(Comparator.comparingInt(Name::number).reversed())
-          .toList();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new ShardUnavailableException("The read was interrupted.");
-    } catch (IOException e) {
-      throw new UncheckedIOException("the deleted events cannot be listed", e);
-    }
   }
 }

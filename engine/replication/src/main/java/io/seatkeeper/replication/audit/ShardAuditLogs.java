@@ -28,6 +28,7 @@ public final class ShardAuditLogs implements AutoCloseable {
   private final Path root;
   private final long lastIndexBefore;
   private final AuditLogWriter writer;
+  private final DeletedEventFiles deleted;
   private final Consumer<IOException> broken;
   private final BlockingQueue<Work> queue = new LinkedBlockingQueue<>();
   private final Semaphore room = new Semaphore(MAX_WAITING_CHANGES);
@@ -54,7 +55,9 @@ public final class ShardAuditLogs implements AutoCloseable {
   private record End() implements Work {}
 
   private ShardAuditLogs(
-      Path root, AuditLogRecovery.Recovered recovered, long index, Consumer<IOException> broken) {
+      Path root, AuditLogRecovery.Recovered recovered, long index, Consumer<IOException> broken)
+      throws IOException {
+    this.deleted = new DeletedEventFiles(root);
     this.root = root;
     this.lastIndexBefore = recovered.lastIndex();
     this.writer = new AuditLogWriter(root, recovered.heads());
@@ -128,9 +131,9 @@ public final class ShardAuditLogs implements AutoCloseable {
     return new AuditLogReader(root, this, changedIndex);
   }
 
-  /** Reads what deleted events have left behind. */
-  public DeletedEvents deletedEvents() {
-    return new DeletedEventFiles(root, this);
+  /** Reads what deleted events have left behind; the parameter is that of {@link #reader}. */
+  public DeletedEvents deletedEvents(LongSupplier changedIndex) {
+    return deleted.reader(new AuditLogReader(root, this, changedIndex)::awaitWritten);
   }
 
   /**
@@ -140,7 +143,7 @@ public final class ShardAuditLogs implements AutoCloseable {
    * @param isThere whether the state has an event
    */
   public void dropLaterDeletions(IntPredicate isThere) throws IOException {
-    new DeletedEventFiles(root, this).drop(event -> isThere.test(event) || head(event) == null);
+    deleted.drop(event -> isThere.test(event) || head(event) == null);
   }
 
   @org.jspecify.annotations.Nullable
@@ -148,16 +151,14 @@ public final class ShardAuditLogs implements AutoCloseable {
     return writer.head(event);
   }
 
-  List<AuditHead> heads() {
-    return writer.heads();
+  List<AuditReader.LastChange> changedSince(long index) {
+    return writer.changedSince(index);
   }
 
-  /** Waits until everything appended before this call is in the files; false when it takes long. */
-  boolean awaitWritten(long nanos) throws InterruptedException {
-    return awaitWritten(enqueuedIndex, nanos);
-  }
-
-  /** The same up to an entry with changes, which may be appended only later. */
+  /**
+   * Waits until everything appended so far is in the files, and an entry with changes that may be
+   * appended only later; false on timeout.
+   */
   boolean awaitWritten(long index, long nanos) throws InterruptedException {
     long target = Math.max(index, enqueuedIndex);
     long deadline = TimeSource.SYSTEM.nanos() + nanos;
@@ -182,7 +183,7 @@ public final class ShardAuditLogs implements AutoCloseable {
             write(entry);
             gather();
           }
-          case Deletion deletion -> new DeletedEventFiles(root, this).keep(deletion.event());
+          case Deletion deletion -> deleted.keep(deletion.event());
           case Barrier barrier -> pass(barrier);
           case End end -> {
             writer.sync();

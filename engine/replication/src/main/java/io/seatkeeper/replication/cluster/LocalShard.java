@@ -291,7 +291,7 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
 
   @Override
   public DeletedEvents deletedEvents() {
-    return audit.get().deletedEvents();
+    return audit.get().deletedEvents(applied::changedIndex);
   }
 
   @Override

@@ -14,7 +14,7 @@ public record PersonalDataRecord(
     String workspace, String kind, String key, long revision, long endsWallMillis, Bytes bytes) {
 
   /** What a record is found by, in the order of workspaces, kinds, keys. */
-  record Name(String workspace, String kind, String key) implements Comparable<Name> {
+  public record Name(String workspace, String kind, String key) implements Comparable<Name> {
     @Override
     public int compareTo(Name other) {
       int order = workspace.compareTo(other.workspace);
@@ -23,7 +23,7 @@ public record PersonalDataRecord(
     }
   }
 
-  Name name() {
+  public Name name() {
     return new Name(workspace, kind, key);
   }
 

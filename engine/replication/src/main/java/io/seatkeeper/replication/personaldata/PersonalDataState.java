@@ -38,9 +38,9 @@ public final class PersonalDataState implements ReplicatedState {
   public static final int RECORD_BYTES = 256 * 1024;
 
   /** How much all of them may have: each node has them in memory, and in each snapshot. */
-  static final long ALL_BYTES = 256L * 1024 * 1024;
+  public static final long ALL_BYTES = 256L * 1024 * 1024;
 
-  static final int RECORDS = 2_000_000;
+  public static final int RECORDS = 2_000_000;
 
   /** How many commands back a checkpoint may look. */
   private static final int REACH = 1 << 12;

@@ -1,5 +1,6 @@
 package io.seatkeeper.replication.personaldata;
 
+import io.seatkeeper.core.log.ChangeJournal;
 import io.seatkeeper.replication.personaldata.PersonalDataRecord.Name;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -16,6 +17,7 @@ final class PersonalDataTable {
       new TreeSet<>(
           Comparator.comparingLong(PersonalDataRecord::endsWallMillis)
               .thenComparing(PersonalDataRecord::name));
+  private final ChangeJournal<Name> journal = new ChangeJournal<>();
   private long bytes;
   private long hash;
 
@@ -24,8 +26,11 @@ final class PersonalDataTable {
   }
 
   void put(PersonalDataRecord record) {
-    remove(record.name());
-    records.put(record.name(), record);
+    Name name = record.name();
+    if (!remove(name)) {
+      journal.add(name);
+    }
+    records.put(name, record);
     if (record.endsWallMillis() != Long.MAX_VALUE) {
       ending.add(record);
     }
@@ -39,6 +44,7 @@ final class PersonalDataTable {
     if (record == null) {
       return false;
     }
+    journal.add(name);
     ending.remove(record);
     bytes -= record.bytes().length();
     hash -= record.term();
@@ -74,20 +80,12 @@ final class PersonalDataTable {
     return found;
   }
 
-  /** The records of a workspace, by kind and key. */
-  List<PersonalDataRecord> of(String workspace) {
-    List<PersonalDataRecord> found = new ArrayList<>();
-    for (PersonalDataRecord record : records.tailMap(new Name(workspace, "", "")).values()) {
-      if (!record.workspace().equals(workspace)) {
-        break;
-      }
-      found.add(record);
-    }
-    return found;
-  }
-
   Collection<PersonalDataRecord> all() {
     return records.values();
+  }
+
+  ChangeJournal<Name> journal() {
+    return journal;
   }
 
   int size() {

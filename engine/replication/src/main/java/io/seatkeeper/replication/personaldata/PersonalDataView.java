@@ -1,5 +1,7 @@
 package io.seatkeeper.replication.personaldata;
 
+import io.seatkeeper.core.log.ChangeJournal.Changes;
+import io.seatkeeper.core.log.ChangeJournal.Cursor;
 import io.seatkeeper.core.log.StateMachineProgressView;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -26,13 +28,27 @@ public final class PersonalDataView implements StateMachineProgressView {
     return state.table().beginning(workspace, kind, beginning);
   }
 
-  /** The records of a workspace, by kind and key. */
-  public List<PersonalDataRecord> records(String workspace) {
-    return state.table().of(workspace);
+  /** The records of all workspaces, by name. */
+  public List<PersonalDataRecord> all() {
+    return List.copyOf(state.table().all());
+  }
+
+  /** The names of the records that were stored, erased or expired after a cursor. */
+  public Changes<PersonalDataRecord.Name> changed(@Nullable Cursor after) {
+    return state.table().journal().after(after);
+  }
+
+  public int size() {
+    return state.table().size();
+  }
+
+  /** The bytes of all records. */
+  public long bytes() {
+    return state.table().bytes();
   }
 
   /** Nothing that is older than this entry may be on a disk. */
-  long cleanFrom() {
+  public long cleanFrom() {
     return state.progress().cleanFrom;
   }
 

@@ -1,6 +1,7 @@
 package io.seatkeeper.server.api;
 
 import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.server.api.analytics.AnalyticsFeature;
 import io.seatkeeper.server.api.buyers.BuyersFeature;
 import io.seatkeeper.server.api.changes.ChangesFeature;
 import io.seatkeeper.server.api.charts.ChartsFeature;
@@ -86,6 +87,7 @@ public final class Api implements AutoCloseable {
     with(new ListImportsFeature(context, terms, houses, shows, orders, mails));
     EventsFeature events =
         with(new EventsFeature(context, terms, shows, orders, List.copyOf(parts)));
+    with(new AnalyticsFeature(context, shows, money, tickets));
     with(new SeatsioFeature(context, houses, events));
     setup =
         with(
@@ -101,6 +103,7 @@ public final class Api implements AutoCloseable {
                 changes::carryOver));
     with(new RestoreFeature(context, orders, mails, keys));
     with(new NodeFeature(context, keys, condition));
+    context.readModel().start(context.scheduler(), context.metrics());
     // It serves the stored certificate, and orders none in quarantine.
     setup.start(context.scheduler());
     quarantine = new Quarantine(context, parts.stream().filter(part -> part != setup).toList());
@@ -177,6 +180,7 @@ public final class Api implements AutoCloseable {
     quarantine.close();
     eviction.close();
     parts.reversed().forEach(ApiFeature::close);
+    context.readModel().close();
     events().close();
   }
 }

@@ -14,7 +14,7 @@ import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.CommandDispatcher;
-import io.seatkeeper.server.api.context.DocumentStore;
+import io.seatkeeper.server.api.index.DocumentMirror;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.auth.RequestFingerprint;
 import io.seatkeeper.server.exchange.ApiResponse;
@@ -216,7 +216,7 @@ final class IdempotencyCache {
     if (!catalogue.isLedHere()) {
       return;
     }
-    List<StoredDocument> all = DocumentStore.list(catalogue, FOLDER);
+    List<StoredDocument> all = DocumentMirror.list(catalogue, FOLDER);
     for (List<StoredDocument> some :
         evicted(all, oldestWallMillis(), BOUNDS).stream()
             .gather(Gatherers.windowFixed(EVICTED_AT_ONCE))

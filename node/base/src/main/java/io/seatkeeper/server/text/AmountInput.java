@@ -1,6 +1,7 @@
 package io.seatkeeper.server.text;
 
 import java.math.BigDecimal;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -10,23 +11,17 @@ public final class AmountInput {
 
   private AmountInput() {}
 
-  /**
-   * Whether a text stands for an amount, in one of the ways to read it.
-   *
-   * @param amount in minor units
-   * @param digits how many of them are behind the point
-   */
-  public static boolean is(String typed, long amount, int digits) {
+  /** The amounts that a text can stand for: none, one, or two as with 1.234. */
+  public static List<BigDecimal> readings(String typed) {
     Matcher parts = FORM.matcher(typed.strip());
     if (!parts.matches()) {
-      return false;
+      return List.of();
     }
     String whole = parts.group(1).replaceAll("\\D", "");
     String fraction = parts.group(2) == null ? "" : parts.group(2);
-    BigDecimal wanted = BigDecimal.valueOf(amount, digits);
-    boolean asFraction = new BigDecimal(whole + "." + fraction + "0").compareTo(wanted) == 0;
-    boolean asThousands =
-        fraction.length() == 3 && new BigDecimal(whole + fraction).compareTo(wanted) == 0;
-    return asFraction || asThousands;
+    BigDecimal asFraction = new BigDecimal(whole + "." + fraction + "0");
+    return fraction.length() == 3
+        ? List.of(asFraction, new BigDecimal(whole + fraction))
+        : List.of(asFraction);
   }
 }

@@ -2,6 +2,7 @@ package io.seatkeeper.server.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.math.BigDecimal;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,12 +21,15 @@ class AmountInputTest {
     "4500, 4500, 0"
   })
   void shouldKnowAnAmountHoweverItIsTyped(String typed, long amount, int digits) {
-    assertThat(AmountInput.is(typed, amount, digits)).isTrue();
+    assertThat(AmountInput.readings(typed))
+        .usingElementComparator(BigDecimal::compareTo)
+        .contains(BigDecimal.valueOf(amount, digits));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "K7Q2-9XFD", "9", "93.51", "935", "93.50.", "-93.50"})
   void shouldTakeNothingElseForIt(String typed) {
-    assertThat(AmountInput.is(typed, 9350, 2)).isFalse();
+    assertThat(AmountInput.readings(typed))
+        .noneMatch(amount -> amount.compareTo(BigDecimal.valueOf(9350, 2)) == 0);
   }
 }

@@ -32,6 +32,7 @@ final class NodeMetrics implements MultiCollector {
   private final Path data;
   private final EventMetrics events;
   private final WaitingRoomMetrics rooms;
+  private final LimitMetrics limits;
 
   /**
    * @param data the data directory
@@ -40,6 +41,7 @@ final class NodeMetrics implements MultiCollector {
   NodeMetrics(Node node, Path data, EventMetrics events, TimeSource time) {
     this.time = time;
     this.rooms = new WaitingRoomMetrics(time::nanos);
+    this.limits = new LimitMetrics(node);
     this.node = node;
     this.data = data;
     this.events = events;
@@ -75,6 +77,7 @@ final class NodeMetrics implements MultiCollector {
     node.raftMeters().forEach(metric -> showRaft(metric, families));
     node.cluster().ifPresent(cluster -> showClocks(cluster, families));
     showFiles(families);
+    limits.show(families);
     return families.snapshots();
   }
 

@@ -105,6 +105,7 @@ public enum ProblemCode {
   TOO_MANY_REQUESTS(429, "Too many requests."),
   OVERLOADED(503, "The node is overloaded."),
   UNAVAILABLE(503, "The node is unavailable."),
+  MEMORY_LOW(503, "The node has too little memory for new events and imports."),
   QUARANTINED(503, "The cluster was restored and has not been promoted yet."),
   NOT_CAUGHT_UP(503, "The node has not caught up with what the caller has seen."),
   OUTCOME_UNKNOWN(504, "The request may or may not have been executed."),

@@ -6,6 +6,7 @@ import io.seatkeeper.core.snapshot.PlacementGroupExport;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.AuditReader;
+import io.seatkeeper.replication.AuditReader.LastChange;
 import io.seatkeeper.replication.CancellationCheck;
 import io.seatkeeper.replication.CausalToken;
 import io.seatkeeper.replication.ChangeListener;
@@ -149,7 +150,7 @@ final class FakeShard implements Shard, AuditReader {
   }
 
   @Override
-  public List<Integer> changedSince(long index) {
+  public List<LastChange> changedSince(long index) {
     throw new UnsupportedOperationException("the live map follows single events");
   }
 

@@ -49,7 +49,6 @@ import io.seatkeeper.server.rebalance.PlacementGroupMover;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import io.seatkeeper.server.telemetry.Tracing;
 import io.seatkeeper.server.ticketing.page.PageHandler;
-import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;
@@ -148,7 +147,8 @@ public final class SeatkeeperServer implements AutoCloseable {
         new Api(
             ApiContext.over(
                 node.router(),
-                new PersonalDataStore(node.people(), time),
+                node.people(),
+                config.node().dataDirectory(),
                 metricRegistry,
                 setups,
                 payments,

@@ -10,6 +10,7 @@ import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.replication.NodeConfig;
 import io.seatkeeper.replication.NodeConfig.Patience;
 import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.personaldata.PersonalDataLog;
 import io.seatkeeper.replication.time.AdjustableTime;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.context.SetupListener;
@@ -20,6 +21,7 @@ import io.seatkeeper.server.exchange.HttpBounds;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.payment.PaymentSettings;
+import io.seatkeeper.server.readmodel.ReadModel;
 import io.seatkeeper.server.rebalance.PlacementGroupMoveStep;
 import io.seatkeeper.server.rebalance.PlacementGroupMover;
 import io.seatkeeper.server.seatsio.SeatsioWire;
@@ -269,6 +271,22 @@ public final class TestServer implements AutoCloseable {
   public long content() {
     awaitPeople();
     return shard().read(ShardView::contentHash);
+  }
+
+  /** The log of personal data, once it is open. */
+  public PersonalDataLog people() {
+    awaitPeople();
+    return server.node().people();
+  }
+
+  /** The folder of the node's read model. */
+  public Path readModel() {
+    return config.node().dataDirectory().resolve(ReadModel.FOLDER);
+  }
+
+  /** A PUT with the secret key. */
+  public Response put(String path, String body) {
+    return send("PUT", path, secretKey(), body, Map.of());
   }
 
   /** Waits for the log of personal data, which opens later than the API. */

@@ -48,7 +48,7 @@ final class Disturbances {
   static void restart(Run run) {
     // A mail whose sender stops may be sent twice with different texts, so none is under way.
     run.eventually(() -> MailChecks.all(run));
-    run.node.restart();
+    run.node.restart(run.random.nextBoolean());
   }
 
   /** Another workspace and the roles that may not sell try an earlier change, and read an order. */

@@ -14,6 +14,7 @@ import io.seatkeeper.replication.backup.BackupSettings;
 import io.seatkeeper.replication.backup.RestorePoint;
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.peer.FreePort;
+import io.seatkeeper.replication.storage.DurableFiles;
 import io.seatkeeper.replication.time.AdjustableTime;
 import io.seatkeeper.server.api.restore.ClusterRestore;
 import io.seatkeeper.server.auth.WorkspaceKeys;
@@ -179,7 +180,15 @@ final class ModelNode implements AutoCloseable {
     return runs == MAX_RUNS || workspaces.getFirst().isLive();
   }
 
-  void restart() {
+  void restart(boolean keepsReadModel) {
+    server.close();
+    try {
+      if (!keepsReadModel) {
+        DurableFiles.deleteTree(server.readModel());
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
     server = server.restarted(payments);
     backUp();
     passMailHandover();

@@ -222,6 +222,8 @@ final class OrderSkeletons {
     String opening = "{\"name\":\"Foyer\",\"currency\":\"EUR\",\"change\":20000}";
     taker.take("GET", "/v1/payments-due?search=K7&after=a&limit=5", null, null);
     taker.take("GET", "/v1/tills", null, null);
+    taker.take("GET", "/v1/open-tills?after=a&limit=5", null, null);
+    taker.take("GET", "/v1/closed-tills?after=a&limit=5", null, null);
     taker.take("POST", "/v1/tills", opening, TillRequests.NewTill.class);
     String till = "/v1/tills/" + sound(server.post("/v1/tills", opening)).json("till");
     String cash = "{\"event\":\"shop\",\"order\":\"%s\",\"way\":\"cash\"}";

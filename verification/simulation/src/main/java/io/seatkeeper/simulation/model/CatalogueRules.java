@@ -3,6 +3,7 @@ package io.seatkeeper.simulation.model;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.codec.VenueCodec;
 import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.CatalogueCommand;
 import io.seatkeeper.core.command.Command.CopyChartChunk;
 import io.seatkeeper.core.command.Command.CreateWorkspace;
@@ -199,8 +200,10 @@ final class CatalogueRules {
   private Outcome document(PaperCommand command) {
     String name = command.name();
     String workspace = command.workspace();
-    shard.checkBehaviour(8);
-    ModelRejection.when(!name.matches(DOCUMENT), Rejection.MALFORMED_COMMAND, "name");
+    String newName = command instanceof Command.RenamePaper rename ? rename.newName() : name;
+    shard.checkBehaviour(command instanceof Command.RenamePaper ? 18 : 8);
+    boolean named = name.matches(DOCUMENT) && newName.matches(DOCUMENT);
+    ModelRejection.when(!named, Rejection.MALFORMED_COMMAND, "name");
     ModelRejection.when(
         !shard.workspaces.containsKey(workspace), Rejection.WORKSPACE_UNKNOWN, workspace);
     StoredDocument there = shard.paper(workspace, name);
@@ -218,6 +221,12 @@ final class CatalogueRules {
       shard.papers.add(
           new StoredDocument(workspace, name, shard.position, shard.wallMillis, store.bytes()));
       return new Outcome.PaperStored(name, shard.position);
+    }
+    if (command instanceof Command.RenamePaper && there != null) {
+      shard.papers.remove(shard.paper(workspace, newName));
+      shard.papers.add(
+          new StoredDocument(workspace, newName, shard.position, shard.wallMillis, there.bytes()));
+      return new Outcome.PaperStored(newName, shard.position);
     }
     return new Outcome.PaperRemoved(name);
   }

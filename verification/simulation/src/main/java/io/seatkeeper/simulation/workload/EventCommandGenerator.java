@@ -159,6 +159,10 @@ final class EventCommandGenerator {
     long revision = random.chance(80) ? PaperCommand.ANY_REVISION : random.oneOf(0L, 7L);
     Bytes bytes = Bytes.copyOf(new byte[random.between(0, 40)]);
     StorePaper store = new StorePaper(workspace, name, revision, bytes);
+    if (random.chance(25)) {
+      String newName = random.oneOf("drawing/hall", "deleted/7.show", "Not possible");
+      return List.of(store, new Command.RenamePaper(workspace, name, revision, newName));
+    }
     return random.chance(50)
         ? List.of(store)
         : List.of(store, new RemovePaper(workspace, name, -1));

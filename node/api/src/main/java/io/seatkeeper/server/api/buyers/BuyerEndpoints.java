@@ -214,11 +214,12 @@ public final class BuyerEndpoints {
 
   private ApiResponse search(Exchange exchange) {
     String text = exchange.body(SEARCH).text();
+    List<Kept> found =
+        people.index().search(exchange.credential().workspace(), text, MAX_FOUND + 1);
     List<KeptBuyer> items =
-        people.find(exchange.credential().workspace(), text, MAX_FOUND).stream()
-            .map(kept -> document(kept, true))
-            .toList();
-    return ApiResponse.json(200, Json.type(FoundBuyers.class), new FoundBuyers(items));
+        found.stream().limit(MAX_FOUND).map(kept -> document(kept, true)).toList();
+    FoundBuyers buyers = new FoundBuyers(items, found.size() > MAX_FOUND ? true : null);
+    return ApiResponse.json(200, Json.type(FoundBuyers.class), buyers);
   }
 
   private ApiResponse forgetPerson(Exchange exchange) throws InterruptedException {

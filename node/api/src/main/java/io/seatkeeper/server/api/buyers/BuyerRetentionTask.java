@@ -1,6 +1,9 @@
 package io.seatkeeper.server.api.buyers;
 
+import io.seatkeeper.core.log.ChangeJournal.Changes;
+import io.seatkeeper.core.log.ChangeJournal.Cursor;
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.ShardView.DocumentKey;
 import io.seatkeeper.core.state.WorkspaceView;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.ScheduledTask;
@@ -9,9 +12,12 @@ import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.orders.BuyerRetentionPolicy;
 import io.seatkeeper.server.api.orders.OrderService;
+import io.seatkeeper.server.api.shows.EventDetailsStore;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataIndex;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.KeepingRule;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.Kept;
 import io.seatkeeper.server.ticketing.personaldata.ReceiptRecipientStore;
@@ -20,7 +26,9 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +45,11 @@ public final class BuyerRetentionTask {
   private final PersonalDataStore people;
   private final ReceiptRecipientStore recipients;
   private final BuyerRetentionPolicy policy;
+  private final Map<String, Checked> checked = new HashMap<>();
+  private @Nullable Cursor documents;
+
+  /** The last round in a workspace: later ones check only what has changed since. */
+  private record Checked(long revision, KeepingRule rule) {}
 
   public BuyerRetentionTask(
       ShardRouter shards,
@@ -56,51 +69,61 @@ public final class BuyerRetentionTask {
     return PeriodicTask.every(scheduler, EVERY_MILLIS, "buyer-upkeep", this::look);
   }
 
-  /** Looks at every buyer once. */
   private void look() throws InterruptedException {
     if (!people.isLeader()) {
+      documents = null;
       return;
     }
-    List<WorkspaceView> workspaces = shards.catalogue().read(ShardView::workspaces);
-    for (WorkspaceView workspace : workspaces) {
-      look(workspace.workspace());
+    Changes<DocumentKey> changes =
+        shards.catalogue().read(view -> view.indexes().changedDocuments(documents));
+    List<DocumentKey> changed = changes.keys();
+    if (changed == null) {
+      checked.clear();
     }
+    for (WorkspaceView workspace : shards.catalogue().read(ShardView::workspaces)) {
+      look(workspace.workspace(), Objects.requireNonNullElse(changed, List.of()));
+    }
+    documents = changes.next();
   }
 
-  private void look(String workspace) throws InterruptedException {
-    Map<String, Optional<Instant>> ends = new HashMap<>();
-    for (Kept kept : people.buyers(workspace)) {
-      Buyer buyer = kept.buyer();
-      if (!buyer.bought()) {
-        if (isBought(workspace, buyer)) {
-          keep(workspace, kept, policy.endWallMillis(workspace, buyer.event(), true));
-        }
-        continue;
-      }
-      Instant end = end(workspace, buyer.event(), ends);
-      if (end != null && isOther(end, kept.endsWallMillis())) {
-        keep(workspace, kept, end.toEpochMilli());
+  private void look(String workspace, List<DocumentKey> changed) throws InterruptedException {
+    Checked now = new Checked(people.latestRevision(), policy.rule(workspace));
+    for (Kept kept : people.index().unpaidBuyers(workspace)) {
+      if (isBought(workspace, kept.buyer())) {
+        keep(workspace, kept, policy.endWallMillis(workspace, kept.buyer().event(), true));
       }
     }
-    for (ReceiptRecipientStore.Found found : recipients.all(workspace)) {
-      Instant end = end(workspace, found.recipient().event(), ends);
-      if (end != null && isOther(end, found.endsWallMillis())) {
-        recipients.keepUntil(workspace, found, end.toEpochMilli());
+    Checked before = checked.get(workspace);
+    long revision = before == null || !before.rule.equals(now.rule) ? 0 : before.revision;
+    Set<String> events = new TreeSet<>(people.index().eventsStoredAfter(workspace, revision));
+    for (DocumentKey key : changed) {
+      if (key.workspace().equals(workspace) && key.name().startsWith(EventDetailsStore.FOLDER)) {
+        events.add(key.name().substring(EventDetailsStore.FOLDER.length()));
       }
     }
+    for (String event : events) {
+      Instant end = policy.end(workspace, event);
+      if (end != null && end.isAfter(time.instant())) {
+        keepUntil(workspace, event, end.toEpochMilli());
+      }
+    }
+    checked.put(workspace, now);
   }
 
-  private @Nullable Instant end(
-      String workspace, String event, Map<String, Optional<Instant>> known) {
-    return known
-        .computeIfAbsent(event, key -> Optional.ofNullable(policy.end(workspace, key)))
-        .orElse(null);
-  }
-
-  /** Whether something is to be kept until another time than it is. */
-  private boolean isOther(Instant end, long endsWallMillis) {
-    return end.isAfter(time.instant())
-        && Math.abs(end.toEpochMilli() - endsWallMillis) > SAME_MILLIS;
+  private void keepUntil(String workspace, String event, long endMillis)
+      throws InterruptedException {
+    PersonalDataIndex.OfEvent others =
+        people
+            .index()
+            .endingOutside(workspace, event, endMillis - SAME_MILLIS, endMillis + SAME_MILLIS);
+    for (Kept kept : others.buyers()) {
+      if (kept.buyer().bought() && kept.buyer().event().equals(event)) {
+        keep(workspace, kept, endMillis);
+      }
+    }
+    for (ReceiptRecipientStore.Found found : others.recipients()) {
+      recipients.keepUntil(workspace, found, endMillis);
+    }
   }
 
   private boolean isBought(String workspace, Buyer buyer) {

@@ -55,7 +55,8 @@ public final class PersonalDataExportEndpoint {
 
   private ApiResponse copy(Exchange exchange) {
     String mail = exchange.body(PERSON).mail();
-    List<PersonalDataRecord> records = people.about(exchange.credential().workspace(), mail);
+    List<PersonalDataRecord> records =
+        people.index().about(exchange.credential().workspace(), mail);
     List<PersonsOrder> theirs =
         named(records).stream()
             .map(name -> order(exchange, name))

@@ -26,6 +26,7 @@ final class AuditChangeSource implements ChangeSource {
   private final ChangeMapper mapper;
   private final Map<Integer, Gap> gaps;
   private final long lastIndex;
+  private final FeedIndex.@Nullable Spans unopened;
   private final PriorityQueue<Source> sources =
       new PriorityQueue<>(Comparator.comparing(source -> source.next));
   private Position position;
@@ -46,12 +47,13 @@ final class AuditChangeSource implements ChangeSource {
     /** Nothing of it comes before this. */
     private Position next;
 
-    Source(ChangeFeedEvent event) {
+    Source(ChangeFeedEvent event, long firstIndex) {
       this.event = event;
       long afterIndex = Math.max(0, position.index() - 1);
       this.query = AuditQuery.afterIndex(event.number(), afterIndex, AT_ONCE);
       Gap gap = gaps.get(event.number());
-      this.next = gap != null && !gap.after.isAfter(position) ? gap.next : position;
+      Position earliest = gap != null && !gap.after.isAfter(position) ? gap.next : position;
+      this.next = earliest.orLater(Position.before(firstIndex));
     }
 
     /** Finds its next change; false when there is none. */
@@ -82,6 +84,7 @@ final class AuditChangeSource implements ChangeSource {
       Position after,
       ChangeFilter filter,
       ChangeMapper mapper,
+      FeedIndex index,
       Map<Integer, Gap> gaps) {
     this.shard = shard;
     this.position = after;
@@ -89,15 +92,23 @@ final class AuditChangeSource implements ChangeSource {
     this.mapper = mapper;
     this.gaps = gaps;
     this.lastIndex = shard.read(ShardView::index);
-    if (lastIndex < after.index()) {
-      return;
-    }
-    for (int number : shard.audit().changedSince(after.index())) {
-      ChangeFeedEvent event = mapper.event(shard, number);
+    this.unopened = lastIndex < after.index() ? null : index.auditLogs(shard, after.index());
+  }
+
+  /** The source that can have the next change. Adds those that begin no later than it. */
+  private @Nullable Source first() {
+    while (unopened != null) {
+      Source first = sources.peek();
+      FeedIndex.Span span = unopened.takeUpTo(first == null ? lastIndex : first.next.index());
+      if (span == null) {
+        break;
+      }
+      ChangeFeedEvent event = mapper.event(shard, Integer.parseInt(span.name()));
       if (event != null && (isFollowed(event) || filter.isBeside(event.workspace(), event.key()))) {
-        sources.add(new Source(event));
+        sources.add(new Source(event, span.first()));
       }
     }
+    return sources.peek();
   }
 
   private boolean isFollowed(ChangeFeedEvent event) {
@@ -110,7 +121,7 @@ final class AuditChangeSource implements ChangeSource {
 
   /** The next change; null when there is none. */
   @Nullable AuditRecord next() {
-    for (Source first = sources.peek(); first != null; first = sources.peek()) {
+    for (Source first = first(); first != null; first = first()) {
       if (!first.read.isEmpty()) {
         return first.read.getFirst();
       }

@@ -9,6 +9,7 @@ import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.changes.ChangeBodies.ChangePage;
 import io.seatkeeper.server.api.changes.ChangeBodies.WorkspaceChange;
 import io.seatkeeper.server.api.changes.ChangeFeedCursor.Position;
+import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.CommandDispatcher;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,10 +33,12 @@ final class ChangeFeed {
   private final ShardRouter shards;
   private final DocumentChangeSource.Books books;
   private final ChangeMapper mapper;
+  private final FeedIndex index;
   private final List<Map<Integer, AuditChangeSource.Gap>> gaps = new ArrayList<>();
 
-  ChangeFeed(ShardRouter shards, DocumentChangeSource.Books books, ChangeMapper mapper) {
-    this.shards = shards;
+  ChangeFeed(ApiContext context, DocumentChangeSource.Books books, ChangeMapper mapper) {
+    this.shards = context.shards();
+    this.index = new FeedIndex(context.readModel(), shards, books.folders());
     this.books = books;
     this.mapper = mapper;
     shards.ofEvents().forEach(_ -> gaps.add(new ConcurrentHashMap<>()));
@@ -70,12 +73,13 @@ final class ChangeFeed {
   ChangePage read(ChangeFilter filter, ChangeFeedCursor after, int limit) {
     // Papers first: an event is in its trail before anything is written about it.
     List<ChangeSource> strands =
-        new ArrayList<>(List.of(new DocumentChangeSource(books, after.at(0), filter)));
+        new ArrayList<>(List.of(new DocumentChangeSource(books, index, after.at(0), filter)));
     List<AuditChangeSource> trails = new ArrayList<>();
     for (Shard shard : shards.ofEvents()) {
       int number = trails.size();
       trails.add(
-          new AuditChangeSource(shard, after.at(number + 1), filter, mapper, gaps.get(number)));
+          new AuditChangeSource(
+              shard, after.at(number + 1), filter, mapper, index, gaps.get(number)));
     }
     strands.addAll(trails);
     List<WorkspaceChange> items = new ArrayList<>();

@@ -18,7 +18,7 @@ public final class ChangesFeature extends ApiFeature {
       WebhookUrlPolicy webhookUrlPolicy) {
     ChangeFeed feed =
         new ChangeFeed(
-            context.shards(),
+            context,
             new DocumentChangeSource.Books(
                 context.catalogue(), context.events(), shows.book, shows.calledOff, tickets.scans),
             new ChangeMapper(context.archive(), context.auditLog()));

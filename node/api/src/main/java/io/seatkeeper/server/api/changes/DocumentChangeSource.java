@@ -23,8 +23,10 @@ import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.ticketing.ticket.TicketCode;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Locale;
 import java.util.PriorityQueue;
 import java.util.stream.Stream;
@@ -35,7 +37,8 @@ import org.jspecify.annotations.Nullable;
  * cancellations.
  */
 final class DocumentChangeSource implements ChangeSource {
-  private final EventDirectory events;
+  private final Books books;
+  private final List<FeedIndex.Spans> unopened = new ArrayList<>();
   private final ChangeFilter filter;
   private final long lastRevision;
   private final PriorityQueue<Entry> entries =
@@ -48,44 +51,68 @@ final class DocumentChangeSource implements ChangeSource {
       EventDirectory events,
       EventDetailsStore shows,
       EventCancellationStore calledOff,
-      ScanStore scans) {}
+      ScanStore scans) {
+    List<String> folders() {
+      return List.of(shows.folder(), calledOff.folder(), scans.folder());
+    }
+
+    /** What the types of a document's changes begin with. */
+    String type(String name) {
+      if (name.startsWith(scans.folder())) {
+        return "scan.";
+      }
+      return name.startsWith(shows.folder()) ? "event.show-changed" : "event.called-off";
+    }
+  }
 
   private record Entry(
       Position position, long wallMillis, String event, String type, @Nullable Stored scan) {}
 
-  DocumentChangeSource(Books books, Position after, ChangeFilter filter) {
-    this.events = books.events;
+  DocumentChangeSource(Books books, FeedIndex index, Position after, ChangeFilter filter) {
+    this.books = books;
     this.filter = filter;
     this.position = after;
     this.lastRevision = books.catalogue.read(ShardView::paperRevision);
-    if (lastRevision < after.index()) {
-      return;
-    }
-    papers(books.catalogue, books.shows.folder(), "event.show-changed");
-    papers(books.catalogue, books.calledOff.folder(), "event.called-off");
-    for (Stored scan : books.scans.since(filter.workspace(), after.index())) {
-      String type = "scan." + scan.scan().step().name().toLowerCase(Locale.ROOT);
-      add(
-          new Entry(
-              new Position(scan.revision(), 0, scan.number() + 1L),
-              scan.wallMillis(),
-              scan.event(),
-              type,
-              scan));
+    for (String folder : lastRevision < after.index() ? List.<String>of() : books.folders()) {
+      if (filter.types().wanted().stream().anyMatch(type -> type.startsWith(books.type(folder)))) {
+        unopened.add(index.documents(filter.workspace(), folder, after.index()));
+      }
     }
   }
 
-  private void papers(Shard catalogue, String folder, String type) {
-    for (StoredDocument document :
-        catalogue.read(view -> view.papers(filter.workspace(), folder))) {
-      String event = document.name().substring(folder.length());
+  /** Reads the documents that can have a change before the next known one. */
+  private void openUpToNext(FeedIndex.Spans spans) {
+    while (true) {
+      Entry next = entries.peek();
+      FeedIndex.Span span = spans.takeUpTo(next == null ? lastRevision : next.position.index());
+      if (span == null) {
+        return;
+      }
+      StoredDocument document =
+          books.catalogue.read(view -> view.paper(filter.workspace(), span.name()));
+      if (document != null) {
+        open(document);
+      }
+    }
+  }
+
+  private void open(StoredDocument document) {
+    String name = document.name();
+    String type = books.type(name);
+    long wallMillis = document.storedWallMillis();
+    if (!name.startsWith(books.scans.folder())) {
+      String event = name.substring(name.indexOf('/') + 1);
+      add(new Entry(new Position(document.revision(), 0, 1), wallMillis, event, type, null));
+      return;
+    }
+    for (Stored scan : ScanStore.scansIn(document)) {
       add(
           new Entry(
-              new Position(document.revision(), 0, 1),
-              document.storedWallMillis(),
-              event,
-              type,
-              null));
+              new Position(scan.revision(), 0, scan.number() + 1L),
+              wallMillis,
+              scan.event(),
+              type + scan.scan().step().name().toLowerCase(Locale.ROOT),
+              scan));
     }
   }
 
@@ -100,6 +127,7 @@ final class DocumentChangeSource implements ChangeSource {
 
   @Override
   public long nextWallMillis() {
+    unopened.forEach(this::openUpToNext);
     Entry next = entries.peek();
     if (next == null) {
       position = position.orLater(Position.before(lastRevision + 1));
@@ -138,7 +166,7 @@ final class DocumentChangeSource implements ChangeSource {
         new ChangeData(stored.event(), null, null, null, null, null, null, null, stored.entrance());
     EventMetadata event;
     try {
-      event = events.findKept(WorkspaceScope.of(filter.workspace()), stored.event());
+      event = books.events.findKept(WorkspaceScope.of(filter.workspace()), stored.event());
     } catch (ProblemException e) {
       if (e.problem().status() != 404) {
         throw e;

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.changes;
 
+import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.changes.ChangeBodies.ChangeData;
 import io.seatkeeper.server.api.changes.ChangeBodies.ChangePage;
@@ -9,6 +10,7 @@ import io.seatkeeper.server.api.changes.WebhookStore.Hook;
 import io.seatkeeper.server.api.context.DocumentStore.Kept;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.webhook.WebhookClient;
 import io.seatkeeper.server.webhook.WebhookSecret;
 import java.time.Duration;
@@ -22,6 +24,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +48,9 @@ final class WebhookDeliveryLoop {
 
   private String passed = "";
 
+  /** The outcome of a round that a full document store refused. Nothing is sent until it is in. */
+  private @Nullable UnaryOperator<WebhookProgress> unsaved;
+
   WebhookDeliveryLoop(
       WebhookStore store,
       ChangeFeed feed,
@@ -60,6 +66,9 @@ final class WebhookDeliveryLoop {
 
   /** Sends what is due and what is new; says whether there may be more at once. */
   boolean goRound(Kept<Hook> hook) throws InterruptedException {
+    if (unsaved != null) {
+      save(hook, unsaved);
+    }
     Kept<WebhookProgress> kept = store.progress.of(hook.workspace(), hook.name());
     WebhookProgress before = kept.record();
     if (before.cursor().isEmpty() || hook.record().paused() || before.isThrottled(time.millis())) {
@@ -105,13 +114,24 @@ final class WebhookDeliveryLoop {
     }
     List<Parcel> tried = send(hook, parcels);
     // Where another node has gone on meanwhile, its word stands.
-    store.note(
+    save(
         hook,
         now ->
             now.cursor().equals(before.cursor()) && now.deferred().equals(before.deferred())
                 ? now.after(tried, page.cursor(), deferred)
                 : now);
     return tried.stream().anyMatch(Parcel::isDelivered);
+  }
+
+  private void save(Kept<Hook> hook, UnaryOperator<WebhookProgress> outcome)
+      throws InterruptedException {
+    unsaved = null;
+    try {
+      store.note(hook, outcome);
+    } catch (ProblemException refused) {
+      unsaved = refused.problem().is(Rejection.TOO_MUCH_STATE) ? outcome : null;
+      throw refused;
+    }
   }
 
   /** Adds new changes to a round's parcels, as far as the round and their retry queue have room. */

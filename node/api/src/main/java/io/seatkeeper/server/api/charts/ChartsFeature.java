@@ -2,14 +2,19 @@ package io.seatkeeper.server.api.charts;
 
 import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.ApiFeature;
+import io.seatkeeper.server.metrics.HeapUsage;
 
 /** The routes for seating charts and their drawings. */
 public final class ChartsFeature extends ApiFeature {
   public final ChartEndpoints charts;
   public final DraftDrawingStore drawings;
-  public final ImportLimiter imports = new ImportLimiter();
+  public final ImportLimiter imports;
 
   public ChartsFeature(ApiContext context) {
+    HeapUsage heap = new HeapUsage(context.shards().shards());
+    HeapGuard guard = new HeapGuard(heap, context.time());
+    context.dispatcher().listen(guard);
+    imports = new ImportLimiter(heap.maxBytes(), guard);
     charts =
         new ChartEndpoints(
             context.shards(), context.events(), context.dispatcher(), context.setups(), imports);

@@ -1,26 +1,71 @@
 package io.seatkeeper.server.api.charts;
 
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.metrics.HeapUsage;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
-import java.lang.management.ManagementFactory;
-import java.lang.management.MemoryPoolMXBean;
-import java.lang.management.MemoryType;
-import java.lang.management.MemoryUsage;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Rejects imports that would not fit in the heap. A node that runs out of heap exits and interrupts
- * all its sales, so a large import must be rejected before it starts.
+ * Rejects imports that would not fit in the heap, and all imports and new events when it is nearly
+ * full. A node that runs out of heap exits and interrupts all its sales.
  */
-final class HeapGuard {
-  private final Heap heap;
+final class HeapGuard implements CommandDispatcher.BeforeCommand {
+  /** The rest of the heap is left to the sales that are under way. */
+  private static final int FULL_PERCENT = 85;
 
-  /** The heap of this process. */
-  HeapGuard() {
-    this(new OwnHeap());
+  /** A full collection pauses the sales, so repeated requests must not cause one each. */
+  private static final long COLLECT_EVERY_NANOS = Duration.ofMinutes(1).toNanos();
+
+  private static final int RETRY_SECONDS = 60;
+
+  private final Heap heap;
+  private final TimeSource time;
+  private long collectedNanos;
+
+  /** Guards the heap of this process. */
+  HeapGuard(HeapUsage usage, TimeSource time) {
+    this(new OwnHeap(usage), time);
   }
 
-  HeapGuard(Heap heap) {
+  HeapGuard(Heap heap, TimeSource time) {
     this.heap = heap;
+    this.time = time;
+    this.collectedNanos = time.nanos() - COLLECT_EVERY_NANOS;
+  }
+
+  @Override
+  public @Nullable Refused before(Shard shard, Command command) {
+    if (command instanceof Command.CreateEvent) {
+      requireHeadroom();
+    }
+    return null;
+  }
+
+  private synchronized void requireHeadroom() {
+    if (percentNeeded() >= FULL_PERCENT && time.nanos() - collectedNanos >= COLLECT_EVERY_NANOS) {
+      heap.clear();
+      collectedNanos = time.nanos();
+    }
+    long percent = percentNeeded();
+    if (percent >= FULL_PERCENT) {
+      throw Problem.of(
+              ProblemCode.MEMORY_LOW,
+              "The node needs %d %% of its memory, so it accepts no new events or imports. Sales"
+                      .formatted(percent)
+                  + " continue. Give it more memory, or delete past events permanently.")
+          .retryAfter(RETRY_SECONDS)
+          .thrown();
+    }
+  }
+
+  private long percentNeeded() {
+    return 100 * Math.min(heap.used(), heap.lastNeeded()) / heap.most();
   }
 
   /** What there is to know of a heap, in bytes. */
@@ -43,6 +88,7 @@ final class HeapGuard {
    * @throws io.seatkeeper.server.problem.ProblemException when there is not
    */
   void require(long bytes) {
+    requireHeadroom();
     if (heap.most() - heap.used() >= bytes || heap.most() - heap.lastNeeded() >= bytes) {
       return;
     }
@@ -62,29 +108,20 @@ final class HeapGuard {
     }
   }
 
-  private static final class OwnHeap implements Heap {
+  private record OwnHeap(HeapUsage usage) implements Heap {
     @Override
     public long most() {
-      return Runtime.getRuntime().maxMemory();
+      return usage.maxBytes();
     }
 
     @Override
     public long used() {
-      return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
+      return usage.usedBytes();
     }
 
     @Override
     public long lastNeeded() {
-      long needed = 0;
-      for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
-        // Only what is kept for long has a threshold.
-        if (pool.getType() == MemoryType.HEAP && pool.isUsageThresholdSupported()) {
-          MemoryUsage last = pool.getCollectionUsage();
-          needed +=
-              last == null || last.getUsed() == 0 ? pool.getUsage().getUsed() : last.getUsed();
-        }
-      }
-      return needed;
+      return usage.neededBytes();
     }
 
     @Override

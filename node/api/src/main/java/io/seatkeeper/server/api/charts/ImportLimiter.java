@@ -33,10 +33,6 @@ public final class ImportLimiter {
   private final Semaphore places;
   private final HeapGuard guard;
 
-  public ImportLimiter() {
-    this(Runtime.getRuntime().maxMemory(), new HeapGuard());
-  }
-
   ImportLimiter(long heapBytes, HeapGuard guard) {
     this.places = new Semaphore(heapBytes > SMALL_HEAP_BYTES ? AT_ONCE : 1);
     this.guard = guard;

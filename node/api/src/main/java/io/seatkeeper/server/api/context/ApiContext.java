@@ -2,8 +2,10 @@ package io.seatkeeper.server.api.context;
 
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.replication.personaldata.PersonalDataLog;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.index.OrderIndex;
 import io.seatkeeper.server.api.quarantine.Restores;
 import io.seatkeeper.server.exchange.AllowedOrigins;
 import io.seatkeeper.server.exchange.TrustedProxies;
@@ -11,7 +13,9 @@ import io.seatkeeper.server.mail.ActiveMailServer;
 import io.seatkeeper.server.metrics.MetricRegistry;
 import io.seatkeeper.server.payment.PageSalePolicy;
 import io.seatkeeper.server.payment.PaymentSettings;
+import io.seatkeeper.server.readmodel.ReadModel;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+import java.nio.file.Path;
 
 /**
  * Dependencies shared by all API features.
@@ -26,6 +30,8 @@ import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
  */
 public record ApiContext(
     ShardRouter shards,
+    ReadModel readModel,
+    OrderIndex orderIndex,
     PersonalDataStore personalData,
     MetricRegistry metrics,
     SetupListener setups,
@@ -46,7 +52,8 @@ public record ApiContext(
   /** Creates the context for a node's shards. */
   public static ApiContext over(
       ShardRouter shards,
-      PersonalDataStore personalData,
+      PersonalDataLog people,
+      Path dataDirectory,
       MetricRegistry metrics,
       SetupListener setups,
       PaymentSettings payments,
@@ -57,9 +64,14 @@ public record ApiContext(
       Scheduler scheduler) {
     PageSalePolicy pageSale = new PageSalePolicy(payments.providers(), signedBuyers);
     EventDirectory events = new EventDirectory(shards, pageSale);
+    ReadModel readModel =
+        new ReadModel(
+            dataDirectory, () -> shards.catalogue().status().incarnation(), scheduler.time());
     return new ApiContext(
         shards,
-        personalData,
+        readModel,
+        new OrderIndex(readModel, shards),
+        new PersonalDataStore(people, readModel, scheduler.time()),
         metrics,
         setups,
         payments,

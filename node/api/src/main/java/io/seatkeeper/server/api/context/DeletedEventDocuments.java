@@ -1,16 +1,21 @@
 package io.seatkeeper.server.api.context;
 
-import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.core.command.Command.RemovePaper;
+import io.seatkeeper.core.command.Command.RenamePaper;
 import io.seatkeeper.core.command.Command.StorePaper;
 import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.VersionedFeature;
+import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.server.api.index.DocumentMirror;
+import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import java.time.Duration;
 import java.util.List;
@@ -87,6 +92,24 @@ public final class DeletedEventDocuments {
     leave(deleted.isEmpty() ? created : deleted.getFirst());
   }
 
+  /** Prepares to purge a deleted event, whose documents may have stayed under its key. */
+  public void beforePurge(EventMetadata event) throws InterruptedException {
+    CommandDispatcher.catchUp(shards.shards(), CATCH_UP);
+    boolean latest =
+        events.deleted(WorkspaceScope.of(event), event.key()).stream()
+            .noneMatch(other -> other.number() > event.number());
+    if (latest && shards.having(event.key()) == null) {
+      leave(event);
+    }
+  }
+
+  /** Frees the space of a purged event's documents. */
+  public void afterPurge(EventMetadata event) throws InterruptedException {
+    for (StoredDocument document : aside(event.workspace(), event.number())) {
+      forget(document);
+    }
+  }
+
   /** An event was brought back: so is what there is about it. */
   public void bringBack(EventMetadata event) throws InterruptedException {
     for (StoredDocument document : aside(event.workspace(), event.number())) {
@@ -114,9 +137,13 @@ public final class DeletedEventDocuments {
   }
 
   private void move(StoredDocument document, String name) throws InterruptedException {
-    Bytes bytes = document.bytes();
-    send(new StorePaper(document.workspace(), name, PaperCommand.ANY_REVISION, bytes));
-    forget(document);
+    String workspace = document.workspace();
+    if (VersionedFeature.DOCUMENT_RESERVE.isIn(catalogue.read(ShardView::behaviourVersion))) {
+      send(new RenamePaper(workspace, document.name(), PaperCommand.ANY_REVISION, name));
+    } else {
+      send(new StorePaper(workspace, name, PaperCommand.ANY_REVISION, document.bytes()));
+      forget(document);
+    }
   }
 
   private void forget(StoredDocument document) throws InterruptedException {
@@ -124,7 +151,14 @@ public final class DeletedEventDocuments {
   }
 
   private void send(PaperCommand command) throws InterruptedException {
-    dispatcher.sendAndWait(catalogue, null, Request.unkeyed(command));
+    try {
+      dispatcher.sendAndWait(catalogue, null, Request.unkeyed(command));
+    } catch (ProblemException refused) {
+      // The periodic task or another node was faster.
+      if (!refused.problem().is(Rejection.PAPER_UNKNOWN)) {
+        throw refused;
+      }
+    }
   }
 
   /**
@@ -135,7 +169,7 @@ public final class DeletedEventDocuments {
     if (!catalogue.status().leader()) {
       return;
     }
-    List<StoredDocument> all = DocumentStore.list(catalogue, ASIDE);
+    List<StoredDocument> all = DocumentMirror.list(catalogue, ASIDE);
     if (all.isEmpty()) {
       return;
     }

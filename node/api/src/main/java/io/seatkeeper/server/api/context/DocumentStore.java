@@ -1,8 +1,5 @@
 package io.seatkeeper.server.api.context;
 
-import static java.util.Comparator.comparingLong;
-import static java.util.function.BinaryOperator.maxBy;
-import static java.util.stream.Collectors.toMap;
 import static java.util.stream.Collectors.toSet;
 
 import io.avaje.json.JsonException;
@@ -18,6 +15,7 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.api.index.DocumentMirror;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.problem.ProblemException;
 import java.util.List;
@@ -97,9 +95,16 @@ public final class DocumentStore<T extends Record> implements EventAttachedData 
     return all;
   }
 
+  /** The names in a workspace that begin with a text. */
+  public List<String> names(String workspace, String beginning) {
+    return catalogue.read(view -> view.papers(workspace, folder + beginning)).stream()
+        .map(this::nameOf)
+        .toList();
+  }
+
   /** All of every workspace. */
   public List<Kept<T>> all() {
-    List<StoredDocument> papers = list(catalogue, folder);
+    List<StoredDocument> papers = DocumentMirror.list(catalogue, folder);
     // Those that went with their events are not to stay here.
     parsed.keySet().retainAll(papers.stream().map(DocumentStore::place).collect(toSet()));
     return papers.stream().map(this::read).toList();
@@ -117,25 +122,6 @@ public final class DocumentStore<T extends Record> implements EventAttachedData 
       String workspace, String name, Class<T> type, T record) {
     Bytes bytes = Bytes.copyOf(Json.type(type).toJsonBytes(record));
     return new StorePaper(workspace, name, PaperCommand.ANY_REVISION, bytes);
-  }
-
-  /** A folder's papers in every workspace, as they are stored. */
-  public static List<StoredDocument> list(Shard catalogue, String folder) {
-    return catalogue.read(
-        view ->
-            view.workspaces().stream()
-                .flatMap(each -> view.papers(each.workspace(), folder).stream())
-                .toList());
-  }
-
-  /**
-   * Papers of all workspaces by their names. A node that dies while it deletes an event can leave
-   * its papers: when another workspace then takes the name, the later paper counts.
-   */
-  public static <T> Map<String, Kept<T>> byName(List<Kept<T>> papers) {
-    return papers.stream()
-        .collect(
-            toMap(Kept::name, document -> document, maxBy(comparingLong(Kept::storedWallMillis))));
   }
 
   private static String place(StoredDocument document) {
@@ -166,7 +152,8 @@ public final class DocumentStore<T extends Record> implements EventAttachedData 
     return read;
   }
 
-  private T parse(StoredDocument document) {
+  /** Parses a document of this kind, without caching it. */
+  public T parse(StoredDocument document) {
     try {
       return lenient.fromJson(document.bytes().toArray());
     } catch (JsonException | IllegalStateException e) {

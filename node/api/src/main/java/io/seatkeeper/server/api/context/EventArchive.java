@@ -206,14 +206,24 @@ public final class EventArchive {
 
   /** What is wanted of the deleted event that had a number; null when nothing was kept of it. */
   public <T> @Nullable T deleted(int event, Function<EventView, T> wanted) {
+    Past past = purged(event);
+    return past == null ? null : past.read((seen, _) -> wanted.apply(seen));
+  }
+
+  /** The purged event that had a number; null when nothing was kept of it. */
+  public @Nullable Past purged(int event) {
     for (Shard shard : shards.ofEvents()) {
-      DeletedEvents kept = shard.deletedEvents();
-      Name name = kept.numbered(event);
+      Name name = shard.deletedEvents().numbered(event);
       if (name != null) {
-        return new Forgotten(kept, name).read((seen, _) -> wanted.apply(seen));
+        return purged(shard, name);
       }
     }
     return null;
+  }
+
+  /** A purged event whose files a shard has. */
+  public static Past purged(Shard shard, Name name) {
+    return new Forgotten(shard.deletedEvents(), name);
   }
 
   /** An order of a deleted event as it stands now, where it has something of another event. */

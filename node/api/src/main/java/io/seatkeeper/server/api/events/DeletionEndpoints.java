@@ -206,8 +206,10 @@ public final class DeletionEndpoints {
           if (event == null) {
             throw Problems.eventUnknown(exchange.param("event")).thrown();
           }
-          return CommandDispatcher.stamped(
-              ApiResponse.empty(204), send(event, new ForgetEvent(event.number())));
+          documents.beforePurge(event);
+          Reply reply = send(event, new ForgetEvent(event.number()));
+          documents.afterPurge(event);
+          return CommandDispatcher.stamped(ApiResponse.empty(204), reply);
         });
   }
 

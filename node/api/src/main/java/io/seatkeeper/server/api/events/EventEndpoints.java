@@ -1,9 +1,5 @@
 package io.seatkeeper.server.api.events;
 
-import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
-import static io.seatkeeper.core.command.KeyRole.DOOR;
-import static io.seatkeeper.core.command.KeyRole.READER;
-
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.command.Command.CreateEvent;
 import io.seatkeeper.core.command.Command.Mode;
@@ -14,7 +10,6 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.outcome.Outcome.EventCreated;
 import io.seatkeeper.core.state.EventView;
-import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
@@ -28,10 +23,10 @@ import io.seatkeeper.server.api.context.SetupListener;
 import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.events.EventResponses.Event;
 import io.seatkeeper.server.api.events.EventResponses.EventRules;
-import io.seatkeeper.server.api.events.EventResponses.Events;
 import io.seatkeeper.server.api.salesrules.SaleBodies;
 import io.seatkeeper.server.api.shows.EventDetailsFeature;
 import io.seatkeeper.server.api.shows.ShowTimeParser;
+import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
@@ -46,13 +41,11 @@ import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.AskedOfBuyers;
 import io.vertx.core.http.HttpMethod;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Endpoints that create, read, list and update events. */
@@ -63,8 +56,6 @@ public final class EventEndpoints {
       JsonBody.of(EventRequests.EventPatch.class);
   private static final Pattern KEY =
       Pattern.compile("[a-z0-9][a-z0-9_-]{0,63}(\\.[a-z0-9][a-z0-9_-]{0,63})?");
-  private static final int PAGE = 100;
-  private static final int LARGEST_PAGE = 1000;
 
   private final ShardRouter shards;
   private final EventDirectory events;
@@ -102,9 +93,6 @@ public final class EventEndpoints {
     return List.of(
         Route.change(
             HttpMethod.POST, "/v1/events", RouteAccess.SECRET, Endpoint.blocking(this::create)),
-        Route.read("/v1/events", RouteAccess.SECRET, Endpoint.blocking(this::list))
-            .allowing(READER, DOOR, BOX_OFFICE)
-            .taking("limit", "after"),
         Route.read("/v1/events/{event}", RouteAccess.OPEN, Endpoint.blocking(this::read)),
         Route.change(
             HttpMethod.PATCH,
@@ -164,36 +152,14 @@ public final class EventEndpoints {
     return CommandDispatcher.stamped(ApiResponse.json(201, Json.type(Event.class), event), reply);
   }
 
-  private ApiResponse list(Exchange exchange) {
-    int limit = (int) exchange.query("limit", 1, LARGEST_PAGE, PAGE);
-    String after = exchange.query(Route.AFTER);
-    String workspace = exchange.credential().workspace();
-    Mode mode = exchange.credential().mode();
+  /** An event of a key's workspace; empty if it is gone. */
+  Optional<Event> describe(Credential caller, String key) {
+    WorkspaceScope scope = WorkspaceScope.of(caller);
     // An event that moves is on two shards for a moment; where it came is later in its history.
-    SortedMap<String, Seen> found = new TreeMap<>();
-    for (Shard shard : shards.ofEvents()) {
-      shard
-          .read(view -> after(view, workspace, after, limit + 1))
-          .forEach(seen -> found.merge(seen.key(), seen, Seen::later));
-    }
-    List<Seen> page = List.copyOf(found.values());
-    boolean more = page.size() > limit;
-    List<Event> items =
-        page.stream().limit(limit).map(seen -> described(seen, workspace, mode)).toList();
-    String next = more ? items.getLast().key() : null;
-    return ApiResponse.json(200, Json.type(Events.class), new Events(items, next));
-  }
-
-  private static List<Seen> after(
-      ShardView view, String workspace, @Nullable String after, int limit) {
-    List<EventView> found = new ArrayList<>();
-    for (EventView event : view.events(workspace)) {
-      if (after == null || event.key().compareTo(after) > 0) {
-        found.add(event);
-      }
-    }
-    found.sort(Comparator.comparing(EventView::key));
-    return found.stream().limit(limit).map(Seen::ofKnown).toList();
+    return shards.ofEvents().stream()
+        .flatMap(shard -> Stream.ofNullable(shard.read(view -> Seen.of(scope.event(view, key)))))
+        .reduce(Seen::later)
+        .map(seen -> described(seen, caller.workspace(), caller.mode()));
   }
 
   private ApiResponse read(Exchange exchange) {

@@ -139,7 +139,7 @@ public final class EventResponses {
   @Json
   @ResponseSchema
   public record Events(
-      @ApiDoc("The events, sorted by key.") List<Event> items,
+      @ApiDoc("The events, sorted by key or by date.") List<Event> items,
       @ApiDoc("Pass it as after to get the next page; absent on the last page.")
           @Nullable String next) {}
 

@@ -35,16 +35,20 @@ public final class EventsFeature extends ApiFeature {
         others.stream().flatMap(each -> each.papers().stream()).toList();
     deleted = new DeletedEventDocuments(shards, events, dispatcher, papers);
     schedule(deleted::start);
-    addRoutes(
+    dispatcher.listen(new DocumentQuota());
+    EventEndpoints endpoints =
         new EventEndpoints(
-                shards,
-                events,
-                dispatcher,
-                setups,
-                context.metrics().witness(),
-                deleted,
-                feature.asked,
-                shows)
+            shards,
+            events,
+            dispatcher,
+            setups,
+            context.metrics().witness(),
+            deleted,
+            feature.asked,
+            shows);
+    addRoutes(endpoints.routes());
+    addRoutes(
+        new EventListEndpoints(new EventIndex(context, shows.book), endpoints, context.time())
             .routes());
     addRoutes(
         new DeletionEndpoints(shards, events, dispatcher, shows.book, deleted, context.time())

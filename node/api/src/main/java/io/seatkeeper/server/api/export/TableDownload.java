@@ -15,14 +15,14 @@ public final class TableDownload {
 
   private final Exchange exchange;
   private final HttpServerResponse response;
-  private final TableRows table;
+  private final Download table;
   private final Runnable over;
   private final Context context;
   private long timer;
   private boolean making;
   private boolean ended;
 
-  private TableDownload(Exchange exchange, TableRows table, Runnable over) {
+  private TableDownload(Exchange exchange, Download table, Runnable over) {
     Context current = Vertx.currentContext();
     if (current == null) {
       throw new IllegalStateException("downloads are written on an event loop");
@@ -40,14 +40,13 @@ public final class TableDownload {
    * @param fileName without its ending
    * @param over runs once when the download has ended, however
    */
-  public static void send(Exchange exchange, String fileName, TableRows table, Runnable over) {
+  public static void send(Exchange exchange, String fileName, Download table, Runnable over) {
     new TableDownload(exchange, table, over).begin(fileName);
   }
 
   private void begin(String fileName) {
-    TableExport format = table.format();
-    response.headers().set(HttpHeaders.CONTENT_TYPE, format.type());
-    response.headers().set("content-disposition", format.disposition(fileName));
+    response.headers().set(HttpHeaders.CONTENT_TYPE, table.type());
+    response.headers().set("content-disposition", table.disposition(fileName));
     if (exchange.request().method().equals(HttpMethod.HEAD)) {
       end();
       response.end();

@@ -1,13 +1,17 @@
 package io.seatkeeper.server.api.export;
 
 /** The rows of a table, read lazily during its download. */
-public interface TableRows {
+public interface TableRows extends Download {
   /** What the table is written in. */
   TableExport format();
 
-  /** Whether {@link #next} has given the last bytes. */
-  boolean isFinished();
+  @Override
+  default String type() {
+    return format().type();
+  }
 
-  /** The file's next bytes, made in a moment; none can be ready yet. */
-  byte[] next();
+  @Override
+  default String disposition(String fileName) {
+    return format().disposition(fileName);
+  }
 }

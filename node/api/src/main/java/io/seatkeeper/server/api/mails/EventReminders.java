@@ -11,7 +11,7 @@ import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.shows.EventCancellationStore;
 import io.seatkeeper.server.api.shows.EventDetailsBodies.Show;
-import io.seatkeeper.server.api.shows.EventDetailsStore;
+import io.seatkeeper.server.api.shows.EventSchedule;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
@@ -21,7 +21,6 @@ import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
-import java.util.Map;
 
 /** Sends buyers a reminder some hours before their event, if the organiser has enabled it. */
 public final class EventReminders {
@@ -31,7 +30,7 @@ public final class EventReminders {
 
   private final TimeSource time;
   private final EventDirectory events;
-  private final EventDetailsStore shows;
+  private final EventSchedule schedule;
   private final EventCancellationStore calledOff;
   private final PersonalDataStore people;
   private final NotificationService service;
@@ -42,7 +41,7 @@ public final class EventReminders {
    */
   public EventReminders(
       EventDirectory events,
-      EventDetailsStore shows,
+      EventSchedule schedule,
       EventCancellationStore calledOff,
       PersonalDataStore people,
       NotificationService service,
@@ -50,7 +49,7 @@ public final class EventReminders {
       TimeSource time) {
     this.time = time;
     this.events = events;
-    this.shows = shows;
+    this.schedule = schedule;
     this.calledOff = calledOff;
     this.people = people;
     this.service = service;
@@ -96,13 +95,13 @@ public final class EventReminders {
   /** Writes to the buyers of the shows that begin soon, once for each beginning. */
   void look() throws InterruptedException {
     Instant now = time.instant();
-    for (Map.Entry<String, DocumentStore.Kept<Show>> show : shows.all().entrySet()) {
-      String text = show.getValue().record().startsAt();
+    for (DocumentStore.Kept<Show> show : schedule.notEnded(now)) {
+      String text = show.record().startsAt();
       Instant starts = text == null ? null : OffsetDateTime.parse(text).toInstant();
       if (starts != null && starts.isAfter(now)) {
         look(
-            WorkspaceScope.of(show.getValue().workspace()),
-            show.getKey(),
+            WorkspaceScope.of(show.workspace()),
+            show.name(),
             starts,
             Duration.between(now, starts));
       }

@@ -56,7 +56,8 @@ final class FailedMailEndpoints {
 
   private ApiResponse list(Exchange exchange) {
     List<FailedMail> all = new ArrayList<>();
-    for (Kept kept : people.buyers(exchange.credential().workspace())) {
+    String workspace = exchange.credential().workspace();
+    for (Kept kept : people.index().buyersWithFailedMails(workspace, MAX_LISTED)) {
       Buyer buyer = kept.buyer();
       buyer
           .failedMails()
@@ -64,8 +65,9 @@ final class FailedMailEndpoints {
               mail -> all.add(new FailedMail(buyer.event(), buyer.order(), buyer.mail(), mail)));
     }
     all.sort(Comparator.comparing((FailedMail each) -> Instant.parse(each.mail().at())).reversed());
+    int total = Math.max(all.size(), (int) people.index().failedMailCount(workspace));
     FailedMailList list =
-        new FailedMailList(all.subList(0, Math.min(all.size(), MAX_LISTED)), all.size());
+        new FailedMailList(all.subList(0, Math.min(all.size(), MAX_LISTED)), total);
     return ApiResponse.json(200, Json.type(FailedMailList.class), list);
   }
 
@@ -74,7 +76,7 @@ final class FailedMailEndpoints {
     service.requireServer();
     String workspace = exchange.credential().workspace();
     List<Kept> failed =
-        people.buyers(workspace).stream()
+        people.index().buyersWithFailedMails(workspace, Integer.MAX_VALUE).stream()
             .filter(kept -> order == null || kept.buyer().order().equals(order))
             .filter(kept -> !kept.buyer().failedMails().isEmpty())
             .toList();

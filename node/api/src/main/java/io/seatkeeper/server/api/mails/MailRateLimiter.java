@@ -19,7 +19,7 @@ final class MailRateLimiter {
   /** Far more than somebody needs who orders for several groups. */
   static final int MAX_AN_HOUR = 10;
 
-  private static final long HOUR_MILLIS = Duration.ofHours(1).toMillis();
+  static final long HOUR_MILLIS = Duration.ofHours(1).toMillis();
 
   private final Map<String, List<Counted>> lately = new HashMap<>();
   private long tidiedWallMillis;

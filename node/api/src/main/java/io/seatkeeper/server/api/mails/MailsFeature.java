@@ -44,7 +44,7 @@ public final class MailsFeature extends ApiFeature {
     attach(hours);
     EventReminders reminders =
         new EventReminders(
-            context.events(), shows.book, shows.calledOff, people, desk, hours, context.time());
+            context.events(), shows.schedule, shows.calledOff, people, desk, hours, context.time());
     addRoutes(new MailEndpoints(orders, shows.book, desk, reminders).routes());
     addRoutes(new FailedMailEndpoints(people, book, desk).routes());
     lost = new OrderLinkRecovery(context.shards(), orders, people, book, context.time());
@@ -66,8 +66,7 @@ public final class MailsFeature extends ApiFeature {
     OutboxSender outboxSender =
         new OutboxSender(book, abandoned, transport, handover, context.time());
     OrderNotificationTask task =
-        new OrderNotificationTask(
-            context.shards(), orders, people, desk, reminders, outboxSender, context.time());
+        new OrderNotificationTask(context, feature, desk, reminders, outboxSender);
     onClose(task::close);
     schedule(task::start);
     schedule(lost::start);

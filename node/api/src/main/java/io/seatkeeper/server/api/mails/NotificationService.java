@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Queues emails to the buyers of orders. Not for event loops. */
@@ -147,7 +148,7 @@ public final class NotificationService {
     int told = 0;
     List<Found> found = new ArrayList<>();
     List<Kept> batch = new ArrayList<>();
-    for (Kept kept : people.buyers(metadata.workspace())) {
+    for (Kept kept : buyersOf(metadata)) {
       Buyer buyer = kept.buyer();
       boolean asked = !buyer.mail().isEmpty() && wanted.test(buyer);
       Found order = asked ? bookedOf(metadata, buyer, kind) : null;
@@ -167,6 +168,13 @@ public final class NotificationService {
     }
     send(found, batch, kind, number);
     return told;
+  }
+
+  private List<Kept> buyersOf(EventMetadata event) {
+    return event.shard().read(view -> view.orders(event.number())).stream()
+        .map(order -> people.buyer(event.workspace(), event.group(), order.reference()))
+        .flatMap(Stream::ofNullable)
+        .toList();
   }
 
   /**

@@ -21,12 +21,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
 
 /**
  * Emails buyers the links to all their orders on request. The response is sent before the buyer is
@@ -79,11 +77,10 @@ public final class OrderLinkRecovery {
     if (asked.size() >= MAX_ASKED) {
       return false;
     }
-    asked.putIfAbsent(same(address), time.nanos());
+    asked.putIfAbsent(PersonalDataStore.normalised(address), time.nanos());
     return true;
   }
 
-  /** However many have asked, the buyers are read once. */
   private void look() throws InterruptedException {
     asked.values().removeIf(since -> time.nanos() - since > PATIENCE_NANOS);
     Set<String> addresses = Set.copyOf(asked.keySet());
@@ -93,19 +90,13 @@ public final class OrderLinkRecovery {
     boolean done = true;
     for (WorkspaceView workspace : shards.catalogue().read(ShardView::workspaces)) {
       String name = workspace.workspace();
-      for (List<Kept> buyers : byAddress(name, addresses).values()) {
-        done &= write(name, buyers);
+      for (String address : addresses) {
+        done &= write(name, people.index().buyersWithAddress(name, address));
       }
     }
     if (done) {
       asked.keySet().removeAll(addresses);
     }
-  }
-
-  private Map<String, List<Kept>> byAddress(String workspace, Set<String> addresses) {
-    return people.buyers(workspace).stream()
-        .filter(kept -> addresses.contains(same(kept.buyer().mail())))
-        .collect(Collectors.groupingBy(kept -> same(kept.buyer().mail())));
   }
 
   /**
@@ -131,11 +122,7 @@ public final class OrderLinkRecovery {
 
   /** The orders of an address, the newest first. */
   List<Lost> of(String workspace, String address) {
-    return lost(
-        workspace,
-        byAddress(workspace, Set.of(same(address))).values().stream()
-            .flatMap(List::stream)
-            .toList());
+    return lost(workspace, people.index().buyersWithAddress(workspace, address));
   }
 
   private List<Lost> lost(String workspace, List<Kept> buyers) {
@@ -171,9 +158,5 @@ public final class OrderLinkRecovery {
       case CANCELLED -> buyer.bought();
       case OPEN, FAILED, EXPIRED, VOIDED -> false;
     };
-  }
-
-  private static String same(String address) {
-    return address.strip().toLowerCase(Locale.ROOT);
   }
 }

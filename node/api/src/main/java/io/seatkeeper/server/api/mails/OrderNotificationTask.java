@@ -4,23 +4,25 @@ import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.Change.OrderChanged;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.ShardView.OrderKey;
 import io.seatkeeper.core.state.WorkspaceView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.WorkspaceScope;
+import io.seatkeeper.server.api.orders.OrderSearch;
 import io.seatkeeper.server.api.orders.OrderService;
 import io.seatkeeper.server.api.orders.OrderService.Found;
+import io.seatkeeper.server.api.orders.OrdersFeature;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.scheduling.PeriodicTask;
-import io.seatkeeper.server.ticketing.personaldata.Buyer;
 import io.seatkeeper.server.ticketing.personaldata.MailOutbox.Waiting;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.Kept;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -45,6 +47,7 @@ public final class OrderNotificationTask implements AutoCloseable {
   private final TimeSource time;
   private final ShardRouter shards;
   private final OrderService orders;
+  private final OrderSearch search;
   private final PersonalDataStore people;
   private final NotificationService service;
   private final EventReminders reminders;
@@ -55,18 +58,17 @@ public final class OrderNotificationTask implements AutoCloseable {
   private boolean leading;
   private long remindedNanos;
 
-  public OrderNotificationTask(
-      ShardRouter shards,
-      OrderService orders,
-      PersonalDataStore people,
+  OrderNotificationTask(
+      ApiContext context,
+      OrdersFeature feature,
       NotificationService service,
       EventReminders reminders,
-      OutboxSender outboxSender,
-      TimeSource time) {
-    this.time = time;
-    this.shards = shards;
-    this.orders = orders;
-    this.people = people;
+      OutboxSender outboxSender) {
+    this.time = context.time();
+    this.shards = context.shards();
+    this.orders = feature.orders;
+    this.search = feature.search;
+    this.people = context.personalData();
     this.service = service;
     this.reminders = reminders;
     this.outboxSender = outboxSender;
@@ -172,7 +174,8 @@ public final class OrderNotificationTask implements AutoCloseable {
     outboxSender.limit().clear();
     for (String workspace : workspaces()) {
       people
-          .buyers(workspace)
+          .index()
+          .unconfirmedBuyersMailedSince(workspace, time.millis() - MailRateLimiter.HOUR_MILLIS)
           .forEach(kept -> outboxSender.limit().learn(kept.group(), kept.buyer()));
     }
   }
@@ -181,21 +184,12 @@ public final class OrderNotificationTask implements AutoCloseable {
     long since = time.millis() - LATELY_MILLIS;
     for (String workspace : workspaces()) {
       WorkspaceScope scope = WorkspaceScope.of(workspace);
-      for (Kept kept : new ArrayList<>(people.buyers(workspace))) {
-        Buyer buyer = kept.buyer();
-        if (!buyer.mail().isEmpty() && changedSince(since, scope, buyer)) {
-          look(scope, buyer.event(), buyer.order());
+      for (OrderKey order : search.changedSince(workspace, since)) {
+        Kept kept = people.buyer(workspace, order.group(), order.reference());
+        if (kept != null && !kept.buyer().mail().isEmpty()) {
+          look(scope, kept.buyer().event(), order.reference());
         }
       }
-    }
-  }
-
-  private boolean changedSince(long wallMillis, WorkspaceScope scope, Buyer buyer) {
-    try {
-      return orders.find(scope, buyer.event(), buyer.order()).order().changedWallMillis()
-          > wallMillis;
-    } catch (ProblemException e) {
-      return false;
     }
   }
 

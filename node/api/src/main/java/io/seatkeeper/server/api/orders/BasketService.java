@@ -1,6 +1,7 @@
 package io.seatkeeper.server.api.orders;
 
 import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
@@ -8,17 +9,15 @@ import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.orders.OrderService.Found;
-import io.seatkeeper.server.auth.OrderKeys;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Manages baskets: orders in several logs that are booked together or not at all. A basket is
@@ -37,8 +36,8 @@ final class BasketService {
     this.orderService = orderService;
   }
 
-  /** An event through which the orders of its group are found. */
-  private record Through(int number, String key, String group) {}
+  /** An order, and the key of an event through which it is found. */
+  private record Member(String group, String event, String reference) {}
 
   /** The name of the basket that a request opens. */
   static String name(RequestKey asked) {
@@ -67,16 +66,12 @@ final class BasketService {
     if (!NAME.matcher(basket).matches()) {
       return List.of();
     }
-    OrderKeys keys = orderService.keysOf(shards.catalogue(), workspace);
     Map<String, Found> byGroup = new TreeMap<>();
     for (Shard shard : shards.ofEvents()) {
-      for (Through event : shard.read(view -> events(view, workspace))) {
-        String reference =
-            byGroup.containsKey(event.group) ? null : reference(shard, event, keys, basket);
-        if (reference != null) {
-          byGroup.put(
-              event.group, orderService.find(WorkspaceScope.of(workspace), event.key, reference));
-        }
+      for (Member member : shard.read(view -> members(view, workspace, basket))) {
+        byGroup.computeIfAbsent(
+            member.group,
+            _ -> orderService.find(WorkspaceScope.of(workspace), member.event, member.reference));
       }
     }
     return byGroup.values().stream()
@@ -84,27 +79,16 @@ final class BasketService {
         .toList();
   }
 
-  private static List<Through> events(ShardView view, String workspace) {
-    return Stream.concat(view.events(workspace).stream(), view.deletedEvents().stream())
-        .filter(event -> event.workspace().equals(workspace))
-        .map(event -> new Through(event.event(), event.key(), event.group()))
-        .toList();
-  }
-
-  private static @Nullable String reference(
-      Shard shard, Through event, OrderKeys keys, String basket) {
-    List<String> references =
-        IntStream.range(0, OrderOpener.MAX_ATTEMPTS)
-            .mapToObj(attempt -> keys.naming(event.group, naming(basket), attempt).reference())
-            .toList();
-    return shard
-        .read(
-            view ->
-                references.stream()
-                    .flatMap(reference -> Stream.ofNullable(view.order(event.number, reference)))
-                    .filter(order -> order.marks().note().basket().equals(basket))
-                    .map(OrderView::reference)
-                    .findFirst())
-        .orElse(null);
+  private static List<Member> members(ShardView view, String workspace, String basket) {
+    List<Member> members = new ArrayList<>();
+    for (OrderView order : view.indexes().ordersOfBasket(basket)) {
+      order.events().stream()
+          .flatMap(number -> Stream.ofNullable(view.event(number)))
+          .filter(event -> event.workspace().equals(workspace))
+          .min(Comparator.comparing(EventView::deleted).thenComparingInt(EventView::event))
+          .ifPresent(
+              event -> members.add(new Member(order.group(), event.key(), order.reference())));
+    }
+    return members;
   }
 }

@@ -15,7 +15,7 @@ public final class ExternallyPaidOrders {
   private ExternallyPaidOrders() {}
 
   /** Whether a buyer has used a code for an order. */
-  static boolean hasOtherCode(OrderView order) {
+  public static boolean hasOtherCode(OrderView order) {
     return !order.code().isEmpty() && !is(order);
   }
 

@@ -12,6 +12,7 @@ import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.AskedOfB
 /** The routes for orders and their payment steps. */
 public final class OrdersFeature extends ApiFeature {
   public final OrderService orders;
+  public final OrderSearch search;
   public final PaymentProcessor payments;
   public final OrderOperations operations;
   public final BuyerRetentionPolicy times;
@@ -48,10 +49,15 @@ public final class OrdersFeature extends ApiFeature {
                 new BasketOperations(orders, operations),
                 opener)
             .routes());
-    addRoutes(new OrderSearch(context, orders).route());
+    OrderPages pages = new OrderPages(context, orders);
+    search = new OrderSearch(context, pages);
+    context.orderIndex().add(search);
+    addRoutes(search.routes());
     addRoutes(new OrderLists(orders, context, shows.book).routes());
     addRoutes(new CorrectionEndpoints(orders, operations, times).route());
     addRoutes(new OrderStepEndpoints(orders, operations).routes());
-    addRoutes(new UnpaidOrderSearch(orders, context.archive(), context.shards()).route());
+    UnpaidOrderSearch unpaid = new UnpaidOrderSearch(context.orderIndex(), pages);
+    context.orderIndex().add(unpaid);
+    addRoutes(unpaid.route());
   }
 }

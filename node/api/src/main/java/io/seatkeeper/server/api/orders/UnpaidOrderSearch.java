@@ -3,113 +3,129 @@ package io.seatkeeper.server.api.orders;
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
 
-import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.outcome.OrderState;
-import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.replication.Shard;
-import io.seatkeeper.replication.ShardRouter;
-import io.seatkeeper.server.api.context.EventArchive;
-import io.seatkeeper.server.api.orders.OrderBodies.Order;
-import io.seatkeeper.server.api.orders.OrderBodies.OrderPage;
+import io.seatkeeper.server.api.index.OrderIndex;
+import io.seatkeeper.server.api.index.OrderProjection;
+import io.seatkeeper.server.api.orders.OrderPages.Row;
 import io.seatkeeper.server.api.salesrules.PriceBodies;
-import io.seatkeeper.server.auth.OrderKeys;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.exchange.RouteAccess;
-import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.payment.OfflinePayment;
+import io.seatkeeper.server.readmodel.Sql;
 import io.seatkeeper.server.text.AmountInput;
+import java.math.BigDecimal;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Searches a workspace's orders that are paid by bank transfer or at the counter: those awaiting
  * payment, and those that staff look up to match a payment they have received.
  */
-public final class UnpaidOrderSearch {
-  private static final int PAGE = 100;
-  private static final int LARGEST_PAGE = 1000;
+final class UnpaidOrderSearch implements OrderProjection {
+  private static final String SCHEMA =
+      """
+      CREATE TABLE pay_later_orders (
+        order_id INTEGER PRIMARY KEY REFERENCES orders ON DELETE CASCADE,
+        workspace TEXT, position TEXT, awaited INTEGER, letters TEXT, total TEXT);
+      CREATE INDEX by_deadline ON pay_later_orders (workspace, position, letters, total);
+      CREATE INDEX awaited ON pay_later_orders (workspace, position) WHERE awaited;
+      """;
 
-  private final OrderService orderService;
-  private final EventArchive archive;
-  private final ShardRouter shards;
+  private static final String SELECT =
+      """
+      SELECT placement_group, reference, position FROM pay_later_orders p INDEXED BY %s
+      CROSS JOIN orders ON id = order_id
+      WHERE p.workspace = ?1 AND position > ?2 AND (%s) ORDER BY position LIMIT ?3
+      """;
 
-  public UnpaidOrderSearch(OrderService orderService, EventArchive archive, ShardRouter shards) {
-    this.orderService = orderService;
-    this.archive = archive;
-    this.shards = shards;
+  private static final String AWAITED = SELECT.formatted("awaited", "awaited");
+
+  /** Staff who search have money for the order, whatever its state. */
+  private static final String MATCHING =
+      SELECT.formatted("by_deadline", "instr(letters, ?4) OR total IN (?5, ?6)");
+
+  private static final int MIN_LETTERS = 3;
+
+  private final OrderIndex index;
+  private final OrderPages pages;
+
+  UnpaidOrderSearch(OrderIndex index, OrderPages pages) {
+    this.index = index;
+    this.pages = pages;
   }
 
-  public Route route() {
+  @Override
+  public String schema() {
+    return SCHEMA;
+  }
+
+  @Override
+  public void insert(Sql sql, long id, OrderView order) throws SQLException {
+    String position = position(order);
+    if (position != null) {
+      sql.update(
+          "INSERT INTO pay_later_orders VALUES (?, ?, ?, ?, ?, ?)",
+          id,
+          order.workspace(),
+          position,
+          isAwaited(order),
+          letters(order.reference()),
+          canonical(BigDecimal.valueOf(order.total(), PriceBodies.digits(order.currency()))));
+    }
+  }
+
+  /** Sorts by deadline; null for an order that is not paid later. */
+  private static @Nullable String position(OrderView order) {
+    OfflinePayment payment = OfflinePayment.later(order);
+    return payment == null ? null : payment.about() + "/" + order.group() + "/" + order.reference();
+  }
+
+  private static boolean isAwaited(OrderView order) {
+    return order.state() == OrderState.CONFIRMED;
+  }
+
+  private static String canonical(BigDecimal amount) {
+    return amount.stripTrailingZeros().toString();
+  }
+
+  Route route() {
     return Route.read("/v1/payments-due", RouteAccess.SECRET, Endpoint.blocking(this::list))
         .allowing(READER, BOX_OFFICE)
         .taking("search", "after", "limit");
   }
 
   private ApiResponse list(Exchange exchange) {
-    int limit = (int) exchange.query("limit", 1, LARGEST_PAGE, PAGE);
-    String after = exchange.query(Route.AFTER);
-    Predicate<OrderView> wanted = wanted(exchange.query("search"));
+    int limit = OrderLists.limit(exchange);
+    String after = Objects.requireNonNullElse(exchange.query(Route.AFTER), "");
+    String search = Objects.requireNonNullElse(exchange.query("search"), "");
     String workspace = exchange.credential().workspace();
-    OrderKeys keys = orderService.keysOf(shards.catalogue(), workspace);
-    // An order that moves is on two shards for a moment.
-    SortedMap<String, Order> found = new TreeMap<>();
-    for (Shard shard : shards.ofEvents()) {
-      OrderMapper mapper = new OrderMapper(archive, shard);
-      long now = shard.logMillis();
-      for (int event : events(shard, workspace)) {
-        for (OrderView order : shard.read(view -> view.orders(event))) {
-          OfflinePayment payment = OfflinePayment.later(order);
-          if (payment != null && wanted.test(order)) {
-            String place = payment.about() + "/" + order.group() + "/" + order.reference();
-            if (after == null || place.compareTo(after) > 0) {
-              found.computeIfAbsent(
-                  place, _ -> mapper.document(order, keys, now, true, exchange.buyersOrigin()));
-            }
-          }
-        }
-      }
-    }
-    List<String> places = found.keySet().stream().limit(limit).toList();
-    List<Order> items = found.values().stream().limit(limit).toList();
-    String next = found.size() > limit ? places.getLast() : null;
-    return ApiResponse.json(200, Json.type(OrderPage.class), new OrderPage(items, next, null));
-  }
-
-  /**
-   * The events of a workspace that are on a shard, deleted ones too, and not on their way from it.
-   */
-  public static List<Integer> events(Shard shard, String workspace) {
-    return shard.read(view -> events(view, workspace));
-  }
-
-  private static List<Integer> events(ShardView view, String workspace) {
-    Stream<EventView> deleted =
-        view.deletedEvents().stream().filter(event -> event.workspace().equals(workspace));
-    return Stream.concat(view.events(workspace).stream(), deleted)
-        .filter(event -> view.group(event.group()).state() != GroupState.MOVED)
-        .map(EventView::event)
-        .toList();
-  }
-
-  /** Who looks for an order has money for it, whatever became of it. */
-  private static Predicate<OrderView> wanted(@Nullable String search) {
-    if (search == null || search.isBlank()) {
-      return order -> order.state() == OrderState.CONFIRMED;
+    if (search.isBlank()) {
+      List<Row> rows = index.query(sql -> sql.list(AWAITED, Row::of, workspace, after, limit + 1));
+      return pages.answer(
+          exchange, rows, limit, order -> isAwaited(order) ? position(order) : null);
     }
     String letters = letters(search);
-    return order ->
-        (letters.length() > 2 && letters(order.reference()).contains(letters))
-            || AmountInput.is(search, order.total(), PriceBodies.digits(order.currency()));
+    List<BigDecimal> amounts = AmountInput.readings(search);
+    List<Row> rows =
+        index.query(
+            sql ->
+                sql.list(
+                    MATCHING,
+                    Row::of,
+                    workspace,
+                    after,
+                    limit + 1,
+                    letters.length() < MIN_LETTERS ? null : letters,
+                    amounts.isEmpty() ? null : canonical(amounts.getFirst()),
+                    amounts.isEmpty() ? null : canonical(amounts.getLast())));
+    return pages.answer(exchange, rows, limit, UnpaidOrderSearch::position);
   }
 
   /** People leave the dash out, and banks turn it into a space. */

@@ -30,7 +30,7 @@ public final class PaymentsFeature extends ApiFeature {
     ways =
         new PaymentMethods(
             context.documentStore("ways/", Ways.class, Ways.NONE), shows.book, context.pageSale());
-    tills = new TillStore(context.shards(), context.dispatcher(), context.time());
+    tills = new TillStore(context);
     attach(ways.folder());
     attach(tills);
     addRoutes(

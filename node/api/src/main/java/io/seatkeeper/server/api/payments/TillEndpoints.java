@@ -18,6 +18,7 @@ import io.seatkeeper.server.api.orders.OrderService.Found;
 import io.seatkeeper.server.api.payments.TillRequests.NewTill;
 import io.seatkeeper.server.api.payments.TillRequests.Till;
 import io.seatkeeper.server.api.payments.TillRequests.TillClosing;
+import io.seatkeeper.server.api.payments.TillRequests.TillPage;
 import io.seatkeeper.server.api.payments.TillRequests.TillPayment;
 import io.seatkeeper.server.api.payments.TillRequests.TillRefund;
 import io.seatkeeper.server.api.payments.TillRequests.Tills;
@@ -44,6 +45,8 @@ import java.util.Objects;
 public final class TillEndpoints {
   private static final String PATH = "/v1/tills";
   private static final int ID = 8;
+  private static final int PAGE = 100;
+  private static final int LARGEST_PAGE = 1000;
   private static final JsonBody<NewTill> NEW = JsonBody.of(NewTill.class);
   private static final JsonBody<TillPayment> PAYMENT = JsonBody.of(TillPayment.class);
   private static final JsonBody<TillRefund> REFUND = JsonBody.of(TillRefund.class);
@@ -63,6 +66,8 @@ public final class TillEndpoints {
     return List.of(
         Route.read(PATH, RouteAccess.SECRET, Endpoint.blocking(this::list))
             .allowing(READER, BOX_OFFICE),
+        page("/v1/open-tills", true),
+        page("/v1/closed-tills", false),
         SaleRequestSupport.route(PATH, RouteAccess.SECRET, Endpoint.blocking(this::open))
             .allowing(BOX_OFFICE),
         SaleRequestSupport.route(
@@ -74,6 +79,19 @@ public final class TillEndpoints {
         SaleRequestSupport.route(
                 PATH + "/{till}/closing", RouteAccess.SECRET, Endpoint.blocking(this::close))
             .allowing(BOX_OFFICE));
+  }
+
+  private Route page(String path, boolean open) {
+    return Route.read(path, RouteAccess.SECRET, Endpoint.blocking(exchange -> page(exchange, open)))
+        .allowing(READER, BOX_OFFICE)
+        .taking("after", "limit");
+  }
+
+  private ApiResponse page(Exchange exchange, boolean open) {
+    String workspace = exchange.credential().workspace();
+    int limit = (int) exchange.query("limit", 1, LARGEST_PAGE, PAGE);
+    TillPage page = tills.page(workspace, open, exchange.query(Route.AFTER), limit);
+    return ApiResponse.json(200, Json.type(TillPage.class), page);
   }
 
   private ApiResponse list(Exchange exchange) {

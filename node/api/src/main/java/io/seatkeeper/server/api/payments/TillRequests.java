@@ -120,4 +120,12 @@ public final class TillRequests {
   @Json
   @ResponseSchema
   public record Tills(@ApiDoc("The tills.") List<Till> items) {}
+
+  /** A page of tills. */
+  @Json
+  @ResponseSchema
+  public record TillPage(
+      @ApiDoc("The tills, the latest opened first.") List<Till> items,
+      @ApiDoc("Pass it as after to get the next page; absent on the last page.")
+          @Nullable String next) {}
 }

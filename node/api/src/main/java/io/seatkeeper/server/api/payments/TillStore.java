@@ -3,34 +3,34 @@ package io.seatkeeper.server.api.payments;
 import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.replication.Shard;
+import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.context.DocumentStore;
 import io.seatkeeper.server.api.context.DocumentStore.Kept;
 import io.seatkeeper.server.api.context.EventAttachedData;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.orders.PaymentMethodName;
-import io.seatkeeper.server.api.orders.UnpaidOrderSearch;
 import io.seatkeeper.server.api.payments.TillRequests.Collected;
 import io.seatkeeper.server.api.payments.TillRequests.KeptTill;
 import io.seatkeeper.server.api.payments.TillRequests.NewTill;
 import io.seatkeeper.server.api.payments.TillRequests.Till;
+import io.seatkeeper.server.api.payments.TillRequests.TillPage;
 import io.seatkeeper.server.api.payments.TillRequests.TillSums;
 import io.seatkeeper.server.api.salesrules.PriceBodies;
-import io.seatkeeper.server.payment.OfflinePayment;
 import io.seatkeeper.server.payment.OfflinePayment.Way;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Stores the tills of workspaces, from opening to cashing up. */
 public final class TillStore implements EventAttachedData {
@@ -41,41 +41,62 @@ public final class TillStore implements EventAttachedData {
   private final DocumentStore<KeptTill> tills;
   private final DocumentStore<Collected> collected;
   private final TillTotals totals;
+  private final TillIndex index;
 
-  public TillStore(ShardRouter shards, CommandDispatcher dispatcher, TimeSource time) {
-    this.time = time;
-    this.shards = shards;
-    Shard catalogue = shards.catalogue();
-    this.tills = new DocumentStore<>(catalogue, dispatcher, "till/", KeptTill.class, KeptTill.NONE);
-    this.collected =
-        new DocumentStore<>(catalogue, dispatcher, "collected/", Collected.class, Collected.NONE);
-    this.totals = new TillTotals(shards, collected);
+  TillStore(ApiContext context) {
+    this.time = context.time();
+    this.shards = context.shards();
+    this.tills = context.documentStore("till/", KeptTill.class, KeptTill.NONE);
+    this.collected = context.documentStore("collected/", Collected.class, Collected.NONE);
+    this.totals = new TillTotals(context.orderIndex(), collected);
+    this.index = new TillIndex(context.orderIndex(), tills);
   }
 
   /** All tills, the latest first. */
-  public List<Till> all(String workspace) {
-    Map<String, TillSums> sums = totals.of(workspace);
-    return tills.all(workspace).entrySet().stream()
-        .map(till -> document(till.getKey(), till.getValue().record(), sums))
+  List<Till> all(String workspace) {
+    return tills.all(workspace).values().stream()
+        .map(this::document)
         .sorted(Comparator.comparing(Till::openedAt).reversed())
         .toList();
+  }
+
+  /** See {@link TillIndex#page}. */
+  TillPage page(String workspace, boolean open, @Nullable String after, int limit) {
+    List<String> ids = index.page(workspace, open, after, limit + 1);
+    List<Till> items = documents(workspace, ids.stream().limit(limit).toList());
+    String next =
+        ids.size() > limit
+            ? TillIndex.position(items.getLast().openedAt(), items.getLast().till())
+            : null;
+    return new TillPage(items, next);
+  }
+
+  /** The tills that were open at some time between two others, the earliest first. */
+  public List<Till> openBetween(String workspace, Instant from, Instant until) {
+    return documents(workspace, index.openBetween(workspace, from, until));
+  }
+
+  private List<Till> documents(String workspace, List<String> ids) {
+    return ids.stream().map(id -> document(tills.of(workspace, id))).toList();
   }
 
   /**
    * How an order's own payment came, in a word of the API: also where it was paid later, at a till.
    */
   public String paidBy(OrderView order) {
-    Kept<Collected> claim =
-        OfflinePayment.later(order) == null
-            ? null
-            : collected.of(order.workspace(), TillTotals.name(order));
-    return claim == null || claim.revision() == 0
-        ? PaymentMethodName.of(order)
-        : claim.record().way();
+    Collected collection = totals.collectionOf(order);
+    return collection == null ? PaymentMethodName.of(order) : collection.way();
   }
 
-  private static Till document(String id, KeptTill till, Map<String, TillSums> living) {
-    TillSums sums = till.sums() == null ? living.getOrDefault(id, TillSums.NONE) : till.sums();
+  private Till document(Kept<KeptTill> kept) {
+    TillSums settled = kept.record().sums();
+    return document(
+        kept.name(),
+        kept.record(),
+        settled == null ? totals.of(kept.workspace(), kept.name()) : settled);
+  }
+
+  private static Till document(String id, KeptTill till, TillSums sums) {
     long expected = till.change() + sums.cash() - sums.cashReturned();
     boolean closed = till.closedAt() != null;
     return new Till(
@@ -104,7 +125,7 @@ public final class TillStore implements EventAttachedData {
       }
       till = tills.of(workspace, id).record();
     }
-    return document(id, till, Map.of());
+    return document(id, till, Objects.requireNonNullElse(till.sums(), TillSums.NONE));
   }
 
   private String now() {
@@ -188,7 +209,7 @@ public final class TillStore implements EventAttachedData {
       tills.store(workspace, id, kept.revision(), closed);
       settle(workspace, id);
     }
-    return document(id, tills.of(workspace, id).record(), Map.of());
+    return document(tills.of(workspace, id));
   }
 
   /**
@@ -201,7 +222,7 @@ public final class TillStore implements EventAttachedData {
       return;
     }
     CommandDispatcher.catchUp(shards.ofEvents(), CATCH_UP);
-    TillSums sums = totals.of(workspace).getOrDefault(id, TillSums.NONE);
+    TillSums sums = totals.of(workspace, id);
     tills.store(
         workspace,
         id,
@@ -223,13 +244,9 @@ public final class TillStore implements EventAttachedData {
    */
   @Override
   public void requireDone(EventMetadata metadata) {
-    Map<String, Kept<KeptTill>> all = tills.all(metadata.workspace());
-    if (all.values().stream().allMatch(till -> till.record().closedAt() != null)) {
-      return;
-    }
     for (String till : totals.of(metadata).keySet()) {
-      Kept<KeptTill> kept = all.get(till);
-      if (kept != null && kept.record().closedAt() == null) {
+      Kept<KeptTill> kept = tills.of(metadata.workspace(), till);
+      if (kept.revision() != 0 && kept.record().closedAt() == null) {
         throw Problem.of(
                 ProblemCode.TILL_OPEN,
                 "The till "
@@ -249,17 +266,15 @@ public final class TillStore implements EventAttachedData {
   /** Forgets where the orders of an event were paid that is forgotten, and counted before. */
   @Override
   public void forget(EventMetadata metadata) throws InterruptedException {
-    String place = metadata.group() + ".";
-    Set<String> left = new HashSet<>();
-    for (int other : UnpaidOrderSearch.events(metadata.shard(), metadata.workspace())) {
-      metadata.shard().read(view -> view.orders(other)).stream()
-          .filter(order -> order.group().equals(metadata.group()))
-          .forEach(order -> left.add(TillTotals.name(order)));
-    }
-    for (String order : collected.all(metadata.workspace()).keySet()) {
-      if (order.startsWith(place) && !left.contains(order)) {
+    for (String order : collected.names(metadata.workspace(), metadata.group() + ".")) {
+      if (metadata.shard().read(view -> !hasOrder(view, metadata.workspace(), order))) {
         collected.forget(metadata.workspace(), order);
       }
     }
+  }
+
+  private static boolean hasOrder(ShardView view, String workspace, String name) {
+    OrderView order = view.indexes().order(TillTotals.key(name));
+    return order != null && order.workspace().equals(workspace);
   }
 }

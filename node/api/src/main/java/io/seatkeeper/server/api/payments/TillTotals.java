@@ -4,18 +4,21 @@ import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.OrderCorrectionHistory.FurtherPayment;
 import io.seatkeeper.core.state.OrderLedger.Refund;
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.replication.Shard;
-import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.core.state.ShardView.OrderKey;
 import io.seatkeeper.server.api.context.DocumentStore;
 import io.seatkeeper.server.api.context.DocumentStore.Kept;
 import io.seatkeeper.server.api.context.EventMetadata;
-import io.seatkeeper.server.api.orders.UnpaidOrderSearch;
+import io.seatkeeper.server.api.index.DocumentProjection;
+import io.seatkeeper.server.api.index.OrderIndex;
+import io.seatkeeper.server.api.index.OrderProjection;
 import io.seatkeeper.server.api.payments.TillRequests.Collected;
 import io.seatkeeper.server.api.payments.TillRequests.TillSums;
 import io.seatkeeper.server.payment.OfflinePayment;
 import io.seatkeeper.server.payment.OfflinePayment.Way;
+import io.seatkeeper.server.readmodel.Sql;
+import java.sql.SQLException;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -25,52 +28,92 @@ import org.jspecify.annotations.Nullable;
  * Sums the payments and refunds of tills from the orders themselves, which are the single source of
  * truth.
  */
-final class TillTotals {
+final class TillTotals implements OrderProjection {
+  private static final String ORDERS_OF_TILL =
+      """
+      SELECT placement_group, reference FROM till_orders CROSS JOIN orders ON id = order_id
+      WHERE till = ?2 AND workspace = ?1
+      UNION SELECT placement_group, reference FROM till_collections
+      WHERE workspace = ?1 AND till = ?2
+      """;
+
   /** States in which the money of a till's own sale was not returned, or not all of it. */
   private static final Set<OrderState> TAKEN =
       Set.of(OrderState.CONFIRMED, OrderState.CAPTURED, OrderState.REFUND_DUE, OrderState.REFUNDED);
 
-  private final ShardRouter shards;
+  private final OrderIndex index;
   private final DocumentStore<Collected> collected;
 
-  TillTotals(ShardRouter shards, DocumentStore<Collected> collected) {
-    this.shards = shards;
+  TillTotals(OrderIndex index, DocumentStore<Collected> collected) {
+    this.index = index;
     this.collected = collected;
+    index.add(this);
+    index.add(
+        new DocumentProjection(
+            collected.folder(),
+            """
+            CREATE TABLE till_collections (
+              document_id INTEGER PRIMARY KEY REFERENCES documents ON DELETE CASCADE,
+              workspace TEXT, till TEXT, placement_group TEXT, reference TEXT);
+            CREATE INDEX collections_by_till ON till_collections (workspace, till);
+            """,
+            (sql, id, name, document) ->
+                sql.update(
+                    "INSERT INTO till_collections VALUES (?, ?, ?, ?, ?)",
+                    id,
+                    document.workspace(),
+                    collected.parse(document).till(),
+                    key(name).group(),
+                    key(name).reference())));
   }
 
-  /** The sums of all tills of a workspace that orders speak of, by their ids. */
-  Map<String, TillSums> of(String workspace) {
+  @Override
+  public String schema() {
+    return """
+    CREATE TABLE till_orders (
+      order_id INTEGER REFERENCES orders ON DELETE CASCADE, till TEXT,
+      PRIMARY KEY (order_id, till)) WITHOUT ROWID;
+    CREATE INDEX orders_by_till ON till_orders (till);
+    """;
+  }
+
+  @Override
+  public void insert(Sql sql, long id, OrderView order) throws SQLException {
     Map<String, TillSums> sums = new HashMap<>();
-    Map<String, Kept<Collected>> claims = collected.all(workspace);
-    Set<String> seen = new HashSet<>();
-    for (Shard shard : shards.ofEvents()) {
-      for (int event : UnpaidOrderSearch.events(shard, workspace)) {
-        count(shard, event, claims, seen, sums);
-      }
+    count(order, null, sums);
+    for (String till : sums.keySet()) {
+      sql.update("INSERT INTO till_orders VALUES (?, ?)", id, till);
     }
-    return sums;
   }
 
-  /** The same of one event's orders. */
+  /** The sums of one till. */
+  TillSums of(String workspace, String till) {
+    List<OrderKey> keys =
+        index.query(sql -> sql.list(ORDERS_OF_TILL, OrderIndex::key, workspace, till));
+    List<OrderView> orders =
+        index.read(keys).stream()
+            .map(OrderIndex.Located::order)
+            .filter(order -> order.workspace().equals(workspace))
+            .toList();
+    return of(orders).getOrDefault(till, TillSums.NONE);
+  }
+
+  /** The sums of one event's orders, by till. */
   Map<String, TillSums> of(EventMetadata event) {
+    return of(event.shard().<List<OrderView>>read(view -> view.orders(event.number())));
+  }
+
+  private Map<String, TillSums> of(List<OrderView> orders) {
     Map<String, TillSums> sums = new HashMap<>();
-    count(event.shard(), event.number(), collected.all(event.workspace()), new HashSet<>(), sums);
+    orders.forEach(order -> count(order, collectionOf(order), sums));
     return sums;
   }
 
-  private static void count(
-      Shard shard,
-      int event,
-      Map<String, Kept<Collected>> claims,
-      Set<String> seen,
-      Map<String, TillSums> sums) {
-    for (OrderView order : shard.read(view -> view.orders(event))) {
-      String name = name(order);
-      Kept<Collected> claim = claims.get(name);
-      if (concernsTill(order, claim) && seen.add(name)) {
-        count(order, claim, sums);
-      }
-    }
+  /** Where an order that was to be paid later is paid; null if at no till. */
+  @Nullable Collected collectionOf(OrderView order) {
+    Kept<Collected> kept =
+        OfflinePayment.later(order) == null ? null : collected.of(order.workspace(), name(order));
+    return kept == null || kept.revision() == 0 ? null : kept.record();
   }
 
   /** The name of the paper that says which till takes an order's money. */
@@ -78,21 +121,20 @@ final class TillTotals {
     return order.group() + "." + order.reference();
   }
 
-  private static boolean concernsTill(OrderView order, @Nullable Kept<Collected> claim) {
-    return claim != null
-        || TillTransaction.of(order.payment()) != null
-        || !order.refunds().isEmpty()
-        || order.isCorrected();
+  /** The order with such a name; a group has no dot. */
+  static OrderKey key(String name) {
+    int dot = name.indexOf('.');
+    return new OrderKey(name.substring(0, dot), name.substring(dot + 1));
   }
 
   private static void count(
-      OrderView order, @Nullable Kept<Collected> claim, Map<String, TillSums> sums) {
+      OrderView order, @Nullable Collected claim, Map<String, TillSums> sums) {
     OfflinePayment payment = OfflinePayment.of(order);
     if (payment != null && !payment.way().isLater() && TAKEN.contains(order.state())) {
       add(sums, payment.about(), taken(payment.way(), order.charged()));
     } else if (claim != null && payment != null && isPaid(order.state())) {
-      Way way = Objects.requireNonNull(Way.named(claim.record().way()));
-      add(sums, claim.record().till(), taken(way, order.charged()));
+      Way way = Objects.requireNonNull(Way.named(claim.way()));
+      add(sums, claim.till(), taken(way, order.charged()));
     }
     for (FurtherPayment further : order.corrections().payments()) {
       TillTransaction at = TillTransaction.of(further.payment());

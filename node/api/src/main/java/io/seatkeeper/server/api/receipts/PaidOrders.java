@@ -1,8 +1,11 @@
 package io.seatkeeper.server.api.receipts;
 
+import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderLine;
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.context.ApiContext;
@@ -12,11 +15,13 @@ import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.orders.OrderBodies.Line;
 import io.seatkeeper.server.api.orders.OrderMapper;
-import io.seatkeeper.server.api.orders.UnpaidOrderSearch;
 import io.seatkeeper.server.api.receipts.ReceiptRows.Source;
+import io.seatkeeper.server.api.receipts.SalesPeriods.Period;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.ticketing.receipt.OrderRevision;
 import io.seatkeeper.server.ticketing.receipt.ReceiptAmounts;
+import java.time.LocalDate;
+import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -27,6 +32,8 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the orders needed for bookkeeping, including those of deleted events. Not for event loops.
@@ -36,6 +43,7 @@ public final class PaidOrders {
   private final ShardRouter shards;
   private final EventDirectory events;
   private final ReceiptService service;
+  private final SalesPeriods periods;
 
   /** Tickets that cost nothing count from when they are booked. */
   private final PaidOrderHistory free;
@@ -45,6 +53,7 @@ public final class PaidOrders {
     this.shards = context.shards();
     this.events = context.events();
     this.service = service;
+    this.periods = new SalesPeriods(context);
     this.free = new PaidOrderHistory(context, OrderState.CONFIRMED, OrderState.CAPTURED);
   }
 
@@ -71,11 +80,50 @@ public final class PaidOrders {
     tell(asking.workspace(), source, _ -> true, listener.apply(source.event()));
   }
 
-  /** Tells of each order of a workspace that has or had tickets, once. */
-  public void tellOfAll(String workspace, Consumer<Account> listener) {
-    for (Source source : ofAll(workspace)) {
-      tell(workspace, source, order -> order.event() == source.event(), listener);
+  /**
+   * Tells of each order of a workspace that gained or lost tickets on some days, once. Orders of
+   * nearby days may be among them.
+   */
+  public void tellOfDays(
+      String workspace, LocalDate from, LocalDate until, Consumer<Account> listener) {
+    Period period = Period.around(from, until);
+    for (Source source : ofPeriod(workspace, period)) {
+      tell(
+          workspace,
+          source,
+          order -> order.event() == source.event() && period.overlaps(order),
+          listener);
     }
+  }
+
+  private List<Source> ofPeriod(String workspace, Period period) {
+    return periods.events(workspace, period).stream()
+        .flatMap(event -> Stream.ofNullable(source(event)))
+        .toList();
+  }
+
+  private @Nullable Source source(int event) {
+    for (Shard shard : shards.ofEvents()) {
+      if (shard.read(view -> isHere(view, view.event(event)))) {
+        return source(shard, event);
+      }
+    }
+    EventArchive.Past past = archive.purged(event);
+    return past == null ? null : source(past);
+  }
+
+  private static boolean isHere(ShardView view, @Nullable EventView event) {
+    return event != null && view.group(event.group()).state() != GroupState.MOVED;
+  }
+
+  private static Source source(Shard shard, int event) {
+    return new Source(
+        event, shard, Set.of(), () -> shard.read(view -> view.orders(event)).stream());
+  }
+
+  private Source source(EventArchive.Past past) {
+    return new Source(
+        past.name().number(), null, Set.of(), () -> past.orders().map(archive::latest));
   }
 
   private void tell(
@@ -106,7 +154,7 @@ public final class PaidOrders {
         });
   }
 
-  private static boolean mayHaveCounted(OrderView order) {
+  static boolean mayHaveCounted(OrderView order) {
     return order.isTaken()
         || (order.isFree() && (order.state().isBooked() || order.state() == OrderState.CANCELLED));
   }
@@ -130,19 +178,38 @@ public final class PaidOrders {
     Set<Integer> listed = new HashSet<>();
     for (EventArchive.Past event : archive.of(workspace)) {
       listed.add(event.name().number());
-      all.add(
-          new Source(
-              event.name().number(), null, Set.of(), () -> event.orders().map(archive::latest)));
+      all.add(source(event));
     }
     for (Shard shard : shards.ofEvents()) {
-      for (int event : UnpaidOrderSearch.events(shard, workspace)) {
+      for (int event : shard.read(view -> eventsHere(view, workspace))) {
         if (listed.add(event)) {
-          all.add(
-              new Source(
-                  event, shard, Set.of(), () -> shard.read(view -> view.orders(event)).stream()));
+          all.add(source(shard, event));
         }
       }
     }
     return all;
+  }
+
+  private static List<Integer> eventsHere(ShardView view, String workspace) {
+    return view.events(workspace).stream()
+        .filter(event -> isHere(view, event))
+        .map(EventView::event)
+        .toList();
+  }
+
+  /**
+   * All events, because their tax rates are a table's columns. Only those that can have receipts in
+   * the month have orders.
+   */
+  List<Source> ofMonth(String workspace, YearMonth month) {
+    Period period = Period.around(month.atDay(1), month.atEndOfMonth());
+    Set<Integer> active = Set.copyOf(periods.events(workspace, period));
+    return ofAll(workspace).stream()
+        .map(
+            source ->
+                active.contains(source.event())
+                    ? source
+                    : new Source(source.event(), source.home(), Set.of(), Stream::empty))
+        .toList();
   }
 }

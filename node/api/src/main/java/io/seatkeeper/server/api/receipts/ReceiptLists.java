@@ -14,6 +14,7 @@ import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
+import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Objects;
@@ -42,7 +43,11 @@ public final class ReceiptLists {
     Supplier<TableExport> sheet = () -> new XlsxTable("Receipts", ZoneOffset.UTC);
     Function<Exchange, List<Source>> one =
         each -> paid.ofEvent(each.param("event"), each.credential());
-    Function<Exchange, List<Source>> all = each -> paid.ofAll(each.credential().workspace());
+    Function<Exchange, List<Source>> all =
+        each ->
+            month(each).isEmpty()
+                ? paid.ofAll(each.credential().workspace())
+                : paid.ofMonth(each.credential().workspace(), YearMonth.parse(month(each)));
     String ofEvent = "/v1/events/{event}/receipts";
     return List.of(
         Route.read(ofEvent + ".csv", RouteAccess.SECRET, each -> send(each, csv, one))

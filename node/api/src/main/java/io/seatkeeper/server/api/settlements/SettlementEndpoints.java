@@ -24,6 +24,7 @@ import io.seatkeeper.server.ticketing.page.SettlementTexts;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeParseException;
@@ -126,12 +127,15 @@ final class SettlementEndpoints {
           LocalDate day = LocalDate.ofInstant(Instant.ofEpochMilli(wallMillis), zone);
           return !day.isBefore(from) && !day.isAfter(until);
         };
-    inTurn(() -> paid.tellOfAll(workspace, account -> add(counts, account, days, _ -> true)));
+    inTurn(
+        () ->
+            paid.tellOfDays(
+                workspace, from, until, account -> add(counts, account, days, _ -> true)));
     List<Till> open =
-        tills.all(workspace).reversed().stream()
-            .filter(till -> !dayOf(till.openedAt(), zone).isAfter(until))
-            .filter(till -> till.closedAt() == null || !dayOf(till.closedAt(), zone).isBefore(from))
-            .toList();
+        tills.openBetween(
+            workspace,
+            from.atStartOfDay(zone).toInstant(),
+            until.atTime(LocalTime.MAX).atZone(zone).toInstant());
     return new Books(sheets(counts), open);
   }
 
@@ -161,10 +165,6 @@ final class SettlementEndpoints {
         .filter(count -> !count.isEmpty())
         .map(SettlementTotals::sheet)
         .toList();
-  }
-
-  private static LocalDate dayOf(String time, ZoneId zone) {
-    return LocalDate.ofInstant(Instant.parse(time), zone);
   }
 
   private static LocalDate day(Exchange exchange, String parameter) {

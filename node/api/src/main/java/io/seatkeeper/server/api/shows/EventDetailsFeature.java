@@ -9,6 +9,7 @@ import io.seatkeeper.server.api.shows.EventDetailsBodies.Show;
 /** Events' public details: time, venue and cancellation. */
 public final class EventDetailsFeature extends ApiFeature {
   public final EventDetailsStore book;
+  public final EventSchedule schedule;
   public final EventCancellationStore calledOff;
   public final PictureStore pictures;
   public final OrganiserProfileStore profiles;
@@ -18,16 +19,18 @@ public final class EventDetailsFeature extends ApiFeature {
     book =
         new EventDetailsStore(
             context.documentStore(EventDetailsStore.FOLDER, Show.class, Show.NONE));
+    schedule = new EventSchedule(context.catalogue(), book.papers());
     calledOff = new EventCancellationStore(context);
-    pictures = new PictureStore(context.shards(), context.dispatcher());
+    pictures = new PictureStore(context);
     profiles =
         new OrganiserProfileStore(
             context.documentStore("profile/", Profile.class, Profile.NONE), pictures);
-    board = new EventListingCache(context, book, calledOff, terms.codes, profiles);
+    board = new EventListingCache(context, book, schedule, calledOff, terms.codes, profiles);
     attach(book);
     attach(calledOff);
     addRoutes(new PictureEndpoints(pictures).routes());
     addRoutes(profiles.routes());
-    schedule(new SaleClosingTask(context.shards(), book, context.time())::start);
+    schedule(new UnusedPictureTask(context)::start);
+    schedule(new SaleClosingTask(context.shards(), schedule, context.time())::start);
   }
 }

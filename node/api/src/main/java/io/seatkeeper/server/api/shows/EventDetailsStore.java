@@ -6,7 +6,6 @@ import io.seatkeeper.server.api.context.DocumentStore.Kept;
 import io.seatkeeper.server.api.context.EventAttachedData;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.shows.EventDetailsBodies.Show;
-import java.util.Map;
 
 /**
  * Stores the public details of events in the catalogue. They stay there when an event moves to
@@ -34,11 +33,6 @@ public final class EventDetailsStore implements EventAttachedData {
   /** What was told of an event that is deleted, by its number. */
   public Show ofDeleted(String workspace, int event) {
     return documents.ofDeleted(workspace, event);
-  }
-
-  /** What is told of all events, by their keys. */
-  public Map<String, Kept<Show>> all() {
-    return DocumentStore.byName(documents.all());
   }
 
   @Override

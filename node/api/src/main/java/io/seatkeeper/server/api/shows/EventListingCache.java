@@ -28,7 +28,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -45,9 +44,6 @@ public final class EventListingCache implements EventListingSource {
 
   private static final long FRESH_NANOS = Duration.ofSeconds(2).toNanos();
 
-  /** So long after its beginning a show is listed whose end nobody told. */
-  private static final Duration LASTS = Duration.ofHours(3);
-
   private static final int MAX_OTHER_DATES = 60;
 
   private static final Comparator<PublicEventListing> NEXT_FIRST =
@@ -58,6 +54,7 @@ public final class EventListingCache implements EventListingSource {
   private final TimeSource time;
   private final EventDirectory events;
   private final EventDetailsStore store;
+  private final EventSchedule schedule;
   private final EventCancellationStore calledOff;
   private final PromoCodeStore codes;
   private final OrganiserProfileStore profiles;
@@ -69,6 +66,7 @@ public final class EventListingCache implements EventListingSource {
   EventListingCache(
       ApiContext context,
       EventDetailsStore store,
+      EventSchedule schedule,
       EventCancellationStore calledOff,
       PromoCodeStore codes,
       OrganiserProfileStore profiles) {
@@ -77,6 +75,7 @@ public final class EventListingCache implements EventListingSource {
     this.catalogue = context.catalogue();
     this.profiles = profiles;
     this.store = store;
+    this.schedule = schedule;
     this.calledOff = calledOff;
     this.codes = codes;
   }
@@ -97,29 +96,22 @@ public final class EventListingCache implements EventListingSource {
   }
 
   private List<PublicEventListing> readAll() {
-    Instant now = time.instant();
     List<PublicEventListing> shows = new ArrayList<>();
     boolean real =
         catalogue.read(ShardView::workspaces).stream().anyMatch(each -> each.mode() == Mode.LIVE);
-    for (Map.Entry<String, Kept<Show>> told : store.all().entrySet()) {
+    for (Kept<Show> told : schedule.notEnded(time.instant())) {
       try {
-        PublicEventListing show = read(told.getKey(), told.getValue(), real);
-        if (show != null && !isOver(show, now)) {
+        PublicEventListing show = read(told.name(), told, real);
+        if (show != null) {
           shows.add(show);
         }
       } catch (ProblemException | ShardException e) {
         // Its event is deleted, or on its way to another shard.
-        LOG.debug("Omitting event {} from the listing: {}", told.getKey(), e.getMessage());
+        LOG.debug("Omitting event {} from the listing: {}", told.name(), e.getMessage());
       }
     }
     shows.sort(NEXT_FIRST);
     return List.copyOf(shows);
-  }
-
-  private static boolean isOver(PublicEventListing show, Instant now) {
-    Instant starts = show.starts();
-    Instant ends = show.ends() == null && starts != null ? starts.plus(LASTS) : show.ends();
-    return ends != null && ends.isBefore(now);
   }
 
   /** The other evenings of a show that buyers can find; may block. */

@@ -6,11 +6,13 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.core.state.WorkspaceView;
 import io.seatkeeper.replication.Shard;
-import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -24,16 +26,21 @@ public final class PictureStore {
   /** The largest picture: the pages scale theirs down to a third of this. */
   static final int MAX_BYTES = 1 << 20;
 
-  private static final String PICTURES = "picture/";
-  private static final Pattern NAME = Pattern.compile("[0-9a-f]{32}\\.(jpeg|png|webp)");
+  static final String PICTURES = "picture/";
+  static final Pattern NAME = Pattern.compile("[0-9a-f]{32}\\.(jpeg|png|webp)");
   private static final int NAME_BYTES = 16;
+
+  /** Uploading an older picture stores it again, which restarts its time until removal. */
+  private static final long FRESH_MILLIS = Duration.ofHours(1).toMillis();
 
   private final Shard catalogue;
   private final CommandDispatcher dispatcher;
+  private final TimeSource time;
 
-  public PictureStore(ShardRouter shards, CommandDispatcher dispatcher) {
-    this.catalogue = shards.catalogue();
-    this.dispatcher = dispatcher;
+  PictureStore(ApiContext context) {
+    this.catalogue = context.catalogue();
+    this.dispatcher = context.dispatcher();
+    this.time = context.time();
   }
 
   /** What a picture's bytes say that they are. */
@@ -96,7 +103,8 @@ public final class PictureStore {
     }
     String hash = HexFormat.of().formatHex(WorkspaceKeys.sha256().digest(bytes), 0, NAME_BYTES);
     String picture = hash + "." + kind.name().toLowerCase(Locale.ROOT);
-    if (!has(workspace, picture)) {
+    StoredDocument stored = catalogue.read(view -> view.paper(workspace, PICTURES + picture));
+    if (stored == null || time.millis() - stored.storedWallMillis() > FRESH_MILLIS) {
       dispatcher.sendAndWait(
           catalogue,
           null,

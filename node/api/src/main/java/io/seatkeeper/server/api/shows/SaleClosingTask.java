@@ -7,14 +7,12 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.ShardView.DocumentKey;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.context.DocumentStore.Kept;
-import io.seatkeeper.server.api.context.WorkspaceScope;
-import io.seatkeeper.server.api.shows.EventDetailsBodies.Show;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -30,12 +28,12 @@ public final class SaleClosingTask {
 
   private final TimeSource time;
   private final ShardRouter shards;
-  private final EventDetailsStore store;
+  private final EventSchedule schedule;
 
-  public SaleClosingTask(ShardRouter shards, EventDetailsStore store, TimeSource time) {
+  public SaleClosingTask(ShardRouter shards, EventSchedule schedule, TimeSource time) {
     this.time = time;
     this.shards = shards;
-    this.store = store;
+    this.schedule = schedule;
   }
 
   public ScheduledTask start(Scheduler scheduler) {
@@ -43,10 +41,10 @@ public final class SaleClosingTask {
   }
 
   private void endWhatIsDue() {
-    Map<String, Kept<Show>> shows = store.all();
-    for (Shard shard : shows.isEmpty() ? List.<Shard>of() : shards.ofEvents()) {
+    Map<DocumentKey, Instant> saleEnds = schedule.saleEnds();
+    for (Shard shard : saleEnds.isEmpty() ? List.<Shard>of() : shards.ofEvents()) {
       if (shard.status().leader()) {
-        for (Command end : shard.read(view -> due(view, shows))) {
+        for (Command end : shard.read(view -> due(view, saleEnds))) {
           var _ = shard.submit(Request.unkeyed(end));
         }
       }
@@ -57,28 +55,22 @@ public final class SaleClosingTask {
    * Ends what is due by the log's time. An idle log's time stands still: where only this node's
    * clock says that something is due, the log is asked for the time that the voters agree on.
    */
-  private List<Command> due(ShardView view, Map<String, Kept<Show>> shows) {
+  private List<Command> due(ShardView view, Map<DocumentKey, Instant> saleEnds) {
     Instant logged = Instant.ofEpochMilli(view.wallMillis());
     Instant own = time.instant();
     List<Command> ends = new ArrayList<>();
     boolean late = false;
-    for (Map.Entry<String, Kept<Show>> told : shows.entrySet()) {
-      EventView event = WorkspaceScope.of(told.getValue().workspace()).event(view, told.getKey());
-      if (event != null) {
-        SaleState state = event.sale().state();
-        if (isDue(told.getValue().record(), state, logged)) {
-          ends.add(new SetSaleState(event.event(), SaleState.CLOSED));
-        } else {
-          late |= isDue(told.getValue().record(), state, own);
-        }
+    for (EventView event : view.events()) {
+      Instant end =
+          event.sale().state() == SaleState.CLOSED
+              ? null
+              : saleEnds.get(new DocumentKey(event.workspace(), event.key()));
+      if (end != null && !end.isAfter(logged)) {
+        ends.add(new SetSaleState(event.event(), SaleState.CLOSED));
+      } else {
+        late |= end != null && !end.isAfter(own);
       }
     }
     return ends.isEmpty() && late ? List.of(new Tick()) : ends;
-  }
-
-  private static boolean isDue(Show show, SaleState state, Instant now) {
-    return show.saleEndsAt() != null
-        && state != SaleState.CLOSED
-        && !Instant.parse(show.saleEndsAt()).isAfter(now);
   }
 }

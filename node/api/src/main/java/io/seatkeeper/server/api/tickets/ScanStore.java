@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * Stores an event's check-in scans in documents such as {@code scan/gala.P4f1c09ab37de.0001}. Each
@@ -94,44 +95,41 @@ public final class ScanStore implements EventAttachedData {
    * @param revision of the paper that first had it
    */
   public record Stored(
-      String event,
-      String phone,
-      String entrance,
-      int number,
-      long revision,
-      long wallMillis,
-      Scan scan) {}
+      String event, String phone, String entrance, int number, long revision, Scan scan) {}
 
-  /** The scans of a workspace that were stored under a revision, or later. */
-  public List<Stored> since(String workspace, long revision) {
-    List<Stored> found = new ArrayList<>();
-    for (StoredDocument document : catalogue.read(view -> view.papers(workspace, SCANS))) {
-      if (document.revision() < revision) {
-        continue;
-      }
-      String name = document.name();
-      int mark = name.indexOf(PHONE);
-      int dot = name.lastIndexOf('.');
-      String event = name.substring(SCANS.length(), mark);
-      String phone = name.substring(mark + PHONE.length(), dot);
-      int first = Integer.parseInt(name.substring(dot + 1)) * ScanChunk.MOST;
-      ScanChunk chunk = ScanChunk.read(document.bytes().toArray());
-      for (int at = 0; at < chunk.scans().size(); at++) {
-        long its = chunk.revisionOf(at, document.revision());
-        if (its >= revision) {
-          found.add(
-              new Stored(
-                  event,
-                  phone,
-                  chunk.entrance(),
-                  first + at,
-                  its,
-                  document.storedWallMillis(),
-                  chunk.scans().get(at)));
-        }
-      }
+  /** The scans in one of this store's documents. */
+  public static List<Stored> scansIn(StoredDocument document) {
+    String name = document.name();
+    int mark = name.indexOf(PHONE);
+    int dot = name.lastIndexOf('.');
+    String event = name.substring(SCANS.length(), mark);
+    String phone = name.substring(mark + PHONE.length(), dot);
+    int first = Integer.parseInt(name.substring(dot + 1)) * ScanChunk.MOST;
+    ScanChunk chunk = ScanChunk.read(document.bytes().toArray());
+    return IntStream.range(0, chunk.scans().size())
+        .mapToObj(
+            at ->
+                new Stored(
+                    event,
+                    phone,
+                    chunk.entrance(),
+                    first + at,
+                    chunk.revisionOf(at, document.revision()),
+                    chunk.scans().get(at)))
+        .toList();
+  }
+
+  /** The revision that first had something of a document: its own, unless it has older scans. */
+  public static long firstRevision(StoredDocument document) {
+    if (!document.name().startsWith(SCANS)) {
+      return document.revision();
     }
-    return found;
+    try {
+      return ScanChunk.read(document.bytes().toArray()).revisionOf(0, document.revision());
+    } catch (IllegalArgumentException _) {
+      // The error is for those who read the scans.
+      return document.revision();
+    }
   }
 
   /** Whoever has a pass could else fill what all papers may have. */

@@ -79,7 +79,13 @@ final class EventListingHandler {
             send(
                 request,
                 "text/html; charset=utf-8",
-                page.html(shows, texts, language, origin, lost.link(language)));
+                page.html(
+                    shows,
+                    EventListingQuery.of(request.query()),
+                    texts,
+                    language,
+                    origin,
+                    lost.link(language)));
           }
         });
   }

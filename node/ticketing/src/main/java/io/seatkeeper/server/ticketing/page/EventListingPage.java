@@ -4,35 +4,52 @@ import io.seatkeeper.server.text.Letterhead;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /**
  * The list of events for buyers. It needs no script, so search engines and the oldest phones can
  * read it.
  */
 final class EventListingPage {
+  /** A shorter list needs no search. */
+  private static final int MIN_SEARCHED = 10;
+
   private final PageDocument document;
 
   EventListingPage(LiveReloadFiles edited) {
     this.document = new PageDocument(edited, "shows/list.html");
   }
 
+  /** The search is a plain form. */
   String policy() {
-    return document.policy(null);
+    return document.policy(null).replace("form-action 'none'", "form-action 'self'");
   }
 
   /**
    * The page in a visitor's language.
    *
+   * @param all the listed events; at least one
    * @param find the link to where buyers find their orders; empty for none
    */
   byte[] html(
-      List<PublicEventListing> shows,
+      List<PublicEventListing> all,
+      EventListingQuery asked,
       PageTexts texts,
       String language,
       String origin,
       String find) {
-    String items = items(shows, new EventListingTexts(texts, language));
-    Letterhead house = shows.getFirst().house();
+    List<PublicEventListing> matching = asked.matching(all);
+    EventListingQuery query = asked.within(matching.size());
+    List<PublicEventListing> shows = query.pageOf(matching);
+    UnaryOperator<String> text = key -> PageDocument.escape(texts.text(language, key));
+    boolean searchable = all.size() >= MIN_SEARCHED || !query.search().isEmpty();
+    String items =
+        (searchable ? searchForm(query, text) : "")
+            + (shows.isEmpty()
+                ? "<p role=\"status\">" + text.apply("shows.searchNone") + "</p>"
+                : items(shows, new EventListingTexts(texts, language)))
+            + pageLinks(query, matching.size(), text);
+    Letterhead house = all.getFirst().house();
     String title = texts.text(language, "shows.title");
     return document.html(
         texts,
@@ -47,6 +64,33 @@ final class EventListingPage {
             items,
             "find",
             find));
+  }
+
+  private static String searchForm(EventListingQuery query, UnaryOperator<String> text) {
+    return """
+    <form class="search" role="search" action="/"><input type="search" name="search" value="%s" \
+    maxlength="%d" aria-label="%3$s" placeholder="%3$s"><button>%4$s</button></form>
+    """
+        .formatted(
+            PageDocument.escape(query.search()),
+            EventListingQuery.MAX_SEARCH_CHARACTERS,
+            text.apply("shows.search"),
+            text.apply("shows.searchButton"));
+  }
+
+  private static String pageLinks(EventListingQuery query, int events, UnaryOperator<String> text) {
+    String link = "<a rel=\"%s\" href=\"%s\">%s</a>";
+    int page = query.page();
+    String links =
+        (page == 1
+                ? ""
+                : link.formatted(
+                    "prev", PageDocument.escape(query.link(page - 1)), text.apply("shows.earlier")))
+            + (page == EventListingQuery.pages(events)
+                ? ""
+                : link.formatted(
+                    "next", PageDocument.escape(query.link(page + 1)), text.apply("shows.later")));
+    return links.isEmpty() ? "" : "<nav>" + links + "</nav>";
   }
 
   private static String letterhead(Letterhead house) {

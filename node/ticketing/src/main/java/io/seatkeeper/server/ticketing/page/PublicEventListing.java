@@ -1,6 +1,7 @@
 package io.seatkeeper.server.ticketing.page;
 
 import io.seatkeeper.server.text.Letterhead;
+import io.seatkeeper.server.text.SearchText;
 import java.time.Instant;
 import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
@@ -73,5 +74,10 @@ public record PublicEventListing(
     OVER,
     /** The show does not take place. */
     CALLED_OFF
+  }
+
+  /** The text by which visitors find it. */
+  SearchText searchText() {
+    return SearchText.of(String.join(" ", name, subtitle, place.brief()));
   }
 }

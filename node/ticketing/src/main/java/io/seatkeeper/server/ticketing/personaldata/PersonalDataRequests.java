@@ -67,7 +67,10 @@ public final class PersonalDataRequests {
   /** The orders that were found, at most 100. */
   @Json
   @ResponseSchema
-  public record FoundBuyers(@ApiDoc("The orders that were found.") List<KeptBuyer> items) {}
+  public record FoundBuyers(
+      @ApiDoc("The orders that were found, the newest first.") List<KeptBuyer> items,
+      @ApiDoc("True if more orders match than are listed; otherwise absent.")
+          @Nullable Boolean more) {}
 
   /** Whom something is about. */
   @Json

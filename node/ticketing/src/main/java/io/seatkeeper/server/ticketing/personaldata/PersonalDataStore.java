@@ -9,15 +9,16 @@ import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.replication.personaldata.PersonalDataLog;
 import io.seatkeeper.replication.personaldata.PersonalDataRecord;
+import io.seatkeeper.replication.personaldata.PersonalDataView;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.readmodel.ReadModel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -46,10 +47,22 @@ public final class PersonalDataStore {
 
   private final TimeSource time;
   private final PersonalDataLog log;
+  private final PersonalDataIndex index;
 
-  public PersonalDataStore(PersonalDataLog log, TimeSource time) {
+  public PersonalDataStore(PersonalDataLog log, ReadModel readModel, TimeSource time) {
     this.time = time;
     this.log = log;
+    this.index = new PersonalDataIndex(this, log, readModel.database("people"));
+  }
+
+  /** Finds records by name, address or event. */
+  public PersonalDataIndex index() {
+    return index;
+  }
+
+  /** No record has a higher revision. */
+  public long latestRevision() {
+    return read(() -> log.read(PersonalDataView::position));
   }
 
   /**
@@ -134,56 +147,6 @@ public final class PersonalDataStore {
     forget(workspace, ORDER, key(group, order));
   }
 
-  /** All buyers of a workspace. */
-  public List<Kept> buyers(String workspace) {
-    return records(workspace, ORDER, "").stream().map(PersonalDataStore::kept).toList();
-  }
-
-  /**
-   * The orders whose buyer's name or address, to whom receipts are made out, or whose reference,
-   * has each word of a text: without regard to case and accents, with umlauts typed as {@code ae},
-   * too.
-   */
-  public List<Kept> find(String workspace, String text, int most) {
-    List<SearchText> words = SearchText.words(text);
-    if (words.isEmpty()) {
-      return List.of();
-    }
-    Map<String, ReceiptRecipientStore.Found> recipients = new LinkedHashMap<>();
-    for (PersonalDataRecord record : records(workspace, ReceiptRecipientStore.KIND, "")) {
-      recipients.put(record.key(), ReceiptRecipientStore.found(record));
-    }
-    List<Kept> found = new ArrayList<>();
-    for (PersonalDataRecord record : records(workspace, ORDER, "")) {
-      Kept kept = kept(record);
-      ReceiptRecipientStore.Found recipient = recipients.remove(record.key());
-      if (has(kept, recipient == null ? "" : recipient.recipient().name(), words)) {
-        found.add(kept);
-        if (found.size() == most) {
-          return found;
-        }
-      }
-    }
-    recipients.values().stream()
-        .map(ReceiptRecipientStore.Found::asBuyer)
-        .filter(kept -> has(kept, "", words))
-        .limit(most - found.size())
-        .forEach(found::add);
-    return found;
-  }
-
-  private static boolean has(Kept kept, String recipient, List<SearchText> words) {
-    Buyer buyer = kept.buyer();
-    SearchText told =
-        SearchText.of(String.join(" ", buyer.name(), buyer.mail(), buyer.order(), recipient));
-    return words.stream().allMatch(told::has);
-  }
-
-  /** Everything that is kept about who has a mail address, of every kind. */
-  public List<PersonalDataRecord> about(String workspace, String mail) {
-    return all(workspace).stream().filter(record -> isAbout(record, mail)).toList();
-  }
-
   /** Whom a record is about, and which order. */
   public static DataSubject concerned(PersonalDataRecord record) {
     return CONCERNED.fromJson(record.bytes().toArray());
@@ -195,7 +158,7 @@ public final class PersonalDataStore {
    * @return how many records that were
    */
   public int forgetAll(String workspace, String mail) throws InterruptedException {
-    List<PersonalDataRecord> records = about(workspace, mail);
+    List<PersonalDataRecord> records = index.about(workspace, mail);
     change(
         records.stream()
             .map(
@@ -206,18 +169,31 @@ public final class PersonalDataStore {
     return records.size();
   }
 
-  private static boolean isAbout(PersonalDataRecord record, String mail) {
+  /** The normalised address of the person that a record is about; null if it has none. */
+  static @Nullable String addressOf(PersonalDataRecord record) {
     try {
-      String its = concerned(record).mail();
-      return its != null
-          && !its.isEmpty()
-          && its.toLowerCase(Locale.ROOT).equals(mail.strip().toLowerCase(Locale.ROOT));
+      String mail = concerned(record).mail();
+      return mail == null || mail.isBlank() ? null : normalised(mail);
     } catch (JsonException | IllegalStateException _) {
-      return false;
+      return null;
     }
   }
 
-  private static Kept kept(PersonalDataRecord record) {
+  /** The form in which email addresses are compared. */
+  public static String normalised(String mail) {
+    return mail.strip().toLowerCase(Locale.ROOT);
+  }
+
+  /** An order's buyer or, if none is stored, its receipt recipient; null if neither is. */
+  static @Nullable Kept buyerOrRecipient(
+      @Nullable PersonalDataRecord buyer, @Nullable PersonalDataRecord recipient) {
+    if (buyer != null) {
+      return kept(buyer);
+    }
+    return recipient == null ? null : ReceiptRecipientStore.found(recipient).asBuyer();
+  }
+
+  static Kept kept(PersonalDataRecord record) {
     String group = record.key().substring(record.key().indexOf('/') + 1);
     return new Kept(
         group,
@@ -242,7 +218,9 @@ public final class PersonalDataStore {
 
   /** All records of a workspace. */
   public List<PersonalDataRecord> all(String workspace) {
-    return read(() -> log.read(view -> view.records(workspace)));
+    return read(() -> log.read(PersonalDataView::all)).stream()
+        .filter(record -> record.workspace().equals(workspace))
+        .toList();
   }
 
   /**
@@ -291,7 +269,7 @@ public final class PersonalDataStore {
   }
 
   /** A node that has just started answers in a moment. */
-  private void awaitOpen() {
+  void awaitOpen() {
     long beganNanos = time.nanos();
     while (!log.isOpen()
         && time.nanos() - beganNanos < PATIENCE.toNanos()

@@ -71,11 +71,6 @@ public final class ReceiptRecipientStore {
     return record == null ? null : found(record).recipient;
   }
 
-  /** All of a workspace. */
-  public List<Found> all(String workspace) {
-    return people.records(workspace, KIND, "").stream().map(ReceiptRecipientStore::found).toList();
-  }
-
   /** Keeps a recipient in place of whatever was there. */
   public void keep(String workspace, String group, long endsWallMillis, KeptRecipient recipient)
       throws InterruptedException {

@@ -1,4 +1,4 @@
-package io.seatkeeper.server.ticketing.personaldata;
+package io.seatkeeper.server.text;
 
 import java.text.Normalizer;
 import java.util.List;
@@ -12,11 +12,11 @@ import java.util.regex.Pattern;
  * @param plain without accents
  * @param shortened the same with {@code ae}, {@code oe} and {@code ue} as one letter
  */
-record SearchText(String plain, String shortened) {
+public record SearchText(String plain, String shortened) {
   private static final Pattern MARKS = Pattern.compile("\\p{M}+");
   private static final Pattern UMLAUT = Pattern.compile("([aou])e");
 
-  static SearchText of(String text) {
+  public static SearchText of(String text) {
     String plain =
         MARKS
             .matcher(Normalizer.normalize(text, Normalizer.Form.NFKD))
@@ -33,7 +33,7 @@ record SearchText(String plain, String shortened) {
   }
 
   /** The words of a text, each to be looked for by itself. */
-  static List<SearchText> words(String text) {
+  public static List<SearchText> words(String text) {
     return Pattern.compile("\\s+")
         .splitAsStream(text.strip())
         .filter(word -> !word.isEmpty())
@@ -41,7 +41,7 @@ record SearchText(String plain, String shortened) {
         .toList();
   }
 
-  boolean has(SearchText word) {
+  public boolean has(SearchText word) {
     return plain.contains(word.plain) || shortened.contains(word.shortened);
   }
 }

@@ -1,0 +1,48 @@
+package io.seatkeeper.server.api.analytics;
+
+import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.context.ApiFeature;
+import io.seatkeeper.server.api.export.TableDownload;
+import io.seatkeeper.server.api.payments.PaymentsFeature;
+import io.seatkeeper.server.api.shows.EventDetailsFeature;
+import io.seatkeeper.server.api.tickets.TicketsFeature;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
+import io.seatkeeper.server.problem.Problems;
+import java.util.concurrent.Semaphore;
+
+/** The download of a workspace's SQL snapshot. */
+public final class AnalyticsFeature extends ApiFeature {
+  private static final int RETRY_SECONDS = 10;
+
+  private final ApiContext context;
+  private final SqlSnapshot snapshot;
+  private final Semaphore downloads = new Semaphore(1);
+
+  public AnalyticsFeature(
+      ApiContext context,
+      EventDetailsFeature shows,
+      PaymentsFeature money,
+      TicketsFeature tickets) {
+    this.context = context;
+    this.snapshot = new SqlSnapshot(context, shows, money.tills, tickets.scans);
+    addRoutes(Route.read("/v1/sales.sqlite", RouteAccess.SECRET, this::download));
+  }
+
+  private void download(Exchange exchange) {
+    String workspace = exchange.credential().workspace();
+    exchange.offload(
+        () -> {
+          if (!downloads.tryAcquire()) {
+            throw Problems.overloaded(RETRY_SECONDS).thrown();
+          }
+          return SqliteDownload.start(
+                  context.readModel().temporaryFolder(),
+                  sql -> snapshot.write(workspace, sql),
+                  downloads::release)
+              .requireNoFailure();
+        },
+        file -> TableDownload.send(exchange, "sales", file, file::cancel));
+  }
+}

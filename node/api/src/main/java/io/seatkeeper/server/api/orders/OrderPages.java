@@ -1,0 +1,78 @@
+package io.seatkeeper.server.api.orders;
+
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardView.OrderKey;
+import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.index.OrderIndex;
+import io.seatkeeper.server.api.index.OrderIndex.Located;
+import io.seatkeeper.server.api.orders.OrderBodies.Order;
+import io.seatkeeper.server.api.orders.OrderBodies.OrderPage;
+import io.seatkeeper.server.auth.OrderKeys;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.json.Json;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Answers with a page of the orders that a query of the read model selects. */
+final class OrderPages {
+  private final ApiContext context;
+  private final OrderService orderService;
+
+  /**
+   * A selected order.
+   *
+   * @param position where it is in the list, and the cursor for what follows it
+   */
+  record Row(OrderKey key, String position) {
+    static Row of(ResultSet row) throws SQLException {
+      return new Row(OrderIndex.key(row), row.getString("position"));
+    }
+  }
+
+  OrderPages(ApiContext context, OrderService orderService) {
+    this.context = context;
+    this.orderService = orderService;
+  }
+
+  /**
+   * The page. An order may have changed since the query, so it is filtered and sorted again.
+   *
+   * @param rows sorted by position; one more than the limit if there is a next page
+   * @param position of an order; null if it does not belong in the list
+   */
+  ApiResponse answer(
+      Exchange exchange,
+      List<Row> rows,
+      int limit,
+      Function<OrderView, @Nullable String> position) {
+    String next = rows.size() > limit ? rows.get(limit - 1).position : null;
+    SortedMap<String, Located> page = new TreeMap<>();
+    for (Located each :
+        context.orderIndex().read(rows.stream().limit(limit).map(Row::key).toList())) {
+      String its = position.apply(each.order());
+      if (its != null && (next == null || its.compareTo(next) <= 0)) {
+        page.put(its, each);
+      }
+    }
+    OrderKeys keys = orderService.keysOf(context.catalogue(), exchange.credential().workspace());
+    OrderMapper mapper = new OrderMapper(context.archive(), null);
+    List<Order> items =
+        page.values().stream()
+            .map(
+                each ->
+                    mapper.document(
+                        each.order(),
+                        keys,
+                        each.shard().logMillis(),
+                        true,
+                        exchange.buyersOrigin()))
+            .toList();
+    return ApiResponse.json(200, Json.type(OrderPage.class), new OrderPage(items, next, null));
+  }
+}

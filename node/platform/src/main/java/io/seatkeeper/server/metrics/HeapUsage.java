@@ -1,0 +1,49 @@
+package io.seatkeeper.server.metrics;
+
+import io.seatkeeper.replication.Shard;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryPoolMXBean;
+import java.lang.management.MemoryType;
+import java.lang.management.MemoryUsage;
+import java.util.List;
+
+/** The heap that a node needs, for its metric and for the guard that keeps it from running out. */
+public final class HeapUsage {
+  /** A snapshot copies two longs for each object of each event. */
+  private static final int SNAPSHOT_BYTES_PER_OBJECT = 2 * Long.BYTES;
+
+  private final List<Shard> shards;
+
+  public HeapUsage(List<Shard> shards) {
+    this.shards = shards;
+  }
+
+  public long maxBytes() {
+    return Runtime.getRuntime().maxMemory();
+  }
+
+  /** In use now, garbage included, and reserved for the next snapshot. */
+  public long usedBytes() {
+    return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory() + snapshotBytes();
+  }
+
+  /** Left by the last collection of old objects, and reserved for the next snapshot. */
+  public long neededBytes() {
+    long needed = snapshotBytes();
+    for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
+      // Only the pool of old objects has a threshold.
+      if (pool.getType() == MemoryType.HEAP && pool.isUsageThresholdSupported()) {
+        MemoryUsage last = pool.getCollectionUsage();
+        needed += last == null || last.getUsed() == 0 ? pool.getUsage().getUsed() : last.getUsed();
+      }
+    }
+    return needed;
+  }
+
+  private long snapshotBytes() {
+    return SNAPSHOT_BYTES_PER_OBJECT
+        * shards.stream()
+            .mapToLong(shard -> shard.read(view -> view.indexes().usage().eventObjects()))
+            .sum();
+  }
+}

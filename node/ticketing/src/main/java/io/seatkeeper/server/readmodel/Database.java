@@ -1,0 +1,249 @@
+package io.seatkeeper.server.readmodel;
+
+import static org.sqlite.SQLiteErrorCode.SQLITE_CONSTRAINT;
+import static org.sqlite.SQLiteErrorCode.SQLITE_CORRUPT;
+import static org.sqlite.SQLiteErrorCode.SQLITE_ERROR;
+import static org.sqlite.SQLiteErrorCode.SQLITE_NOTADB;
+
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.scheduling.PeriodicTask;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.sqlite.SQLiteException;
+
+/**
+ * One SQLite file with its own thread. A query first applies the changes that are still missing, so
+ * it sees everything that the node's state showed when it was called.
+ */
+public final class Database {
+  private static final Logger LOG = LoggerFactory.getLogger(Database.class);
+
+  /** Less than the box office waits for a response. */
+  private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(15);
+
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
+
+  /** A rebuild on a full disk would compete with the log for the remaining space. */
+  private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(30);
+
+  private static final int RETRY_SECONDS = 5;
+  private static final int PRIMARY_CODE_MASK = 0xFF;
+
+  private final String name;
+  private final DatabaseFile file;
+  private final Supplier<String> stamp;
+  private final TimeSource time;
+  private final List<Mirror> mirrors = new CopyOnWriteArrayList<>();
+  private final ExecutorService thread;
+  private final AtomicBoolean refreshing = new AtomicBoolean();
+  private volatile boolean closed;
+  private volatile boolean current;
+  private @Nullable Sql connection;
+  private long pausedUntilNanos;
+
+  /** Reads from the database. It runs on the database's thread, so it should only read rows. */
+  @FunctionalInterface
+  public interface Query<T> {
+    T run(Sql sql) throws SQLException;
+  }
+
+  Database(Path folder, String name, Supplier<String> stamp, TimeSource time) {
+    this.name = name;
+    this.file = new DatabaseFile(folder.resolve(name + ".db"), () -> closed);
+    this.stamp = stamp;
+    this.time = time;
+    this.pausedUntilNanos = time.nanos();
+    // A native call would occupy one of the few carriers of virtual threads.
+    this.thread =
+        Executors.newSingleThreadExecutor(
+            Thread.ofPlatform().daemon().name("read-model-" + name).factory());
+  }
+
+  /** Adds tables. Call it before the first query. */
+  public void add(Mirror mirror) {
+    mirrors.add(mirror);
+  }
+
+  /**
+   * Runs a query. Not for event loops.
+   *
+   * @throws ProblemException with status 503 while the database is rebuilt or cannot be written
+   */
+  public <T> T query(Query<T> query) {
+    FutureTask<T> result = new FutureTask<>(() -> run(query, false));
+    try {
+      thread.execute(result);
+      return result.get(QUERY_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (ExecutionException e) {
+      throw e.getCause() instanceof CancellationException ? stopping() : Problems.of(e).thrown();
+    } catch (TimeoutException _) {
+      result.cancel(false);
+      throw unavailable("The node is building its search index. Sales are not affected.");
+    } catch (RejectedExecutionException _) {
+      throw stopping();
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      throw stopping();
+    }
+  }
+
+  /** Applies and commits the missing changes in the background. */
+  void refresh() {
+    if (!closed && refreshing.compareAndSet(false, true)) {
+      thread.execute(
+          () -> {
+            try {
+              PeriodicTask.attempt("read-model", this::catchUpAndCommit);
+            } catch (InterruptedException _) {
+              Thread.currentThread().interrupt();
+            } finally {
+              refreshing.set(false);
+            }
+          });
+    }
+  }
+
+  private void catchUpAndCommit() {
+    try {
+      run(_ -> true, true);
+    } catch (CancellationException _) {
+      LOG.debug("The node stopped while updating the read model {}", name);
+    }
+  }
+
+  private <T> T run(Query<T> query, boolean commit) {
+    for (boolean first = true; ; first = false) {
+      if (time.nanos() - pausedUntilNanos < 0) {
+        throw unavailable("The node cannot write its search index. Tell the operator.");
+      }
+      try {
+        Sql sql = catchUp();
+        T result = query.run(sql);
+        if (commit) {
+          commit(sql);
+        }
+        return result;
+      } catch (IOException | SQLException e) {
+        if (e instanceof SQLiteException invalid && codeOf(invalid) == SQLITE_ERROR.code) {
+          disconnect();
+          throw new IllegalStateException("invalid statement for the read model " + name, e);
+        }
+        discard(e, first && isDamage(e));
+      }
+    }
+  }
+
+  private Sql catchUp() throws IOException, SQLException {
+    if (connection == null) {
+      mirrors.forEach(Mirror::reset);
+      String schema = mirrors.stream().map(Mirror::schema).collect(Collectors.joining());
+      connection = file.open(schema, stamp.get());
+    }
+    Sql sql = connection;
+    for (Mirror mirror : mirrors) {
+      mirror.catchUp(sql);
+    }
+    current = true;
+    return sql;
+  }
+
+  private void commit(Sql sql) throws IOException, SQLException {
+    sql.commit();
+    if (sql.isRewriteRequested()) {
+      file.rewrite(sql);
+      connection = file.connect();
+      connection.clearRewriteRequest();
+      connection.commit();
+    }
+  }
+
+  private static boolean isDamage(Exception failure) {
+    return failure instanceof SQLiteException e
+        && Stream.of(SQLITE_CORRUPT, SQLITE_NOTADB, SQLITE_CONSTRAINT)
+            .anyMatch(damage -> damage.code == codeOf(e));
+  }
+
+  private static int codeOf(SQLiteException e) {
+    return e.getResultCode().code & PRIMARY_CODE_MASK;
+  }
+
+  /** Deletes the file, which also frees its space and leaves no erased data behind. */
+  private void discard(Exception cause, boolean rebuildNow) {
+    LOG.warn("The read model {} failed and will be rebuilt: {}", name, cause.toString());
+    disconnect();
+    try {
+      file.delete();
+    } catch (IOException e) {
+      LOG.warn("Could not delete the read model {}: {}", name, e.toString());
+    }
+    if (!rebuildNow) {
+      pausedUntilNanos = time.nanos() + PAUSE_AFTER_FAILURE.toNanos();
+    }
+  }
+
+  private void disconnect() {
+    current = false;
+    try {
+      if (connection != null) {
+        connection.close();
+      }
+    } catch (SQLException e) {
+      LOG.debug("Could not close the read model {}", name, e);
+    }
+    connection = null;
+  }
+
+  private static ProblemException stopping() {
+    return unavailable("The node is stopping.");
+  }
+
+  private static ProblemException unavailable(String cause) {
+    return Problem.of(ProblemCode.UNAVAILABLE, cause).retryAfter(RETRY_SECONDS).thrown();
+  }
+
+  /** Whether it has caught up since it was opened. */
+  boolean isCurrent() {
+    return current;
+  }
+
+  long bytes() {
+    return file.bytes();
+  }
+
+  /** Cancels the work in progress. Uncommitted changes are applied again at the next start. */
+  void close() {
+    closed = true;
+    thread.execute(this::disconnect);
+    thread.shutdown();
+    try {
+      if (!thread.awaitTermination(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+        LOG.warn("The read model {} did not close in time", name);
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,152 @@
+package io.seatkeeper.server.readmodel;
+
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CancellationException;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.sqlite.SQLiteConfig;
+
+/** One SQLite connection with cached statements. Not safe for concurrent use. */
+public final class Sql implements AutoCloseable {
+  private final Connection connection;
+  private final BooleanSupplier cancelled;
+  private final Map<String, PreparedStatement> statements = new HashMap<>();
+
+  /** Converts the current row of a result. */
+  @FunctionalInterface
+  public interface RowReader<T> {
+    T read(ResultSet row) throws SQLException;
+  }
+
+  private Sql(Connection connection, BooleanSupplier cancelled) {
+    this.connection = connection;
+    this.cancelled = cancelled;
+  }
+
+  /**
+   * Opens or creates a file, and begins a transaction.
+   *
+   * @param pragmas run before the transaction
+   * @param cancelled once true, every statement throws {@link CancellationException}
+   */
+  public static Sql open(Path file, List<String> pragmas, BooleanSupplier cancelled)
+      throws SQLException {
+    SqliteLibrary.load(file.toAbsolutePath().resolveSibling(""));
+    SQLiteConfig config = new SQLiteConfig();
+    config.setGetGeneratedKeys(false);
+    // As a URI, because the driver takes a question mark in a plain path for parameters.
+    Sql sql = new Sql(config.createConnection("jdbc:sqlite:" + file.toUri()), cancelled);
+    try (Statement statement = sql.connection.createStatement()) {
+      for (String pragma : pragmas) {
+        statement.execute("PRAGMA " + pragma);
+      }
+      sql.connection.setAutoCommit(false);
+      return sql;
+    } catch (SQLException e) {
+      sql.close();
+      throw e;
+    }
+  }
+
+  /** Runs several statements that have no parameters. */
+  public void script(String text) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.executeUpdate(text);
+    }
+  }
+
+  /** Runs a statement, and returns the number of rows that it changed. */
+  public int update(String text, @Nullable Object... values) throws SQLException {
+    return prepare(text, values).executeUpdate();
+  }
+
+  /** Inserts one row, and returns its id. */
+  public long insert(String text, @Nullable Object... values) throws SQLException {
+    update(text, values);
+    return number("SELECT last_insert_rowid()");
+  }
+
+  /** The rows of a query. */
+  public <T> List<T> list(String text, RowReader<T> reader, @Nullable Object... values)
+      throws SQLException {
+    List<T> rows = new ArrayList<>();
+    scan(text, row -> rows.add(reader.read(row)), values);
+    return rows;
+  }
+
+  /** Passes the rows of a query to a reader, until it returns false. */
+  public void scan(String text, RowReader<Boolean> reader, @Nullable Object... values)
+      throws SQLException {
+    try (ResultSet rows = prepare(text, values).executeQuery()) {
+      boolean more = true;
+      while (more && rows.next()) {
+        more = reader.read(rows);
+      }
+    }
+  }
+
+  /** The first column of a query's first row; 0 if there is none. */
+  public long number(String text, @Nullable Object... values) throws SQLException {
+    try (ResultSet rows = prepare(text, values).executeQuery()) {
+      return rows.next() ? rows.getLong(1) : 0;
+    }
+  }
+
+  /** Commits, and begins the next transaction. */
+  public void commit() throws SQLException {
+    connection.commit();
+  }
+
+  /**
+   * Has the file rewritten after this transaction. Deleted rows can otherwise remain in the unused
+   * parts of its pages. The request is stored in the file, so it survives a crash.
+   */
+  public void requestRewrite() throws SQLException {
+    script("PRAGMA user_version = 1");
+  }
+
+  boolean isRewriteRequested() throws SQLException {
+    return number("PRAGMA user_version") != 0;
+  }
+
+  void clearRewriteRequest() throws SQLException {
+    script("PRAGMA user_version = 0");
+  }
+
+  /** Commits, and writes the live rows to a new file. */
+  void copyTo(Path file) throws SQLException {
+    connection.setAutoCommit(true);
+    update("VACUUM INTO ?", file.toUri().toString());
+    connection.setAutoCommit(false);
+  }
+
+  private PreparedStatement prepare(String text, @Nullable Object[] values) throws SQLException {
+    if (cancelled.getAsBoolean()) {
+      throw new CancellationException();
+    }
+    PreparedStatement statement = statements.get(text);
+    if (statement == null) {
+      statement = connection.prepareStatement(text);
+      statements.put(text, statement);
+    }
+    for (int at = 0; at < values.length; at++) {
+      statement.setObject(at + 1, values[at]);
+    }
+    return statement;
+  }
+
+  /** Closes the connection, and rolls back what was not committed. */
+  @Override
+  public void close() throws SQLException {
+    connection.close();
+  }
+}

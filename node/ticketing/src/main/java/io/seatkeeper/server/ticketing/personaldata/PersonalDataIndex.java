@@ -1,0 +1,225 @@
+package io.seatkeeper.server.ticketing.personaldata;
+
+import io.seatkeeper.replication.personaldata.PersonalDataLog;
+import io.seatkeeper.replication.personaldata.PersonalDataRecord;
+import io.seatkeeper.replication.personaldata.PersonalDataRecord.Name;
+import io.seatkeeper.server.readmodel.Database;
+import io.seatkeeper.server.readmodel.Sql;
+import io.seatkeeper.server.text.SearchText;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.Kept;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Finds personal data by anything but its key. The index yields keys; the records are read from the
+ * store. Methods throw like those of {@link PersonalDataStore}, and are not for event loops.
+ */
+public final class PersonalDataIndex {
+  private static final int TRIGRAM = 3;
+
+  /** More trigrams of one word hardly narrow a search. */
+  private static final int MAX_TRIGRAMS = 24;
+
+  private final PersonalDataStore store;
+  private final Database database;
+
+  /** The buyers and receipt recipients of an event. */
+  public record OfEvent(List<Kept> buyers, List<ReceiptRecipientStore.Found> recipients) {}
+
+  PersonalDataIndex(PersonalDataStore store, PersonalDataLog log, Database database) {
+    this.store = store;
+    this.database = database;
+    database.add(new PersonalDataMirror(log));
+  }
+
+  /**
+   * The buyers whose name, address, receipt recipient or order reference has each word of a text,
+   * the newest first. See {@link SearchText} for what counts as the same.
+   */
+  public List<Kept> search(String workspace, String text, int limit) {
+    List<SearchText> words = SearchText.words(text);
+    if (words.isEmpty()) {
+      return List.of();
+    }
+    return query(sql -> matchingKeys(sql, workspace, words, limit)).stream()
+        .map(
+            key ->
+                PersonalDataStore.buyerOrRecipient(
+                    store.record(workspace, PersonalDataStore.ORDER, key),
+                    store.record(workspace, ReceiptRecipientStore.KIND, key)))
+        .flatMap(Stream::ofNullable)
+        .toList();
+  }
+
+  private static List<String> matchingKeys(
+      Sql sql, String workspace, List<SearchText> words, int limit) throws SQLException {
+    List<String> keys = new ArrayList<>();
+    Sql.RowReader<Boolean> collect =
+        row -> {
+          if (words.stream().allMatch(new SearchText(row.getString(2), row.getString(3))::has)) {
+            keys.add(row.getString(1));
+          }
+          return keys.size() < limit;
+        };
+    String match = fullTextQuery(words);
+    if (match.isEmpty()) {
+      sql.scan(
+          "SELECT key, plain, shortened FROM texts NOT INDEXED WHERE workspace = ? ORDER BY id"
+              + " DESC",
+          collect,
+          workspace);
+    } else {
+      sql.scan(
+          """
+          SELECT key, texts.plain, texts.shortened FROM trigrams
+          CROSS JOIN texts ON id = trigrams.rowid
+          WHERE trigrams MATCH ? AND workspace = ? ORDER BY trigrams.rowid DESC
+          """,
+          collect,
+          match,
+          workspace);
+    }
+    return keys;
+  }
+
+  /** Selects a superset of the matches; empty if no word is long enough. */
+  private static String fullTextQuery(List<SearchText> words) {
+    List<String> terms = new ArrayList<>();
+    for (SearchText word : words) {
+      List<String> forms =
+          Stream.of(word.plain(), word.shortened())
+              .distinct()
+              .map(PersonalDataIndex::allTrigrams)
+              .toList();
+      if (!forms.contains("")) {
+        terms.add("((" + String.join(") OR (", forms) + "))");
+      }
+    }
+    return String.join(" AND ", terms);
+  }
+
+  private static String allTrigrams(String word) {
+    int[] letters = word.codePoints().toArray();
+    return IntStream.rangeClosed(0, letters.length - TRIGRAM)
+        .mapToObj(at -> new String(letters, at, TRIGRAM))
+        .filter(trigram -> trigram.codePoints().allMatch(PersonalDataIndex::isIndexable))
+        .limit(MAX_TRIGRAMS)
+        .map(trigram -> '"' + trigram.replace("\"", "\"\"") + '"')
+        .collect(Collectors.joining(" AND "));
+  }
+
+  /** SQLite ends a string at a zero, and replaces what is no character. */
+  private static boolean isIndexable(int letter) {
+    return !Character.isISOControl(letter)
+        && Character.isDefined(letter)
+        && Character.getType(letter) != Character.SURROGATE;
+  }
+
+  /** The records of every kind about the person with an email address. */
+  public List<PersonalDataRecord> about(String workspace, String mail) {
+    String address = PersonalDataStore.normalised(mail);
+    return records(workspace, "by_mail WHERE workspace = ? AND mail = ?", address).stream()
+        .filter(record -> address.equals(PersonalDataStore.addressOf(record)))
+        .toList();
+  }
+
+  /** The buyers with an email address. */
+  public List<Kept> buyersWithAddress(String workspace, String mail) {
+    return buyers(about(workspace, mail));
+  }
+
+  /** The buyers whose orders were not paid when they were stored. */
+  public List<Kept> unpaidBuyers(String workspace) {
+    return buyers(records(workspace, "unpaid WHERE workspace = ? AND unpaid"));
+  }
+
+  /** The buyers whom an email did not reach, by the latest such email, newest first. */
+  public List<Kept> buyersWithFailedMails(String workspace, int limit) {
+    return buyers(
+        records(
+            workspace,
+            "failed WHERE workspace = ? AND failed_mails > 0 ORDER BY failed_at DESC LIMIT ?",
+            limit));
+  }
+
+  /** The number of emails that did not reach their buyers. */
+  public long failedMailCount(String workspace) {
+    return query(
+        sql ->
+            sql.number(
+                "SELECT sum(failed_mails) FROM records INDEXED BY failed"
+                    + " WHERE workspace = ? AND failed_mails > 0",
+                workspace));
+  }
+
+  /** The buyers with an unconfirmed address who were sent an email since a time. */
+  public List<Kept> unconfirmedBuyersMailedSince(String workspace, long wallMillis) {
+    return buyers(
+        records(
+            workspace, "unconfirmed WHERE workspace = ? AND unconfirmed_mail_at >= ?", wallMillis));
+  }
+
+  /** The keys of the events whose buyers or recipients were stored after a revision. */
+  public List<String> eventsStoredAfter(String workspace, long revision) {
+    return query(
+        sql ->
+            sql.list(
+                "SELECT DISTINCT event FROM records INDEXED BY by_revision"
+                    + " WHERE workspace = ? AND revision > ? AND event IS NOT NULL",
+                row -> row.getString(1),
+                workspace,
+                revision));
+  }
+
+  /** The buyers and recipients of an event whose retention ends outside a range of wall time. */
+  public OfEvent endingOutside(String workspace, String event, long fromMillis, long toMillis) {
+    List<PersonalDataRecord> records =
+        records(
+            workspace,
+            "by_event WHERE workspace = ? AND event = ? AND ends_at NOT BETWEEN ? AND ?",
+            event,
+            fromMillis,
+            toMillis);
+    return new OfEvent(
+        buyers(records),
+        records.stream()
+            .filter(record -> record.kind().equals(ReceiptRecipientStore.KIND))
+            .map(ReceiptRecipientStore::found)
+            .toList());
+  }
+
+  /**
+   * Reads the records that an index selects.
+   *
+   * @param selection the index's name and the rest of the query, whose first parameter is the
+   *     workspace
+   */
+  private List<PersonalDataRecord> records(String workspace, String selection, Object... values) {
+    List<Name> names =
+        query(
+            sql ->
+                sql.list(
+                    "SELECT kind, key FROM records INDEXED BY " + selection,
+                    row -> new Name(workspace, row.getString(1), row.getString(2)),
+                    Stream.concat(Stream.of(workspace), Stream.of(values)).toArray()));
+    return names.stream()
+        .flatMap(name -> Stream.ofNullable(store.record(workspace, name.kind(), name.key())))
+        .toList();
+  }
+
+  private static List<Kept> buyers(List<PersonalDataRecord> records) {
+    return records.stream()
+        .filter(record -> record.kind().equals(PersonalDataStore.ORDER))
+        .map(PersonalDataStore::kept)
+        .toList();
+  }
+
+  private <T> T query(Database.Query<T> query) {
+    store.awaitOpen();
+    return database.query(query);
+  }
+}

@@ -1,0 +1,260 @@
+package io.seatkeeper.server.ticketing.personaldata;
+
+import io.seatkeeper.core.log.ChangeJournal.Changes;
+import io.seatkeeper.core.log.ChangeJournal.Cursor;
+import io.seatkeeper.replication.personaldata.PersonalDataLog;
+import io.seatkeeper.replication.personaldata.PersonalDataRecord;
+import io.seatkeeper.replication.personaldata.PersonalDataRecord.Name;
+import io.seatkeeper.replication.personaldata.PersonalDataView;
+import io.seatkeeper.server.readmodel.Mirror;
+import io.seatkeeper.server.readmodel.Sql;
+import io.seatkeeper.server.text.SearchText;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the index of personal data up to date. Whenever the personal data log has erased its files,
+ * the index is rewritten too, so that neither keeps an erased person longer than the other.
+ */
+final class PersonalDataMirror implements Mirror {
+  private static final String SCHEMA =
+      """
+      CREATE TABLE records (
+        workspace TEXT, kind TEXT, key TEXT, revision INTEGER, ends_at INTEGER, mail TEXT,
+        event TEXT, unpaid INTEGER, failed_mails INTEGER, failed_at INTEGER,
+        unconfirmed_mail_at INTEGER,
+        PRIMARY KEY (workspace, kind, key)) WITHOUT ROWID;
+      CREATE INDEX by_mail ON records (workspace, mail) WHERE mail IS NOT NULL;
+      CREATE INDEX by_event ON records (workspace, event, ends_at) WHERE event IS NOT NULL;
+      CREATE INDEX by_revision ON records (workspace, revision, event) WHERE event IS NOT NULL;
+      CREATE INDEX unpaid ON records (workspace) WHERE unpaid;
+      CREATE INDEX failed ON records (workspace, failed_at, failed_mails) WHERE failed_mails > 0;
+      CREATE INDEX unconfirmed ON records (workspace, unconfirmed_mail_at)
+        WHERE unconfirmed_mail_at IS NOT NULL;
+
+      CREATE TABLE texts (
+        id INTEGER PRIMARY KEY, workspace TEXT, key TEXT, plain TEXT, shortened TEXT,
+        UNIQUE (workspace, key));
+      CREATE VIRTUAL TABLE trigrams USING fts5 (
+        plain, shortened, content = texts, content_rowid = id, columnsize = 0, detail = none,
+        tokenize = 'trigram case_sensitive 1');
+
+      CREATE TABLE progress (hash INTEGER, clean_from INTEGER, has_erased INTEGER);
+      INSERT INTO progress VALUES (0, 0, FALSE);
+      """;
+
+  private static final String ONE_RECORD = " WHERE workspace = ? AND kind = ? AND key = ?";
+
+  /** Records read under one lock. */
+  private static final int BATCH = 1000;
+
+  private final PersonalDataLog log;
+  private @Nullable Cursor cursor;
+  private long cleanFrom;
+
+  private record Seen(Changes<Name> changes, long hash, long cleanFrom) {}
+
+  /** A record, null if it is gone, and the two records that its order is searched by. */
+  private record Current(
+      Name name,
+      @Nullable PersonalDataRecord record,
+      @Nullable PersonalDataRecord buyer,
+      @Nullable PersonalDataRecord recipient) {
+    static Current of(PersonalDataView view, Name name) {
+      return new Current(
+          name,
+          view.record(name.workspace(), name.kind(), name.key()),
+          view.record(name.workspace(), PersonalDataStore.ORDER, name.key()),
+          view.record(name.workspace(), ReceiptRecipientStore.KIND, name.key()));
+    }
+  }
+
+  private record Text(long id, String plain, String shortened) {}
+
+  PersonalDataMirror(PersonalDataLog log) {
+    this.log = log;
+  }
+
+  @Override
+  public String schema() {
+    return SCHEMA;
+  }
+
+  @Override
+  public void reset() {
+    cursor = null;
+  }
+
+  @Override
+  public void catchUp(Sql sql) throws SQLException {
+    Seen seen =
+        log.read(view -> new Seen(view.changed(cursor), view.contentHash(), view.cleanFrom()));
+    List<Name> changed = seen.changes.keys();
+    if (changed != null && changed.isEmpty() && seen.cleanFrom == cleanFrom) {
+      return;
+    }
+    if (changed == null) {
+      boolean same = sql.number("SELECT hash FROM progress") == seen.hash;
+      changed = same ? List.of() : differences(sql);
+    }
+    List<Name> names = changed.stream().distinct().toList();
+    for (List<Name> batch : names.stream().gather(Gatherers.windowFixed(BATCH)).toList()) {
+      for (Current each :
+          log.read(view -> batch.stream().map(name -> Current.of(view, name)).toList())) {
+        update(sql, each);
+      }
+    }
+    if (sql.number("SELECT has_erased AND clean_from <> ? FROM progress", seen.cleanFrom) != 0) {
+      // Merging the full-text index drops the trigrams of deleted rows.
+      sql.update("INSERT INTO trigrams (trigrams) VALUES ('optimize')");
+      sql.update("UPDATE progress SET has_erased = FALSE");
+      sql.requestRewrite();
+    }
+    sql.update("UPDATE progress SET hash = ?, clean_from = ?", seen.hash, seen.cleanFrom);
+    cursor = seen.changes.next();
+    cleanFrom = seen.cleanFrom;
+  }
+
+  /** The names of rows whose records are gone, then of new and changed records, oldest first. */
+  private List<Name> differences(Sql sql) throws SQLException {
+    List<PersonalDataRecord> records = log.read(PersonalDataView::all);
+    List<Name> sorted = records.stream().map(PersonalDataRecord::name).toList();
+    List<Name> names = new ArrayList<>();
+    BitSet indexed = new BitSet();
+    sql.scan(
+        "SELECT workspace, kind, key, revision FROM records",
+        row -> {
+          Name name = new Name(row.getString(1), row.getString(2), row.getString(3));
+          int at = Collections.binarySearch(sorted, name);
+          if (at < 0) {
+            names.add(name);
+          } else {
+            indexed.set(at, records.get(at).revision() == row.getLong(4));
+          }
+          return true;
+        });
+    IntStream.range(0, records.size())
+        .filter(at -> !indexed.get(at))
+        .boxed()
+        .sorted(Comparator.comparingLong(at -> records.get(at).revision()))
+        .forEach(at -> names.add(sorted.get(at)));
+    return names;
+  }
+
+  private static void update(Sql sql, Current current) throws SQLException {
+    Name name = current.name;
+    PersonalDataRecord record = current.record;
+    String mail = record == null ? null : PersonalDataStore.addressOf(record);
+    Object[] key = {name.workspace(), name.kind(), name.key()};
+    for (String before :
+        sql.list(
+            "SELECT ifnull(mail, '') FROM records" + ONE_RECORD, row -> row.getString(1), key)) {
+      if (record == null || (!before.isEmpty() && !before.equals(mail))) {
+        noteErasure(sql);
+      }
+      sql.update("DELETE FROM records" + ONE_RECORD, key);
+    }
+    if (record != null) {
+      insert(sql, record, mail);
+    }
+    if (isAboutOrder(name.kind())) {
+      updateText(sql, name, textOf(current));
+    }
+  }
+
+  private static boolean isAboutOrder(String kind) {
+    return kind.equals(PersonalDataStore.ORDER) || kind.equals(ReceiptRecipientStore.KIND);
+  }
+
+  private static void noteErasure(Sql sql) throws SQLException {
+    sql.update("UPDATE progress SET has_erased = TRUE");
+  }
+
+  private static void insert(Sql sql, PersonalDataRecord record, @Nullable String mail)
+      throws SQLException {
+    Buyer buyer =
+        record.kind().equals(PersonalDataStore.ORDER)
+            ? PersonalDataStore.kept(record).buyer()
+            : null;
+    List<BuyerMail> failed = buyer == null ? List.of() : buyer.failedMails();
+    sql.update(
+        "INSERT INTO records VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+        record.workspace(),
+        record.kind(),
+        record.key(),
+        record.revision(),
+        record.endsWallMillis(),
+        mail,
+        isAboutOrder(record.kind()) ? PersonalDataStore.concerned(record).event() : null,
+        buyer != null && !buyer.bought(),
+        failed.size(),
+        latest(failed),
+        buyer != null && buyer.unconfirmed() ? latest(buyer.mails()) : null);
+  }
+
+  private static @Nullable Long latest(List<BuyerMail> mails) {
+    return mails.stream()
+        .map(mail -> Instant.parse(mail.at()).toEpochMilli())
+        .max(Comparator.naturalOrder())
+        .orElse(null);
+  }
+
+  /** The text by which an order's buyer is found; null if nothing is stored about them. */
+  private static @Nullable SearchText textOf(Current current) {
+    PersonalDataStore.Kept kept =
+        PersonalDataStore.buyerOrRecipient(current.buyer, current.recipient);
+    if (kept == null) {
+      return null;
+    }
+    Buyer buyer = kept.buyer();
+    String recipient =
+        current.buyer == null || current.recipient == null
+            ? ""
+            : ReceiptRecipientStore.found(current.recipient).recipient().name();
+    return SearchText.of(String.join(" ", buyer.name(), buyer.mail(), buyer.order(), recipient));
+  }
+
+  /** Most updates are of a mail's status, and leave the text as it is. */
+  private static void updateText(Sql sql, Name name, @Nullable SearchText text)
+      throws SQLException {
+    for (Text before :
+        sql.list(
+            "SELECT id, plain, shortened FROM texts WHERE workspace = ? AND key = ?",
+            row -> new Text(row.getLong(1), row.getString(2), row.getString(3)),
+            name.workspace(),
+            name.key())) {
+      if (text != null && text.plain().equals(before.plain)) {
+        return;
+      }
+      noteErasure(sql);
+      sql.update(
+          "INSERT INTO trigrams (trigrams, rowid, plain, shortened) VALUES ('delete', ?, ?, ?)",
+          before.id,
+          before.plain,
+          before.shortened);
+      sql.update("DELETE FROM texts WHERE id = ?", before.id);
+    }
+    if (text != null) {
+      long id =
+          sql.insert(
+              "INSERT INTO texts VALUES (NULL, ?, ?, ?, ?)",
+              name.workspace(),
+              name.key(),
+              text.plain(),
+              text.shortened());
+      sql.update(
+          "INSERT INTO trigrams (rowid, plain, shortened) VALUES (?, ?, ?)",
+          id,
+          text.plain(),
+          text.shortened());
+    }
+  }
+}
