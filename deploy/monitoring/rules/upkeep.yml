@@ -97,3 +97,36 @@ groups:
           summary: 'No backup of {{ $labels.cluster }} was finished within 26 hours.'
           action: 'Run `seatkeeper admin backup --config FILE --to DIR`, and see why its timer did not.'
           runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeeperbackuptooold'
+
+      - alert: SeatkeeperLimit
+        expr: max by (cluster, shard, limit) (seatkeeper_limit_used{limit!="heap_bytes"} / seatkeeper_limit_max) > 0.8
+        labels:
+          severity: ticket
+        annotations:
+          summary: 'Shard {{ $labels.shard }} of {{ $labels.cluster }} uses {{ $value | humanizePercentage }} of its limit {{ $labels.limit }}.'
+          action: 'Free space as the table of limits describes.'
+          runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeeperlimit'
+
+      # New events and imports are refused from 85 %. The delay outlasts garbage that awaits its collection.
+      - alert: SeatkeeperHeap
+        expr: max by (cluster, instance) (seatkeeper_limit_used{limit="heap_bytes"} / seatkeeper_limit_max) > 0.8
+        for: 10m
+        labels:
+          severity: ticket
+          node: '{{ $labels.instance }}'
+        annotations:
+          summary: 'Node {{ $labels.instance }} of {{ $labels.cluster }} needs {{ $value | humanizePercentage }} of its heap.'
+          action: 'Give the nodes more heap, or delete past events permanently.'
+          runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeeperheap'
+
+      # A rebuild takes seconds to minutes.
+      - alert: SeatkeeperReadModel
+        expr: min by (cluster, instance) (seatkeeper_read_model_ready) == 0
+        for: 10m
+        labels:
+          severity: ticket
+          node: '{{ $labels.instance }}'
+        annotations:
+          summary: 'Node {{ $labels.instance }} of {{ $labels.cluster }} cannot answer lists and searches. It still sells.'
+          action: 'Search its log for "read model".'
+          runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeeperreadmodel'

@@ -168,3 +168,61 @@ tests:
               action: 'Run `seatkeeper admin backup --config FILE --to DIR`, and see why its timer did not.'
               runbook_url: 'https://wiki.example/operations#seatkeeperbackuptooold'
       - {eval_time: 40h, alertname: SeatkeeperBackupTooOld, exp_alerts: []}
+
+  # Documents pass 80 %, then events are deleted.
+  - interval: 5m
+    external_labels: {runbooks: 'https://wiki.example/operations'}
+    input_series:
+      - series: 'seatkeeper_limit_used{cluster="main", instance="n1", limit="documents", shard="main"}'
+        values: '320000x2 340000x2 100000x2'
+      - series: 'seatkeeper_limit_max{cluster="main", instance="n1", limit="documents", shard="main"}'
+        values: '400000x8'
+    alert_rule_test:
+      - {eval_time: 10m, alertname: SeatkeeperLimit, exp_alerts: []}
+      - eval_time: 15m
+        alertname: SeatkeeperLimit
+        exp_alerts:
+          - exp_labels: {cluster: main, limit: documents, shard: main, severity: ticket}
+            exp_annotations:
+              summary: 'Shard main of main uses 85% of its limit documents.'
+              action: 'Free space as the table of limits describes.'
+              runbook_url: 'https://wiki.example/operations#seatkeeperlimit'
+      - {eval_time: 30m, alertname: SeatkeeperLimit, exp_alerts: []}
+
+  # The heap stays above 80 %, then is enlarged.
+  - interval: 5m
+    external_labels: {runbooks: 'https://wiki.example/operations'}
+    input_series:
+      - series: 'seatkeeper_limit_used{cluster="main", instance="n1", limit="heap_bytes"}'
+        values: '820x8'
+      - series: 'seatkeeper_limit_max{cluster="main", instance="n1", limit="heap_bytes"}'
+        values: '1000x4 2000x3'
+    alert_rule_test:
+      - {eval_time: 5m, alertname: SeatkeeperHeap, exp_alerts: []}
+      - eval_time: 10m
+        alertname: SeatkeeperHeap
+        exp_alerts:
+          - exp_labels: {cluster: main, instance: n1, node: n1, severity: ticket}
+            exp_annotations:
+              summary: 'Node n1 of main needs 82% of its heap.'
+              action: 'Give the nodes more heap, or delete past events permanently.'
+              runbook_url: 'https://wiki.example/operations#seatkeeperheap'
+      - {eval_time: 25m, alertname: SeatkeeperHeap, exp_alerts: []}
+
+  # The read model cannot be written for 20 minutes.
+  - interval: 5m
+    external_labels: {runbooks: 'https://wiki.example/operations'}
+    input_series:
+      - series: 'seatkeeper_read_model_ready{cluster="main", instance="n1"}'
+        values: '0x4 1x3'
+    alert_rule_test:
+      - {eval_time: 5m, alertname: SeatkeeperReadModel, exp_alerts: []}
+      - eval_time: 10m
+        alertname: SeatkeeperReadModel
+        exp_alerts:
+          - exp_labels: {cluster: main, instance: n1, node: n1, severity: ticket}
+            exp_annotations:
+              summary: 'Node n1 of main cannot answer lists and searches. It still sells.'
+              action: 'Search its log for "read model".'
+              runbook_url: 'https://wiki.example/operations#seatkeeperreadmodel'
+      - {eval_time: 25m, alertname: SeatkeeperReadModel, exp_alerts: []}

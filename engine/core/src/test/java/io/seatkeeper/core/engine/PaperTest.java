@@ -139,7 +139,9 @@ class PaperTest {
     house.done(new RenamePaper(WORKSPACE, "picture/0", PaperCommand.ANY_REVISION, NAME));
 
     assertThat(house.engine.view().paper(WORKSPACE, "picture/0")).isNull();
-    assertThat(house.engine.view().paper(WORKSPACE, NAME).bytes()).isEqualTo(longest);
+    assertThat(house.engine.view().paper(WORKSPACE, NAME))
+        .extracting(StoredDocument::bytes)
+        .isEqualTo(longest);
   }
 
   @Test

@@ -43,6 +43,7 @@ final class LimitMetrics {
         new Limit("event_objects", usage.eventObjects(), Limits.EVENT_OBJECTS),
         new Limit("documents", usage.documents(), Limits.documents(version)),
         new Limit("document_bytes", usage.documentBytes(), Limits.documentBytes(version)),
+        new Limit("picture_quota_bytes", usage.documentBytes(), Limits.ALL_PAPER_BYTES),
         new Limit("chart_versions", usage.chartVersions(), Limits.CHART_VERSIONS),
         new Limit("chart_objects", usage.chartObjects(), Limits.CHART_OBJECTS),
         new Limit("workspaces", usage.workspaces(), Limits.WORKSPACES),

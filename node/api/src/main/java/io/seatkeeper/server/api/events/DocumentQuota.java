@@ -45,7 +45,7 @@ final class DocumentQuota implements CommandDispatcher.BeforeCommand {
   private static boolean fits(ShardView view, StorePaper store, boolean bulky) {
     ShardView.Usage usage = view.indexes().usage();
     StoredDocument before = view.paper(store.workspace(), store.name());
-    long growth = store.bytes().length() - (before == null ? 0 : before.bytes().length());
+    int growth = store.bytes().length() - (before == null ? 0 : before.bytes().length());
     long maxBytes = bulky ? Limits.ALL_PAPER_BYTES : Limits.ALL_DOCUMENT_BYTES - RESERVED_BYTES;
     return (growth <= 0 || usage.documentBytes() + growth <= maxBytes)
         && (before != null || usage.documents() < Limits.DOCUMENTS - RESERVED_DOCUMENTS);

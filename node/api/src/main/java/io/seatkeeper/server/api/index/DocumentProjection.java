@@ -11,11 +11,13 @@ import java.sql.SQLException;
  * @param folder the prefix of the documents' names
  */
 public record DocumentProjection(String folder, String schema, Writer writer) {
-  /** Adds the rows for a document. */
+  /** Derives rows from documents. */
   @FunctionalInterface
   public interface Writer {
     /**
-     * @param id of its row in {@code documents}
+     * Adds the rows for a document.
+     *
+     * @param id of its row in the table of documents
      * @param name the document's name without the folder
      */
     void insert(Sql sql, long id, String name, StoredDocument document) throws SQLException;

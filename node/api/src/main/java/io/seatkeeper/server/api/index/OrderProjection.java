@@ -14,7 +14,7 @@ public interface OrderProjection {
   /**
    * Adds the rows for an order.
    *
-   * @param id of its row in {@code orders}
+   * @param id of its row in the table of orders
    */
   void insert(Sql sql, long id, OrderView order) throws SQLException;
 }

@@ -57,11 +57,9 @@ public final class OrderSearch implements OrderProjection {
       CREATE INDEX by_metadata ON order_metadata (name, value, position);
       """;
 
-  /** Walks one index in the order of the list, and checks every criterion on its rows. */
-  private static final String SELECT =
+  /** Follows the index that is walked in the order of the list, and checks every criterion. */
+  private static final String CRITERIA =
       """
-      SELECT placement_group, reference, walked.position
-      FROM (SELECT order_id, position FROM %s) walked
       CROSS JOIN orders ON id = walked.order_id
       CROSS JOIN order_changes changes ON changes.order_id = id
       WHERE orders.workspace = ?1 AND walked.position > ?2 AND changed_at >= ?3
@@ -219,7 +217,11 @@ public final class OrderSearch implements OrderProjection {
     return index.query(
         sql ->
             sql.list(
-                SELECT.formatted(filter.mostSelectiveIndex()),
+                "SELECT placement_group, reference, walked.position FROM (SELECT order_id, position"
+                    + " FROM "
+                    + filter.mostSelectiveIndex()
+                    + ") walked "
+                    + CRITERIA,
                 Row::of,
                 filter.workspace,
                 since.length() == TIME_DIGITS && since.compareTo(after) > 0 ? since : after,

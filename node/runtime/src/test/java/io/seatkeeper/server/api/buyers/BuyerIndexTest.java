@@ -26,6 +26,7 @@ import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,14 +42,15 @@ class BuyerIndexTest {
   @TempDir private Path directory;
   private TestServer server;
 
+  @BeforeEach
+  void start() {
+    ServerConfig config = TestServer.config(directory);
+    server = TestServer.start(config.withNode(config.node().withForgetMillis(1000)));
+  }
+
   @AfterEach
   void stop() {
     server.close();
-  }
-
-  private void start(long forgetMillis) {
-    ServerConfig config = TestServer.config(directory);
-    server = TestServer.start(config.withNode(config.node().withForgetMillis(forgetMillis)));
   }
 
   private static PersonalDataChange store(int number, String name) {
@@ -133,7 +135,6 @@ class BuyerIndexTest {
   @Test
   void shouldLeaveNoTraceOfErasedBuyersInItsFiles() {
     long seed = Long.getLong("seatkeeper.seed", System.nanoTime());
-    start(500);
     List<Integer> all = new ArrayList<>(IntStream.range(0, BUYERS).boxed().toList());
     change(all, number -> store(number, name(number)));
     Until.holds("all are on disk", () -> onDisk().containsAll(traces(all)));
