@@ -4,7 +4,6 @@ import static io.seatkeeper.server.http.TestShop.sound;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.replication.NodeConfig;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.server.http.ServerConfig;
 import io.seatkeeper.server.http.TestServer;
@@ -157,7 +156,6 @@ class BuyerIndexTest {
 
   @Test
   void shouldListTheNewestMatchesAndSayThatThereAreMore() {
-    start(NodeConfig.FORGET_MILLIS);
     change(
         IntStream.range(0, 101).boxed().toList(),
         number -> store(number, number == 0 ? "Ada Müller" : "Eva Müller"));
@@ -170,7 +168,6 @@ class BuyerIndexTest {
   @ParameterizedTest
   @ValueSource(strings = {"li", "o'b", "\"bo\"", "(NOT", "a*b", "LI \"bo", "ü"})
   void shouldTakeShortWordsAndQuerySyntaxAsText(String text) {
-    start(NodeConfig.FORGET_MILLIS);
     change(
         List.of(1, 2),
         number -> store(number, number == 1 ? "Li \"Bo\" O'Brüen (not a*b)" : "Eva"));

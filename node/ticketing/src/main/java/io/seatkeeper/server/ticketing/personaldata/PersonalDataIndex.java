@@ -10,9 +10,6 @@ import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.Kept;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -20,15 +17,6 @@ import java.util.stream.Stream;
  * store. Methods throw like those of {@link PersonalDataStore}, and are not for event loops.
  */
 public final class PersonalDataIndex {
-  private static final int TRIGRAM = 3;
-
-  /** Each further trigram of a word costs a walk through all rows that have it. */
-  private static final int TRIGRAMS_PER_WORD = 3;
-
-  /** The id of a trigram's 64th row: the higher, the rarer it is. No row if it has fewer. */
-  private static final String RARITY =
-      "SELECT rowid FROM trigrams WHERE trigrams MATCH ? LIMIT 1 OFFSET 63";
-
   private final PersonalDataStore store;
   private final Database database;
 
@@ -70,7 +58,7 @@ public final class PersonalDataIndex {
           }
           return keys.size() < limit;
         };
-    String match = fullTextQuery(sql, words);
+    String match = TrigramQuery.of(sql, words);
     if (match.isEmpty()) {
       sql.scan(
           "SELECT key, plain, shortened FROM texts NOT INDEXED WHERE workspace = ? ORDER BY id"
@@ -89,46 +77,6 @@ public final class PersonalDataIndex {
           workspace);
     }
     return keys;
-  }
-
-  /** Selects a superset of the matches; empty if no word is long enough. */
-  private static String fullTextQuery(Sql sql, List<SearchText> words) throws SQLException {
-    List<String> terms = new ArrayList<>();
-    for (SearchText word : words) {
-      List<String> forms = new ArrayList<>();
-      for (String form : Stream.of(word.plain(), word.shortened()).distinct().toList()) {
-        forms.add(rarestTrigrams(sql, form));
-      }
-      if (!forms.contains("")) {
-        terms.add("((" + String.join(") OR (", forms) + "))");
-      }
-    }
-    return String.join(" AND ", terms);
-  }
-
-  private static String rarestTrigrams(Sql sql, String word) throws SQLException {
-    int[] letters = word.codePoints().toArray();
-    Map<String, Long> rarities = new TreeMap<>();
-    for (int at = 0; at + TRIGRAM <= letters.length; at++) {
-      String trigram = new String(letters, at, TRIGRAM);
-      if (trigram.codePoints().allMatch(PersonalDataIndex::isIndexable)) {
-        String quoted = '"' + trigram.replace("\"", "\"\"") + '"';
-        long rarity = sql.number(RARITY, quoted);
-        rarities.put(quoted, rarity == 0 ? Long.MAX_VALUE : rarity);
-      }
-    }
-    return rarities.entrySet().stream()
-        .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
-        .limit(TRIGRAMS_PER_WORD)
-        .map(Map.Entry::getKey)
-        .collect(Collectors.joining(" AND "));
-  }
-
-  /** SQLite ends a string at a zero, and replaces what is no character. */
-  private static boolean isIndexable(int letter) {
-    return !Character.isISOControl(letter)
-        && Character.isDefined(letter)
-        && Character.getType(letter) != Character.SURROGATE;
   }
 
   /** The records of every kind about the person with an email address. */
