@@ -27,14 +27,15 @@ public final class HeapUsage {
     return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory() + snapshotBytes();
   }
 
-  /** Left by the last collection of old objects, and reserved for the next snapshot. */
+  /** Left by the last collection of each pool, and reserved for the next snapshot. */
   public long neededBytes() {
     long needed = snapshotBytes();
     for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
-      // Only the pool of old objects has a threshold.
-      if (pool.getType() == MemoryType.HEAP && pool.isUsageThresholdSupported()) {
+      if (pool.getType() == MemoryType.HEAP) {
         MemoryUsage last = pool.getCollectionUsage();
-        needed += last == null || last.getUsed() == 0 ? pool.getUsage().getUsed() : last.getUsed();
+        long left = last == null ? 0 : last.getUsed();
+        // Only the pool of old objects has a threshold. It may not have been collected yet.
+        needed += left == 0 && pool.isUsageThresholdSupported() ? pool.getUsage().getUsed() : left;
       }
     }
     return needed;

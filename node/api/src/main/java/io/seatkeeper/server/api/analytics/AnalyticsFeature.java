@@ -11,10 +11,14 @@ import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.problem.Problems;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 
 /** The download of a workspace's SQL snapshot. */
 public final class AnalyticsFeature extends ApiFeature {
   private static final int RETRY_SECONDS = 10;
+
+  /** The previous download deletes its file after it has ended. */
+  private static final int WAIT_SECONDS = 3;
 
   private final ApiContext context;
   private final SqlSnapshot snapshot;
@@ -34,7 +38,7 @@ public final class AnalyticsFeature extends ApiFeature {
     String workspace = exchange.credential().workspace();
     exchange.offload(
         () -> {
-          if (!downloads.tryAcquire()) {
+          if (!downloads.tryAcquire(WAIT_SECONDS, TimeUnit.SECONDS)) {
             throw Problems.overloaded(RETRY_SECONDS).thrown();
           }
           return SqliteDownload.start(

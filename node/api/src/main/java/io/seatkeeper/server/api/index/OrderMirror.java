@@ -148,6 +148,11 @@ final class OrderMirror implements Mirror {
   }
 
   private static void storeHash(Sql sql, Shard shard, String group, long hash) throws SQLException {
-    sql.update("REPLACE INTO order_hashes VALUES (?, ?, ?)", shard.name(), group, hash);
+    if (hash == 0) {
+      sql.update(
+          "DELETE FROM order_hashes WHERE shard = ? AND placement_group = ?", shard.name(), group);
+    } else {
+      sql.update("REPLACE INTO order_hashes VALUES (?, ?, ?)", shard.name(), group, hash);
+    }
   }
 }

@@ -207,6 +207,8 @@ public final class TillStore implements EventAttachedData {
           new KeptTill(
               till.name(), till.currency(), till.change(), till.openedAt(), now(), counted, null);
       tills.store(workspace, id, kept.revision(), closed);
+    }
+    if (till.sums() == null) {
       settle(workspace, id);
     }
     return document(tills.of(workspace, id));

@@ -11,6 +11,7 @@ import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.payment.PaymentSettings;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
+import io.seatkeeper.testsupport.Repository;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,6 +25,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -194,6 +196,23 @@ class ReadModelTest {
     assertThat(refused.body()).contains("search index");
     assertThat(page).contains("Tonight");
     assertThat(Pages.values(server, "/v1/orders?limit=5", "order")).containsExactly(order.order());
+  }
+
+  @Test
+  void shouldReportEveryLimitThatTheManualLists() throws IOException {
+    sell(TestShop.open(server, "gala"), "Stalls-A-1", "ada");
+    String metrics = server.get("/metrics").body();
+
+    assertThat(matches("seatkeeper_limit_max\\{limit=\"(\\w+)\"", metrics))
+        .containsExactlyInAnyOrderElementsOf(
+            matches(
+                "(?m)^\\| `(?!limit`)(\\w+)` \\|",
+                Files.readString(Repository.path("docs/operators/limits.md"))));
+    assertThat(metrics).contains("seatkeeper_limit_used{limit=\"orders\",shard=\"main\"} 1.0");
+  }
+
+  private static List<String> matches(String regex, String text) {
+    return Pattern.compile(regex).matcher(text).results().map(match -> match.group(1)).toList();
   }
 
   @Test

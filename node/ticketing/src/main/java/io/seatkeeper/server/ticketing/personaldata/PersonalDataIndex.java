@@ -61,9 +61,13 @@ public final class PersonalDataIndex {
     String match = TrigramQuery.of(sql, words);
     if (match.isEmpty()) {
       sql.scan(
-          "SELECT key, plain, shortened FROM texts NOT INDEXED WHERE workspace = ? ORDER BY id"
-              + " DESC",
+          """
+          SELECT key, plain, shortened FROM texts NOT INDEXED
+          WHERE (instr(plain, ?) OR instr(shortened, ?)) AND workspace = ? ORDER BY id DESC
+          """,
           collect,
+          words.getFirst().plain(),
+          words.getFirst().shortened(),
           workspace);
     } else {
       sql.scan(
