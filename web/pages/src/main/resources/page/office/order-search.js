@@ -88,7 +88,9 @@ export class OrderSearch extends OfficePart {
    * @returns {Promise<Listed[]>}
    */
   async byReference(order) {
-    return /^\w{4}[- ]?\w{4}$/.test(order) ? (await this.desk.get(`/v1/orders/${encodeURIComponent(order)}`)).items : [];
+    const ask = () => this.desk.get(`/v1/orders/${encodeURIComponent(order)}`)
+      .catch((/** @type {any} */ error) => (error.status === 404 ? { items: [] } : Promise.reject(error)));
+    return /^\w{4}[- ]?\w{4}$/.test(order) ? (await ask()).items : [];
   }
 
   /** A list needs the whole width. */

@@ -225,7 +225,7 @@ class BoxOfficeCorrectionTest {
 
     assertThat(List.of(show.status("S-A-1"), show.status("S-A-2"))).containsOnly("free");
     assertThat(List.of(later.status("S-C-3"), later.status("S-C-4"))).containsOnly("booked");
-    clerk.find("#order tbody").getByText(later.key()).first().waitFor();
+    clerk.find("#order tbody small:text-is('later')").first().waitFor();
     clerk.assertContent();
   }
 

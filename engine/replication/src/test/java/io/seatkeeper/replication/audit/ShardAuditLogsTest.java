@@ -7,6 +7,7 @@ import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.Change.ObjectChanged;
 import io.seatkeeper.core.outcome.Change.Reason;
 import io.seatkeeper.replication.AuditDamagedException;
+import io.seatkeeper.replication.AuditReader;
 import io.seatkeeper.replication.AuditReader.About;
 import io.seatkeeper.replication.AuditReader.About.OneObject;
 import io.seatkeeper.replication.AuditReader.AuditPage;
@@ -106,7 +107,11 @@ class ShardAuditLogsTest {
     long shown = ENTRIES + 1;
     try (ShardAuditLogs logs = open()) {
       FutureTask<List<Integer>> changed =
-          new FutureTask<>(() -> logs.reader(() -> shown).changedSince(shown));
+          new FutureTask<>(
+              () ->
+                  logs.reader(() -> shown).changedSince(shown).stream()
+                      .map(AuditReader.LastChange::event)
+                      .toList());
       Thread reader = Thread.ofPlatform().start(changed);
       Until.holds(
           "the reader waits, or has ended",

@@ -101,6 +101,7 @@ final class OrderSkeletons {
     taker.take("POST", "/v1/events/shop/orders", held(body), OrderBodies.NewOrder.class);
     Opened open = open();
     taker.take("GET", open.path + "?key=" + open.key, null, null);
+    taker.take("GET", open.path.replace("/events/shop", ""), null, null);
     step(taker, open, "cancellation", open.shown(), OrderBodies.Shown.class);
     String payment = "{\"payment\":\"own-1\"}";
     step(taker, open(), "confirmation", payment, OrderBodies.OwnPayment.class);

@@ -86,7 +86,6 @@ final class Skeletons {
     get("/v1/events?limit=5&after=a");
     get("/v1/upcoming-events?search=show&limit=5&after=0/a");
     get("/v1/past-events?search=show&limit=5&after=0/a");
-    get("/v1/orders/K7Q2-9XFD");
     get("/v1/sales.sqlite");
     get("/v1/events/show");
     get("/v1/events/show/sale");

@@ -5,6 +5,7 @@ import static io.seatkeeper.core.command.KeyRole.READER;
 
 import io.seatkeeper.core.command.OrderCommand.ShopNote;
 import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView.OrderKey;
 import io.seatkeeper.server.api.context.ApiContext;
@@ -140,6 +141,9 @@ public final class OrderSearch implements OrderProjection {
                     Row::of,
                     reference,
                     workspace));
+    if (rows.isEmpty()) {
+      throw Problem.of(Rejection.ORDER_UNKNOWN, reference).thrown();
+    }
     return pages.answer(exchange, rows, rows.size(), OrderView::group);
   }
 

@@ -48,11 +48,17 @@ final class PendingSales {
     if (context.restores().latest() != null) {
       CommandDispatcher.catchUp(context.shards().shards(), CATCH_UP);
     }
+    String event = request.event();
+    if (event != null
+        && store.pending(workspace).noneMatch(sale -> sale.eventKey().equals(event))) {
+      // A mistyped key is refused, so that nobody takes it for an event without later sales.
+      var _ = context.events().findKept(WorkspaceScope.of(workspace), event);
+    }
     boolean apply = request.decision().equals("apply");
     Set<String> references = request.orders() == null ? null : references(request.orders());
     Predicate<LaterSale> wanted =
         sale ->
-            (request.event() == null || request.event().equals(sale.eventKey()))
+            (event == null || event.equals(sale.eventKey()))
                 && (references == null || references.contains(sale.reference()));
     List<LaterSale> decided = new ArrayList<>();
     List<SaleConflict> conflicts = new ArrayList<>();

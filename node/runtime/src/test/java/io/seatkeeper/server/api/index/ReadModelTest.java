@@ -224,7 +224,7 @@ class ReadModelTest {
         .singleElement()
         .asString()
         .contains(order.order());
-    assertThat(server.get("/v1/orders/AAAA-AAAA").list("items")).isEmpty();
+    assertThat(server.get("/v1/orders/AAAA-AAAA").code()).isEqualTo("ORDER_UNKNOWN");
   }
 
   @Test

@@ -4,7 +4,6 @@ import io.seatkeeper.server.text.Letterhead;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.function.UnaryOperator;
 
 /**
  * The list of events for buyers. It needs no script, so search engines and the oldest phones can
@@ -41,14 +40,16 @@ final class EventListingPage {
     List<PublicEventListing> matching = asked.matching(all);
     EventListingQuery query = asked.within(matching.size());
     List<PublicEventListing> shows = query.pageOf(matching);
-    UnaryOperator<String> text = key -> PageDocument.escape(texts.text(language, key));
+    EventListingTexts words = new EventListingTexts(texts, language);
     boolean searchable = all.size() >= MIN_SEARCHED || !query.search().isEmpty();
     String items =
-        (searchable ? searchForm(query, text) : "")
+        (searchable ? searchForm(query, words) : "")
             + (shows.isEmpty()
-                ? "<p role=\"status\">" + text.apply("shows.searchNone") + "</p>"
-                : items(shows, new EventListingTexts(texts, language)))
-            + pageLinks(query, matching.size(), text);
+                ? "<p role=\"status\">"
+                    + PageDocument.escape(words.text("shows.searchNone"))
+                    + "</p>"
+                : items(shows, words))
+            + pageLinks(query, matching.size(), words);
     Letterhead house = all.getFirst().house();
     String title = texts.text(language, "shows.title");
     return document.html(
@@ -66,7 +67,7 @@ final class EventListingPage {
             find));
   }
 
-  private static String searchForm(EventListingQuery query, UnaryOperator<String> text) {
+  private static String searchForm(EventListingQuery query, EventListingTexts words) {
     return """
     <form class="search" role="search" action="/"><input type="search" name="search" value="%s" \
     maxlength="%d" aria-label="%3$s" placeholder="%3$s"><button>%4$s</button></form>
@@ -74,22 +75,26 @@ final class EventListingPage {
         .formatted(
             PageDocument.escape(query.search()),
             EventListingQuery.MAX_SEARCH_CHARACTERS,
-            text.apply("shows.search"),
-            text.apply("shows.searchButton"));
+            PageDocument.escape(words.text("shows.search")),
+            PageDocument.escape(words.text("shows.searchButton")));
   }
 
-  private static String pageLinks(EventListingQuery query, int events, UnaryOperator<String> text) {
+  private static String pageLinks(EventListingQuery query, int events, EventListingTexts words) {
     String link = "<a rel=\"%s\" href=\"%s\">%s</a>";
     int page = query.page();
     String links =
         (page == 1
                 ? ""
                 : link.formatted(
-                    "prev", PageDocument.escape(query.link(page - 1)), text.apply("shows.earlier")))
+                    "prev",
+                    PageDocument.escape(query.link(page - 1)),
+                    PageDocument.escape(words.text("shows.earlier"))))
             + (page == EventListingQuery.pages(events)
                 ? ""
                 : link.formatted(
-                    "next", PageDocument.escape(query.link(page + 1)), text.apply("shows.later")));
+                    "next",
+                    PageDocument.escape(query.link(page + 1)),
+                    PageDocument.escape(words.text("shows.later"))));
     return links.isEmpty() ? "" : "<nav>" + links + "</nav>";
   }
 
