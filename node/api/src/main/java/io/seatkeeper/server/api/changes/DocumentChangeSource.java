@@ -56,7 +56,7 @@ final class DocumentChangeSource implements ChangeSource {
       return List.of(shows.folder(), calledOff.folder(), scans.folder());
     }
 
-    /** What the types of a document's changes begin with. */
+    /** The prefix of the types of a document's changes. */
     String type(String name) {
       if (name.startsWith(scans.folder())) {
         return "scan.";

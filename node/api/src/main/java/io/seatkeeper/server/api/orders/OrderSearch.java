@@ -58,21 +58,6 @@ public final class OrderSearch implements OrderProjection {
       CREATE INDEX by_metadata ON order_metadata (name, value, position);
       """;
 
-  /** Follows the index that is walked in the order of the list, and checks every criterion. */
-  private static final String CRITERIA =
-      """
-      CROSS JOIN orders ON id = walked.order_id
-      CROSS JOIN order_changes changes ON changes.order_id = id
-      WHERE orders.workspace = ?1 AND walked.position > ?2 AND changed_at >= ?3
-        AND (?4 IS NULL OR state = ?4) AND (?5 IS NULL OR shop_reference = ?5)
-        AND (?6 IS NULL OR EXISTS (
-          SELECT 1 FROM order_metadata WHERE order_id = orders.id AND name = ?6 AND value = ?7))
-        AND (?8 = '[]' OR EXISTS (
-          SELECT 1 FROM order_events
-          WHERE order_id = orders.id AND event IN (SELECT value FROM json_each(?8))))
-      ORDER BY walked.position LIMIT ?9
-      """;
-
   /** Times sort as text while they have 13 digits: from 2001 to 2286. */
   private static final int TIME_DIGITS = 13;
 
@@ -221,11 +206,7 @@ public final class OrderSearch implements OrderProjection {
     return index.query(
         sql ->
             sql.list(
-                "SELECT placement_group, reference, walked.position FROM (SELECT order_id, position"
-                    + " FROM "
-                    + filter.mostSelectiveIndex()
-                    + ") walked "
-                    + CRITERIA,
+                query(filter.mostSelectiveIndex()),
                 Row::of,
                 filter.workspace,
                 since.length() == TIME_DIGITS && since.compareTo(after) > 0 ? since : after,
@@ -236,6 +217,25 @@ public final class OrderSearch implements OrderProjection {
                 metadata == null ? null : metadata.getValue(),
                 filter.events.toString(),
                 limit));
+  }
+
+  /** Walks one index in the order of the list, and checks every criterion on its rows. */
+  private static String query(String index) {
+    return """
+    SELECT placement_group, reference, walked.position
+    FROM (SELECT order_id, position FROM %s) walked
+    CROSS JOIN orders ON id = walked.order_id
+    CROSS JOIN order_changes changes ON changes.order_id = id
+    WHERE orders.workspace = ?1 AND walked.position > ?2 AND changed_at >= ?3
+      AND (?4 IS NULL OR state = ?4) AND (?5 IS NULL OR shop_reference = ?5)
+      AND (?6 IS NULL OR EXISTS (
+        SELECT 1 FROM order_metadata WHERE order_id = orders.id AND name = ?6 AND value = ?7))
+      AND (?8 = '[]' OR EXISTS (
+        SELECT 1 FROM order_events
+        WHERE order_id = orders.id AND event IN (SELECT value FROM json_each(?8))))
+    ORDER BY walked.position LIMIT ?9
+    """
+        .formatted(index);
   }
 
   private static Map.@Nullable Entry<String, String> metadata(@Nullable String pair) {

@@ -19,9 +19,12 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Finds the events that can have receipts in a period. An order's receipts lie between its opening
@@ -29,6 +32,14 @@ import org.jspecify.annotations.Nullable;
  * removed: purged events keep their receipts, and a surplus event only costs time.
  */
 final class SalesPeriods implements OrderProjection {
+  private static final Logger LOG = LoggerFactory.getLogger(SalesPeriods.class);
+  private static final String INSERT_WEEK = "INSERT OR IGNORE INTO sales_weeks VALUES (?, ?, ?)";
+
+  /**
+   * Lists an event with a damaged file in every period, so that no settlement silently lacks it.
+   */
+  private static final long EVERY_WEEK = Long.MIN_VALUE;
+
   private static final long WEEK_MILLIS = Duration.ofDays(7).toMillis();
 
   /** Before feature version 3, the log's wall time could go back. */
@@ -59,11 +70,7 @@ final class SalesPeriods implements OrderProjection {
   private static void insertWeeks(Sql sql, OrderView order) throws SQLException {
     if (PaidOrders.mayHaveCounted(order)) {
       for (long week = week(firstMillis(order)); week <= week(order.changedWallMillis()); week++) {
-        sql.update(
-            "INSERT OR IGNORE INTO sales_weeks VALUES (?, ?, ?)",
-            order.workspace(),
-            week,
-            order.event());
+        sql.update(INSERT_WEEK, order.workspace(), week, order.event());
       }
     }
   }
@@ -97,12 +104,16 @@ final class SalesPeriods implements OrderProjection {
     return index.query(
         sql ->
             sql.list(
-                "SELECT DISTINCT event FROM sales_weeks"
-                    + " WHERE workspace = ? AND week BETWEEN ? AND ? ORDER BY event",
+                """
+                SELECT event FROM sales_weeks WHERE workspace = ?1 AND week BETWEEN ?2 AND ?3
+                UNION SELECT event FROM sales_weeks WHERE workspace = ?1 AND week = ?4
+                ORDER BY event
+                """,
                 row -> row.getInt(1),
                 workspace,
                 week(period.fromMillis),
-                week(period.untilMillis)));
+                week(period.untilMillis),
+                EVERY_WEEK));
   }
 
   /** Adds the orders of purged events from their files, once per event. */
@@ -153,11 +164,18 @@ final class SalesPeriods implements OrderProjection {
       if (sql.number("SELECT count(*) FROM purged_events WHERE event = ?", name.number()) > 0) {
         return;
       }
-      Stream<OrderView> orders = EventArchive.purged(shard, name).orders();
-      for (Iterator<OrderView> each = orders.iterator(); each.hasNext(); ) {
-        insertWeeks(sql, each.next());
+      try {
+        Iterator<OrderView> orders = EventArchive.purged(shard, name).orders().iterator();
+        while (orders.hasNext()) {
+          insertWeeks(sql, orders.next());
+        }
+        sql.update("INSERT INTO purged_events VALUES (?)", name.number());
+      } catch (CancellationException stopping) {
+        throw stopping;
+      } catch (RuntimeException e) {
+        LOG.warn("Could not index the purged event {}", name.key(), e);
+        sql.update(INSERT_WEEK, name.workspace(), EVERY_WEEK, name.number());
       }
-      sql.update("INSERT INTO purged_events VALUES (?)", name.number());
     }
   }
 }

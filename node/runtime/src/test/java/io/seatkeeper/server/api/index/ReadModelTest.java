@@ -160,14 +160,30 @@ class ReadModelTest {
     }
   }
 
-  @Test
-  void shouldSettleAPurgedEventFromItsFiles() throws IOException {
+  /** Sells a ticket, purges its event, and stops the node without a read model. */
+  private void purgeASale() throws IOException {
     TestShop shop = TestShop.open(server, "purged");
     sound(shop.pay(shop.order("Stalls-A-1"), TestCard.SUCCEEDS));
     shop.delete();
     sound(server.delete("/v1/deleted-events/purged"));
     server.close();
     DurableFiles.deleteTree(server.readModel());
+  }
+
+  @Test
+  void shouldFailOnlySettlementsWhenAPurgedEventIsDamaged() throws IOException {
+    purgeASale();
+    Files.writeString(files(directory.resolve("data/audit/deleted")).getFirst(), "damaged");
+    restart();
+
+    assertThat(server.get("/v1/orders").status()).isEqualTo(200);
+    assertThat(server.get("/v1/settlement?from=2020-01-01&until=2020-01-31").status())
+        .isEqualTo(500);
+  }
+
+  @Test
+  void shouldSettleAPurgedEventFromItsFiles() throws IOException {
+    purgeASale();
     restart();
     LocalDate today = LocalDate.ofInstant(server.time().instant(), ZoneOffset.UTC);
 
