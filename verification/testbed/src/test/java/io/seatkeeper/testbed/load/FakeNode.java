@@ -159,12 +159,16 @@ public final class FakeNode implements AutoCloseable {
     return System.nanoTime() - startNanos;
   }
 
-  /** Sells every seat to somebody. */
-  synchronized void sellOut() {
+  /** Sells every seat to somebody; returns false and does nothing while one is held. */
+  synchronized boolean sellOut() {
+    if (!shares.values().stream().allMatch(List::isEmpty)) {
+      return false;
+    }
     for (int seat = 1; seat <= seats; seat++) {
       shares.put("A-" + seat, new ArrayList<>(List.of(new Share(true, "somebody", 1))));
     }
     version++;
+    return true;
   }
 
   private void send(HttpExchange exchange, Given given) throws IOException {

@@ -3,6 +3,7 @@ package io.seatkeeper.testbed.load;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.seatkeeper.testsupport.Until;
 import java.net.URI;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -55,8 +56,8 @@ class SteadyHoldWorkloadTest {
   @Test
   void shouldSayWhenAClientIsRefused() throws Exception {
     try (FakeNode node = new FakeNode(40, 0, FakeNode.Fault.NONE);
-        SteadyHoldWorkload workload = SteadyHoldWorkload.start(options(List.of(node.url()), 2))) {
-      node.sellOut();
+        SteadyHoldWorkload workload = SteadyHoldWorkload.start(options(List.of(node.url()), 1))) {
+      Until.holds("the seats are sold between a release and the next hold", node::sellOut);
 
       assertThatExceptionOfType(OnSaleException.class)
           .isThrownBy(() -> workload.awaitEveryClient(PATIENCE_MILLIS))
