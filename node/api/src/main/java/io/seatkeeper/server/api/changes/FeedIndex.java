@@ -179,7 +179,7 @@ final class FeedIndex {
       }
     }
 
-    /** A replica that replays its log has less than the table, which therefore never goes back. */
+    /** The stored index is monotonic, because a replica lags behind it during log replay. */
     private static void update(Sql sql, Shard shard, LastChange change) throws SQLException {
       String event = Integer.toString(change.event());
       long last =

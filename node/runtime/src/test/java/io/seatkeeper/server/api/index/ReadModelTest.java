@@ -44,7 +44,7 @@ class ReadModelTest {
   private TestServer server;
   private String till;
 
-  /** What happens to the read model while its node is stopped. */
+  /** A fault injected into the read model's files while the node is stopped. */
   enum Accident {
     NONE,
     DELETED,
