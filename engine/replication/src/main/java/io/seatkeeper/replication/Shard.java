@@ -1,5 +1,6 @@
 package io.seatkeeper.replication;
 
+import io.seatkeeper.core.command.ArchiveCommand;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Outcome.Refused;
@@ -77,7 +78,11 @@ public interface Shard {
    * Reads the state under the shard's lock, between two log entries. Keep it short: copy what is
    * needed and format it outside. No view may be kept past the call.
    *
-   * @throws ShardUnavailableException when the state is not loaded or the shard is closed
+   * <p>The lock is released while an archive's file is read. What the reader looks up afterwards
+   * may therefore be of a later entry.
+   *
+   * @throws ShardUnavailableException when the state is not loaded, the shard is closed, or an
+   *     archive is damaged
    */
   <T> T read(Function<? super ShardView, ? extends T> reader);
 
@@ -131,6 +136,22 @@ public interface Shard {
   /** What the shard's deleted events have left behind. */
   DeletedEvents deletedEvents();
 
+  /**
+   * Archives a placement group or documents as they are now, whatever hash the command states.
+   * Blocks until a majority has the file and the command is applied.
+   *
+   * @return false if they are in use, have changed meanwhile, or are archived already
+   * @throws ShardUnavailableException when no majority could write the file or commit the command
+   */
+  default boolean archive(ArchiveCommand.Drop command) throws InterruptedException {
+    return false;
+  }
+
+  /** How many archive files this node knows to be damaged, and could not repair. */
+  default int damagedArchives() {
+    return 0;
+  }
+
   /** The end of a listener's calls. */
   @FunctionalInterface
   interface Subscription extends AutoCloseable {
@@ -140,7 +161,7 @@ public interface Shard {
 
   /**
    * Why a change of an event's description would be refused by this node's state; null when it
-   * would not.
+   * would not. May block.
    */
   default @Nullable Refused whyRefused(Command command) {
     return null;

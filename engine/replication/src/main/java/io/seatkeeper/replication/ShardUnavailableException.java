@@ -1,7 +1,8 @@
 package io.seatkeeper.replication;
 
 /** The shard cannot accept the request or serve reads now; nothing was executed. */
-public final class ShardUnavailableException extends ShardException {
+public sealed class ShardUnavailableException extends ShardException
+    permits ArchiveDamagedException {
   private static final long serialVersionUID = 1L;
 
   /** Says what happened and what to do. */

@@ -99,6 +99,7 @@ class ModuleArrowsTest {
           "buyers",
           "imports",
           "events",
+          "archive",
           "analytics",
           "seatsio",
           "setup",

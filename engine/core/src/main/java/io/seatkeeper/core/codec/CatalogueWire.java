@@ -6,6 +6,7 @@ import io.seatkeeper.core.codec.wire.AddKeyMessage;
 import io.seatkeeper.core.codec.wire.KeyRoleWire;
 import io.seatkeeper.core.codec.wire.PaperMessage;
 import io.seatkeeper.core.codec.wire.PaperPartMessage;
+import io.seatkeeper.core.codec.wire.RemoveChartVersionMessage;
 import io.seatkeeper.core.codec.wire.RenamePaperMessage;
 import io.seatkeeper.core.codec.wire.RequestMessage;
 import io.seatkeeper.core.codec.wire.RevokeKeyMessage;
@@ -154,5 +155,18 @@ final class CatalogueWire {
         part.getRevision(),
         part.getStoredWallMillis(),
         CommandReader.bytes(part.getBytes()));
+  }
+
+  static RemoveChartVersionMessage write(Command.RemoveChartVersion command) {
+    return RemoveChartVersionMessage.newBuilder()
+        .setWorkspace(ProtobufEnvelope.text(command.workspace()))
+        .setChart(ProtobufEnvelope.text(command.chart()))
+        .setVersion(command.version())
+        .build();
+  }
+
+  static Command read(RemoveChartVersionMessage message) {
+    return new Command.RemoveChartVersion(
+        message.getWorkspace(), message.getChart(), message.getVersion());
   }
 }

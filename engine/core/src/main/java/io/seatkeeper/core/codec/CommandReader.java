@@ -72,6 +72,10 @@ final class CommandReader {
           CatalogueWire.rename(
               known(known(request.getRenamePaper()).getPaper()),
               request.getRenamePaper().getNewName());
+      case ARCHIVE_GROUP -> ArchiveWire.read(known(request.getArchiveGroup()));
+      case ARCHIVE_DOCUMENTS -> ArchiveWire.read(known(request.getArchiveDocuments()));
+      case UNARCHIVE_CHUNK -> ArchiveWire.read(known(request.getUnarchiveChunk()));
+      case REMOVE_CHART_VERSION -> CatalogueWire.read(known(request.getRemoveChartVersion()));
       case STORE_CHART_CHUNK -> storeChunk(known(request.getStoreChartChunk()));
       case CREATE_EVENT -> createEvent(known(request.getCreateEvent()));
       case UPDATE_EVENT -> updateEvent(known(request.getUpdateEvent()));

@@ -33,6 +33,7 @@ import io.seatkeeper.core.codec.wire.TickMessage;
 import io.seatkeeper.core.codec.wire.TokenLeaseMessage;
 import io.seatkeeper.core.codec.wire.UpdateEventMessage;
 import io.seatkeeper.core.codec.wire.UpdateObjectsMessage;
+import io.seatkeeper.core.command.ArchiveCommand;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Caller;
 import io.seatkeeper.core.command.ChannelAccess;
@@ -60,6 +61,7 @@ final class CommandWriter {
       case Command.PlacementCommand placement ->
           PlacementGroupCommandWire.write(placement, request);
       case Command.GroupCommand group -> PlacementGroupCommandWire.write(group, request);
+      case ArchiveCommand archive -> ArchiveWire.write(archive, request);
       case OrderCommand order -> OrderWire.write(order, request);
       case RoomCommand room -> WaitingRoomCommandWire.write(room, request);
     }
@@ -234,6 +236,8 @@ final class CommandWriter {
       case Command.CreateWorkspace create -> request.setCreateWorkspace(workspace(create));
       case Command.KeyCommand key -> CatalogueWire.write(key, request);
       case Command.PaperCommand paper -> CatalogueWire.write(paper, request);
+      case Command.RemoveChartVersion removed ->
+          request.setRemoveChartVersion(CatalogueWire.write(removed));
       case Command.StoreChartChunk store ->
           request.setStoreChartChunk(
               StoreChartChunkMessage.newBuilder()

@@ -1,5 +1,6 @@
 package io.seatkeeper.core.codec;
 
+import io.seatkeeper.core.command.ArchiveCommand;
 import io.seatkeeper.core.command.Caller;
 import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.command.Command;
@@ -90,6 +91,7 @@ public final class MinimumCommandVersion {
   private static final int FOURTEENTH = 14;
   private static final int SEVENTEENTH = 17;
   private static final int EIGHTEENTH = 18;
+  private static final int NINETEENTH = 19;
 
   private MinimumCommandVersion() {}
 
@@ -104,6 +106,7 @@ public final class MinimumCommandVersion {
       case Command.ShardCommand shard -> ofShard(shard);
       case Command.PlacementCommand placement -> ofPlacement(placement);
       case Command.GroupCommand group -> ofGroup(group);
+      case ArchiveCommand archive -> ofArchive(archive);
     };
   }
 
@@ -117,6 +120,7 @@ public final class MinimumCommandVersion {
       case StorePaper(_, _, _, _) -> EIGHTH;
       case RemovePaper(_, _, _) -> EIGHTH;
       case Command.RenamePaper(_, _, _, _) -> EIGHTEENTH;
+      case Command.RemoveChartVersion(_, _, _) -> NINETEENTH;
     };
   }
 
@@ -233,6 +237,14 @@ public final class MinimumCommandVersion {
       case UnfreezeGroup(_, _) -> FIRST;
       case ActivateGroupChunk(_, _, _, _, _, _, _) -> FIRST;
       case ForgetGroup(_, _) -> FIRST;
+    };
+  }
+
+  private static int ofArchive(ArchiveCommand command) {
+    return switch (command) {
+      case ArchiveCommand.ArchiveGroup(_, _) -> NINETEENTH;
+      case ArchiveCommand.ArchiveDocuments(_, _, _, _) -> NINETEENTH;
+      case ArchiveCommand.UnarchiveChunk(_, _, _, _, _, _) -> NINETEENTH;
     };
   }
 }

@@ -50,6 +50,11 @@ public final class OutcomeCodec {
           message.setPaperStored(
               PaperStoredMessage.newBuilder().setName(name).setRevision(revision));
       case Outcome.PaperRemoved(String name) -> message.setPaperRemoved(name);
+      case Outcome.Archived(String archive) -> message.setArchived(archive);
+      case Outcome.Unarchived(String archive) -> message.setUnarchived(archive);
+      case Outcome.ChartVersionRemoved(String chart, int version) ->
+          message.setChartVersionRemoved(
+              ChartStoredMessage.newBuilder().setChart(chart).setVersion(version));
       case Outcome.ChartChunkStored(int chunk) -> message.setChartChunkStored(chunk);
       case Outcome.ChartStored(String chart, int version) ->
           message.setChartStored(
@@ -143,6 +148,12 @@ public final class OutcomeCodec {
         yield new Outcome.PaperStored(stored.getName(), stored.getRevision());
       }
       case PAPER_REMOVED -> new Outcome.PaperRemoved(message.getPaperRemoved());
+      case ARCHIVED -> new Outcome.Archived(message.getArchived());
+      case UNARCHIVED -> new Outcome.Unarchived(message.getUnarchived());
+      case CHART_VERSION_REMOVED -> {
+        ChartStoredMessage part = known(message.getChartVersionRemoved());
+        yield new Outcome.ChartVersionRemoved(part.getChart(), part.getVersion());
+      }
       case CHART_CHUNK_STORED -> new Outcome.ChartChunkStored(message.getChartChunkStored());
       case CHART_STORED -> {
         ChartStoredMessage part = known(message.getChartStored());

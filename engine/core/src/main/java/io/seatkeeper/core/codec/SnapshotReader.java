@@ -13,6 +13,7 @@ import io.seatkeeper.core.codec.wire.SnapshotPartMessage;
 import io.seatkeeper.core.codec.wire.UploadPartMessage;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.state.Archive;
 import io.seatkeeper.core.state.ChartUploadSnapshot;
 import io.seatkeeper.core.state.ChartVersion;
 import io.seatkeeper.core.state.EventStateSnapshot;
@@ -48,6 +49,7 @@ public final class SnapshotReader {
   private final List<ShardPlacementSnapshot> placements = new ArrayList<>();
   private final List<PlacementGroupMoveRecord> groups = new ArrayList<>();
   private final List<PlacementGroupUploadSnapshot> groupUploads = new ArrayList<>();
+  private final List<Archive> archives = new ArrayList<>();
   private final HoldTokenSnapshotCollector tokens = new HoldTokenSnapshotCollector();
   private final IdempotencySnapshotCollector requests = new IdempotencySnapshotCollector();
   private @Nullable SnapshotHeadMessage head;
@@ -121,6 +123,8 @@ public final class SnapshotReader {
       case ORDERS -> orders.addAll(OrderWire.read(known(part.getOrders()).getOrdersList()));
       case TOKENS -> tokens.add(known(part.getTokens()));
       case REQUESTS -> requests.add(known(part.getRequests()));
+      case ARCHIVED_GROUP -> archives.add(ArchiveWire.read(known(part.getArchivedGroup())));
+      case ARCHIVED_DOCUMENTS -> archives.add(ArchiveWire.read(known(part.getArchivedDocuments())));
       case END, PART_NOT_SET ->
           throw new UnreadableException("part " + parts + " of the snapshot is empty");
     }
@@ -212,6 +216,7 @@ public final class SnapshotReader {
         groups,
         groupUploads,
         tokens.image(),
-        requests.image());
+        requests.image(),
+        archives);
   }
 }

@@ -12,6 +12,7 @@ import io.seatkeeper.core.codec.wire.TokensPartMessage;
 import io.seatkeeper.core.codec.wire.UploadPartMessage;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.state.Archive;
 import io.seatkeeper.core.state.ChartUploadSnapshot;
 import io.seatkeeper.core.state.EventStateSnapshot;
 import io.seatkeeper.core.state.HoldTokenTableSnapshot;
@@ -103,6 +104,9 @@ final class SnapshotWriter {
     }
     writeTokens(image.tokens());
     writeRequests(image.requests());
+    for (Archive archive : image.archives()) {
+      part(ArchiveWire.write(archive));
+    }
     part(SnapshotPartMessage.newBuilder().setEnd(SnapshotEndMessage.newBuilder().setParts(parts)));
   }
 

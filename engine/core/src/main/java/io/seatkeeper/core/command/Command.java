@@ -11,6 +11,7 @@ public sealed interface Command
         Command.ShardCommand,
         Command.PlacementCommand,
         Command.GroupCommand,
+        ArchiveCommand,
         OrderCommand,
         RoomCommand {
 
@@ -131,6 +132,10 @@ public sealed interface Command
    */
   record CopyChartChunk(
       String workspace, String chart, int version, long upload, int chunk, int chunks, Bytes bytes)
+      implements CatalogueCommand {}
+
+  /** Removes a version of a chart that is not the newest, and that no event of the shard uses. */
+  record RemoveChartVersion(String workspace, String chart, int version)
       implements CatalogueCommand {}
 
   /**

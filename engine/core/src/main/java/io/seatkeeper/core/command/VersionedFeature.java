@@ -110,7 +110,10 @@ public enum VersionedFeature {
   RESTORING(17),
 
   /** A document can be renamed, which needs no free space, and the store has higher limits. */
-  DOCUMENT_RESERVE(18);
+  DOCUMENT_RESERVE(18),
+
+  /** Placement groups and documents can be archived, and unused chart versions removed. */
+  ARCHIVE(19);
 
   private final int since;
 

@@ -6,11 +6,13 @@ import io.seatkeeper.core.codec.UnknownFormatException;
 import io.seatkeeper.core.codec.UnreadableException;
 import io.seatkeeper.core.codec.VenueCodec;
 import io.seatkeeper.core.command.Command.CopyChartChunk;
+import io.seatkeeper.core.command.Command.RemoveChartVersion;
 import io.seatkeeper.core.command.Command.StoreChartChunk;
 import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.ChartChunkStored;
 import io.seatkeeper.core.outcome.Outcome.ChartStored;
+import io.seatkeeper.core.outcome.Outcome.ChartVersionRemoved;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.CatalogueState;
@@ -19,6 +21,7 @@ import io.seatkeeper.core.state.ShardState;
 import io.seatkeeper.core.state.StoredChart;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -95,6 +98,44 @@ final class ChartHandler {
       return VenueCodec.hash(read) == VenueCodec.hash(there.open().venue())
           ? new ChartStored(there.chart(), there.version())
           : new Refused(Rejection.CHART_DIFFERS, there.chart() + " in version " + there.version());
+    }
+  }
+
+  /** Removes an unused version. The newest stays, so that no number is given twice. */
+  final class Remove implements Handler<RemoveChartVersion> {
+    @Override
+    public @Nullable Outcome check(RemoveChartVersion command) {
+      Refused refused = SelectionCheck.behaviour(state, VersionedFeature.ARCHIVE);
+      if (refused != null) {
+        return refused;
+      }
+      String name = command.chart() + " in version " + command.version();
+      StoredChart there = command.version() < 1 ? null : kept(command, command.version());
+      if (there == null) {
+        return new Refused(Rejection.CHART_UNKNOWN, name);
+      }
+      return there.equals(kept(command, 0)) || isUsed(there)
+          ? new Refused(Rejection.CHART_VERSION_IN_USE, name)
+          : null;
+    }
+
+    @Override
+    public Outcome carryOut(RemoveChartVersion command) {
+      catalogue.removeChart(Objects.requireNonNull(kept(command, command.version())));
+      return new ChartVersionRemoved(command.chart(), command.version());
+    }
+
+    private @Nullable StoredChart kept(RemoveChartVersion command, int version) {
+      return catalogue.kept(command.workspace(), command.chart(), version);
+    }
+
+    private boolean isUsed(StoredChart chart) {
+      return Stream.concat(state.view().events().stream(), state.view().deletedEvents().stream())
+          .anyMatch(
+              event ->
+                  event.chartVersion() == chart.version()
+                      && event.chart().equals(chart.chart())
+                      && event.workspace().equals(chart.workspace()));
     }
   }
 

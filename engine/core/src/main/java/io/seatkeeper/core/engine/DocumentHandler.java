@@ -1,5 +1,6 @@
 package io.seatkeeper.core.engine;
 
+import io.seatkeeper.core.command.ArchiveCommand.ArchiveDocuments;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.core.command.Command.RemovePaper;
@@ -50,6 +51,13 @@ final class DocumentHandler implements Handler<PaperCommand> {
     if (state.catalogue().workspace(command.workspace()) == null) {
       return new Refused(Rejection.WORKSPACE_UNKNOWN, command.workspace());
     }
+    refused = archived(command.workspace(), command.name());
+    if (refused == null && command instanceof RenamePaper rename) {
+      refused = archived(command.workspace(), rename.newName());
+    }
+    if (refused != null) {
+      return refused;
+    }
     StoredDocument there = papers.paper(command.workspace(), command.name());
     if (there == null && !(command instanceof StorePaper)) {
       return new Refused(Rejection.PAPER_UNKNOWN, command.name());
@@ -59,6 +67,11 @@ final class DocumentHandler implements Handler<PaperCommand> {
       return new Refused(Rejection.PAPER_CHANGED, command.name());
     }
     return command instanceof StorePaper store ? room(store, there) : null;
+  }
+
+  private @Nullable Refused archived(String workspace, String name) {
+    return ArchiveHandler.refusalFor(
+        state.archives().documents(workspace, ArchiveDocuments.subjectOf(name)));
   }
 
   private @Nullable Refused room(StorePaper command, @Nullable StoredDocument there) {

@@ -1,5 +1,6 @@
 package io.seatkeeper.core.engine;
 
+import io.seatkeeper.core.command.ArchiveCommand;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.BookObjects;
 import io.seatkeeper.core.command.Command.BringEventBack;
@@ -154,6 +155,7 @@ final class EventFence {
       case GroupCommand group -> new int[0];
       case CatalogueCommand catalogue -> new int[0];
       case ShardCommand shard -> new int[0];
+      case ArchiveCommand archive -> new int[0];
     };
   }
 

@@ -27,13 +27,11 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Receives a placement group in chunks, and activates it atomically with the last one. An upload
- * that has been idle for ten minutes is dropped when the next chunk of any group arrives.
- */
+/** Receives a placement group in chunks, and activates it atomically with the last one. */
 final class PlacementGroupActivationHandler {
   private final ShardState state;
   private final PlacementGroupMoveTable groups;
+  private final GroupUploads uploads;
   private final ChangeLog changes;
   private final EndedTokenCleanup endedTokens;
   private @Nullable PlacementGroupContent content;
@@ -42,6 +40,7 @@ final class PlacementGroupActivationHandler {
       ShardState state, ChangeLog changes, EndedTokenCleanup endedTokens) {
     this.state = state;
     this.groups = state.groups();
+    this.uploads = new GroupUploads(state);
     this.changes = changes;
     this.endedTokens = endedTokens;
   }
@@ -59,7 +58,8 @@ final class PlacementGroupActivationHandler {
           return new GroupActivated(command.group(), command.epoch());
         }
         if (command.epoch() > group.moveEpoch()
-            && !state.moves().events(command.group()).isEmpty()) {
+            && (!state.moves().events(command.group()).isEmpty()
+                || state.archives().group(command.group()) != null)) {
           return new Refused(Rejection.GROUP_THERE_ALREADY, command.group());
         }
       }
@@ -75,24 +75,16 @@ final class PlacementGroupActivationHandler {
     if (command.epoch() <= group.moveEpoch()) {
       return new Refused(Rejection.EPOCH_STALE, command.group());
     }
-    if (groups.has(command)) {
-      return new GroupChunkStored(command.group(), command.chunk());
-    }
-    if (!groups.expects(command, oldestUpload())) {
-      return new Refused(Rejection.GROUP_CHUNK_UNEXPECTED, command.group());
-    }
-    return isLast(command) ? whole(command) : roomFor(command);
+    Outcome early = uploads.check(command);
+    return early == null && GroupUploads.isLast(command) ? whole(command) : early;
   }
 
   Outcome carryOut(ActivateGroupChunk command) {
-    groups.dropUploadsUntouchedSince(oldestUpload());
-    if (!isLast(command)) {
-      groups.addPiece(command, state.logMillis());
+    if (!uploads.add(command)) {
       return new GroupChunkStored(command.group(), command.chunk());
     }
     PlacementGroupContent arrived = Objects.requireNonNull(content);
     content = null;
-    groups.dropUpload(command.group());
     long[] tokens = state.moves().activate(arrived);
     for (EventState event : state.moves().events(command.group())) {
       changes.event(event, EventFact.MOVED_HERE, event.key());
@@ -110,24 +102,7 @@ final class PlacementGroupActivationHandler {
 
   private static @Nullable Refused shape(ActivateGroupChunk command) {
     Refused refused = PlacementGroupNameCheck.shard(command.fromShard());
-    if (refused != null) {
-      return refused;
-    }
-    if (command.chunk() < 0 || command.chunk() >= command.chunks()) {
-      return new Refused(Rejection.MALFORMED_COMMAND, "chunk");
-    }
-    int length = command.bytes().length();
-    return length == 0 || length > Limits.GROUP_CHUNK_BYTES
-        ? new Refused(Rejection.MALFORMED_COMMAND, "bytes")
-        : null;
-  }
-
-  private @Nullable Refused roomFor(ActivateGroupChunk command) {
-    long others = groups.uploadBytes(oldestUpload());
-    long replaced = command.chunk() == 0 ? groups.uploadBytes(command.group(), oldestUpload()) : 0;
-    return others - replaced + command.bytes().length() > Limits.GROUP_UPLOAD_BYTES
-        ? new Refused(Rejection.TOO_MUCH_STATE, "groups on their way")
-        : null;
+    return refused == null ? GroupUploads.shape(command) : refused;
   }
 
   /** Reads the whole group, of which the last piece is at hand. */
@@ -215,7 +190,7 @@ final class PlacementGroupActivationHandler {
         return new Refused(Rejection.GROUP_UNREADABLE, read.group());
       }
       last = event.number();
-      if (state.event(last) != null || isOfAnother(last, read.group())) {
+      if (state.hasEvent(last) || isOfAnother(last, read.group())) {
         return new Refused(Rejection.EVENT_NUMBER_TAKEN, Integer.toString(last));
       }
       objects += event.cells().length / 2;
@@ -257,13 +232,5 @@ final class PlacementGroupActivationHandler {
     return tokens.size() + state.groups().parkedTokens() + unknown > TokenTable.CAPACITY
         ? new Refused(Rejection.TOO_MUCH_STATE, "hold tokens")
         : null;
-  }
-
-  private long oldestUpload() {
-    return state.logMillis() - Limits.UPLOAD_MILLIS;
-  }
-
-  private static boolean isLast(ActivateGroupChunk command) {
-    return command.chunk() == command.chunks() - 1;
   }
 }

@@ -100,7 +100,12 @@ final class PlacementGroupMoveHandler implements Handler<GroupCommand> {
     long latest = group.moveEpoch();
     boolean again = command.epoch() == latest;
     return switch (group.state()) {
-      case ACTIVE -> command.epoch() <= latest ? stale(command) : room(command);
+      case ACTIVE -> {
+        Refused archived = ArchiveHandler.refusalFor(state.archives().group(command.group()));
+        yield command.epoch() <= latest
+            ? stale(command)
+            : archived == null ? room(command) : archived;
+      }
       case FROZEN -> {
         if (again && command.toShard().equals(group.toShard())) {
           yield new GroupFrozen(command.group(), command.epoch());

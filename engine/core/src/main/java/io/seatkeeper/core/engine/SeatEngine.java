@@ -1,5 +1,6 @@
 package io.seatkeeper.core.engine;
 
+import io.seatkeeper.core.command.ArchiveCommand;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.BookObjects;
 import io.seatkeeper.core.command.Command.BringEventBack;
@@ -20,6 +21,7 @@ import io.seatkeeper.core.command.Command.KeyCommand;
 import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.core.command.Command.PlacementCommand;
 import io.seatkeeper.core.command.Command.ReleaseObjects;
+import io.seatkeeper.core.command.Command.RemoveChartVersion;
 import io.seatkeeper.core.command.Command.ScheduleSale;
 import io.seatkeeper.core.command.Command.SetPrices;
 import io.seatkeeper.core.command.Command.SetSaleState;
@@ -37,6 +39,8 @@ import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.ArchiveContent;
+import io.seatkeeper.core.state.ArchiveSource;
 import io.seatkeeper.core.state.CachedOutcome;
 import io.seatkeeper.core.state.DeletedEvent;
 import io.seatkeeper.core.state.InvariantBrokenException;
@@ -96,6 +100,8 @@ public final class SeatEngine {
   private final DocumentHandler papers;
   private final ChartHandler.Store storeChart;
   private final ChartHandler.Copy copyChart;
+  private final ChartHandler.Remove removeChart;
+  private final ArchiveHandler archives;
   private final ShardPlacementHandler placement;
   private final PlacementGroupMoveHandler group;
   private final CommandPlacementGroupLookup requestGroups;
@@ -164,6 +170,8 @@ public final class SeatEngine {
     papers = new DocumentHandler(state, selectionCheck);
     storeChart = charts.new Store();
     copyChart = charts.new Copy();
+    removeChart = charts.new Remove();
+    archives = new ArchiveHandler(state);
     placement = new ShardPlacementHandler(state.placements());
     group = new PlacementGroupMoveHandler(state, changes, activation, endedTokens);
     requestGroups = new CommandPlacementGroupLookup(state);
@@ -183,7 +191,7 @@ public final class SeatEngine {
           "the state has behaviour version %d, but this build knows %d to %d: upgrade it"
               .formatted(image.behaviourVersion(), OLDEST_BEHAVIOUR, NEWEST_BEHAVIOUR));
     }
-    ShardState state = ShardState.restore(image);
+    ShardState state = image.restore();
     long computed = state.computeStateHash();
     if (computed != image.stateHash() || computed != state.stateHash()) {
       throw new StateDivergedException(
@@ -195,7 +203,7 @@ public final class SeatEngine {
 
   /** A copy of the whole state that later commands do not touch; costs copies of arrays. */
   public ShardStateSnapshot image() {
-    return state.image();
+    return ShardStateSnapshot.of(state);
   }
 
   /**
@@ -275,9 +283,27 @@ public final class SeatEngine {
     return deletions.left();
   }
 
-  /** The state, for reading. */
+  /**
+   * A copy of what a command would archive, whatever hash it states; null if it would be refused
+   * for another reason, or is done already. Changes nothing.
+   */
+  public @Nullable ArchiveContent archiveContent(ArchiveCommand.Drop command) {
+    return archives.content(command);
+  }
+
+  /** What the latest request archived; null for nothing, and when it was taken already. */
+  public @Nullable ArchiveContent takeArchived() {
+    return archives.takeDropped();
+  }
+
+  /** The state, for reading. Of archives it has only the summaries. */
   public ShardView view() {
     return state.view();
+  }
+
+  /** The state with the content of its archives. */
+  public ShardView view(ArchiveSource source) {
+    return state.view(source);
   }
 
   /** The state hash computed from scratch, for checks; equal to {@code view().stateHash()}. */
@@ -329,6 +355,8 @@ public final class SeatEngine {
       case PaperCommand written -> run(papers, written, key);
       case StoreChartChunk stored -> run(storeChart, stored, key);
       case CopyChartChunk copied -> run(copyChart, copied, key);
+      case RemoveChartVersion removed -> run(removeChart, removed, key);
+      case ArchiveCommand archived -> run(archives, archived, key);
       case PlacementCommand placed -> run(placement, placed, key);
       case GroupCommand moved -> run(group, moved, key);
       case ShardCommand own -> run(shard, own, key);

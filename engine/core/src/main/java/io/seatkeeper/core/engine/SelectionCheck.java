@@ -111,6 +111,9 @@ final class SelectionCheck {
   /** The event exists, deleted or not, and its placement group does not move. */
   @Nullable Refused isThere(int number) {
     EventState event = state.event(number);
+    if (event == null && state.hasEvent(number)) {
+      return ArchiveHandler.refusalFor(state.archives().withEvent(number));
+    }
     if (event == null) {
       String movedWith = state.groups().movedWith(number);
       return movedWith == null
@@ -120,10 +123,10 @@ final class SelectionCheck {
     return event.isFrozen() ? new Refused(Rejection.GROUP_FROZEN, event.group()) : null;
   }
 
-  /** A placement group neither moves nor has moved. */
+  /** A placement group neither moves nor has moved, and is not archived. */
   @Nullable Refused isHere(String group) {
     return switch (state.groups().group(group).state()) {
-      case ACTIVE -> null;
+      case ACTIVE -> ArchiveHandler.refusalFor(state.archives().group(group));
       case FROZEN -> new Refused(Rejection.GROUP_FROZEN, group);
       case MOVED -> new Refused(Rejection.GROUP_MOVED, group);
     };

@@ -54,6 +54,15 @@ public sealed interface Outcome {
 
   record PaperRemoved(String name) implements Done {}
 
+  /** An archive's content has left memory. */
+  record Archived(String archive) implements Done {}
+
+  /** An archive's content is in memory. */
+  record Unarchived(String archive) implements Done {}
+
+  /** A chart version is gone. */
+  record ChartVersionRemoved(String chart, int version) implements Done {}
+
   /** A piece of a chart was kept; more must follow. */
   record ChartChunkStored(int chunk) implements Done {}
 

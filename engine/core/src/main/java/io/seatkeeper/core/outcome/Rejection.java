@@ -354,7 +354,21 @@ public enum Rejection {
   EVENT_KEY_TAKEN(
       143,
       Kind.CONFLICT,
-      "Another event now has the key %s. Delete that one, then restore this one.");
+      "Another event now has the key %s. Delete that one, then restore this one."),
+  ARCHIVED(
+      150,
+      Kind.UNAVAILABLE,
+      "The archive %s must be loaded before it can change. Retry shortly with the same key."),
+  NOT_ARCHIVABLE(
+      151, Kind.CONFLICT, "%s cannot be archived, because it is in use or has just changed."),
+  ARCHIVE_UNREADABLE(
+      152,
+      Kind.INVALID,
+      "The file of the archive %s is damaged. Copy it from another node or a backup."),
+  CHART_VERSION_IN_USE(
+      153,
+      Kind.CONFLICT,
+      "Chart %s cannot be removed, because it is the newest version or an event uses it.");
 
   private final int number;
   private final Kind kind;

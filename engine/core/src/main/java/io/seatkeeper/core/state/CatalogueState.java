@@ -174,6 +174,14 @@ public final class CatalogueState {
     hash.add(term(version));
   }
 
+  /** Removes a version of a chart that has a newer one. */
+  public void removeChart(StoredChart version) {
+    versions(version.workspace(), version.chart()).remove(version);
+    chartVersions--;
+    chartObjects -= version.drawing().facts().objects();
+    hash.remove(term(version));
+  }
+
   /** Drops the upload a piece belongs to. */
   public void dropUpload(ChartPiece piece) {
     drop(ChartName.of(piece));

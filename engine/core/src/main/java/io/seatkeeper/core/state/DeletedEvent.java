@@ -74,6 +74,6 @@ public record DeletedEvent(
       boolean open = order.state() == OrderState.OPEN;
       alone.orders().put(open ? order.in(OrderState.EXPIRED, wallMillis) : order);
     }
-    return alone.image();
+    return ShardStateSnapshot.of(alone);
   }
 }

@@ -4,6 +4,7 @@ import io.seatkeeper.core.log.ChangeJournal;
 import io.seatkeeper.core.state.ShardView.DocumentKey;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -55,7 +56,16 @@ public final class DocumentTable {
     journal.add(key);
     bytes += view.bytes().length();
     hash.add(paper.term);
-    highestRevision = Math.max(highestRevision, view.revision());
+    seeRevision(view.revision());
+  }
+
+  void seeRevision(long revision) {
+    highestRevision = Math.max(highestRevision, revision);
+  }
+
+  /** A stored document's share of the state hash. */
+  long termOf(StoredDocument document) {
+    return Objects.requireNonNull(papers.get(DocumentKey.of(document))).term;
   }
 
   /** Forgets a paper, if it is there. */

@@ -145,6 +145,20 @@ public record EventStateSnapshot(
         otherDeletion);
   }
 
+  /** A view of the event on its own, without orders. */
+  public EventView view(ChartVersion pinned) {
+    return detached(pinned).view();
+  }
+
+  /** The event as part of no shard. */
+  EventState detached(ChartVersion pinned) {
+    StateHash hash = new StateHash();
+    OrderTable none = new OrderTable(hash, new PlacementGroupMoveTable(hash));
+    EventState event = new EventState(hash, none, number, origin, pinned, name, settings);
+    restoreInto(event);
+    return event;
+  }
+
   /** Gives a new event the content of this image. */
   void restoreInto(EventState event) {
     event.orders().restore(orders, orderCounts);

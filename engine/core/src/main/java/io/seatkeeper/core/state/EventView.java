@@ -65,6 +65,11 @@ public interface EventView {
     return !deletion().equals(Deletion.NONE);
   }
 
+  /** Whether most of it has to be read from a file. It is the same event in every other respect. */
+  default boolean archived() {
+    return false;
+  }
+
   /** Its places by what can become of them. */
   default InventoryCounts counts() {
     return InventoryCounts.of(this);

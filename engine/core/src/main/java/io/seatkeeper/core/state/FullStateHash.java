@@ -12,9 +12,9 @@ package io.seatkeeper.core.state;
  * statuses and channels; each object's status, for-sale flag, block with reason, channel, extra
  * data and owner; each area's allotments and shares; the counts per order and buyer; each token
  * with deadline, buyer, end, lifecycle and ordered holdings; each order with its lines and payment
- * records; each cached request with its outcome and group. Storage locations (slots, ring
- * positions, internal numbers of orders and buyers) are not covered, as they may differ after a
- * restore.
+ * records; each cached request with its outcome and group; each archive. Storage locations (slots,
+ * ring positions, internal numbers of orders and buyers) are not covered, as they may differ after
+ * a restore.
  */
 final class FullStateHash {
   private FullStateHash() {}
@@ -27,6 +27,7 @@ final class FullStateHash {
             + state.tokens().terms()
             + state.requests().terms();
     sum += state.placements().terms() + state.groups().terms() + state.orders().terms();
+    sum += state.archives().terms();
     for (EventState event : state.events()) {
       sum += event.terms();
     }

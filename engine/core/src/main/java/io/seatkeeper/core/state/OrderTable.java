@@ -85,6 +85,12 @@ public final class OrderTable {
 
   /** Keeps an order, in place of what it was. */
   public void put(OrderView order) {
+    load(order);
+    journal.add(OrderKey.of(order));
+  }
+
+  /** The same for an order that readers already see. */
+  void load(OrderView order) {
     OrderView before = replace(order);
     if (before == null) {
       size++;
@@ -92,7 +98,6 @@ public final class OrderTable {
       leave(before);
     }
     enter(order);
-    journal.add(OrderKey.of(order));
   }
 
   ChangeJournal<OrderKey> journal() {
@@ -167,6 +172,7 @@ public final class OrderTable {
     for (OrderView order : of(event, group)) {
       if (order.events().stream().noneMatch(number -> number != event && left.test(number))) {
         remove(order);
+        journal.add(OrderKey.of(order));
       }
     }
     money.remove(event);
@@ -202,6 +208,12 @@ public final class OrderTable {
 
   /** Forgets a group that has left. */
   void forgetGroup(String group) {
+    ofGroup(group).forEach(order -> journal.add(OrderKey.of(order)));
+    unloadGroup(group);
+  }
+
+  /** Drops a group that readers will find in its archive. */
+  void unloadGroup(String group) {
     ofGroup(group)
         .forEach(
             order -> {
@@ -241,7 +253,6 @@ public final class OrderTable {
       }
     }
     size--;
-    journal.add(OrderKey.of(order));
     leave(order);
   }
 

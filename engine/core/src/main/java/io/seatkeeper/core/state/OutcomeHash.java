@@ -119,6 +119,10 @@ final class OutcomeHash {
       case KeyAdded added -> hash(39, StateHash.of(added.name()), 0);
       case PaperStored stored -> hash(50, StateHash.of(stored.name()), stored.revision());
       case PaperRemoved removed -> hash(51, StateHash.of(removed.name()), 0);
+      case Outcome.Archived archived -> hash(80, StateHash.of(archived.archive()), 0);
+      case Outcome.Unarchived unarchived -> hash(81, StateHash.of(unarchived.archive()), 0);
+      case Outcome.ChartVersionRemoved removed ->
+          hash(82, StateHash.of(removed.chart()), removed.version());
       case RoomSet set -> hash(41, set.event(), 0);
       case SlipsLogged logged ->
           StateHash.fold(

@@ -2,12 +2,15 @@ package io.seatkeeper.core.state;
 
 import java.util.List;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** The catalogue's record of which shard owns each placement group, and which groups are moving. */
 public final class ShardPlacementTable {
   private final StateHash hash;
   private final TreeMap<String, ShardPlacementSnapshot> placements = new TreeMap<>();
+  private final TreeSet<String> moving = new TreeSet<>();
+  private final TreeMap<String, Integer> countByShard = new TreeMap<>();
 
   ShardPlacementTable(StateHash hash) {
     this.hash = hash;
@@ -59,6 +62,14 @@ public final class ShardPlacementTable {
     return placements.values().stream().map(ShardPlacementSnapshot::view).toList();
   }
 
+  List<ShardPlacementView> moving() {
+    return moving.stream().map(group -> placed(group).view()).toList();
+  }
+
+  int countOn(String shard) {
+    return countByShard.getOrDefault(shard, 0);
+  }
+
   List<ShardPlacementSnapshot> image() {
     return List.copyOf(placements.values());
   }
@@ -82,6 +93,15 @@ public final class ShardPlacementTable {
 
   private void put(ShardPlacementSnapshot placement) {
     ShardPlacementSnapshot before = placements.put(placement.group(), placement);
+    if (before != null) {
+      countByShard.merge(before.shard(), -1, Integer::sum);
+    }
+    countByShard.merge(placement.shard(), 1, Integer::sum);
+    if (placement.movingTo().isEmpty()) {
+      moving.remove(placement.group());
+    } else {
+      moving.add(placement.group());
+    }
     hash.replace(
         before == null ? 0 : StateHashTerms.placement(before), StateHashTerms.placement(placement));
   }

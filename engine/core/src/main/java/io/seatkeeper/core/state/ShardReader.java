@@ -2,22 +2,24 @@ package io.seatkeeper.core.state;
 
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.command.Selection;
-import io.seatkeeper.core.log.ChangeJournal.Changes;
-import io.seatkeeper.core.log.ChangeJournal.Cursor;
 import io.seatkeeper.core.outcome.Outcome;
-import io.seatkeeper.core.state.ShardView.DocumentKey;
-import io.seatkeeper.core.state.ShardView.OrderKey;
+import io.seatkeeper.core.outcome.Outcome.Archived;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A read-only view of a shard that hides its mutators. */
 final class ShardReader implements ShardView {
   private final ShardState state;
+  private final ArchiveLookup archive;
 
-  ShardReader(ShardState state) {
+  /** See {@link ArchiveLookup#ArchiveLookup}. */
+  ShardReader(ShardState state, @Nullable ArchiveSource source) {
     this.state = state;
+    this.archive = new ArchiveLookup(state, source);
   }
 
   @Override
@@ -72,7 +74,8 @@ final class ShardReader implements ShardView {
 
   @Override
   public @Nullable StoredDocument paper(String workspace, String name) {
-    return state.papers().paper(workspace, name);
+    StoredDocument found = state.papers().paper(workspace, name);
+    return found == null ? archive.document(workspace, name) : found;
   }
 
   @Override
@@ -82,7 +85,11 @@ final class ShardReader implements ShardView {
 
   @Override
   public List<StoredDocument> papers(String workspace, String beginning) {
-    return state.papers().papers(workspace, beginning);
+    List<StoredDocument> found = state.papers().papers(workspace, beginning);
+    if (found.addAll(archive.documents(workspace, beginning))) {
+      found.sort(Comparator.comparing(StoredDocument::name));
+    }
+    return found;
   }
 
   @Override
@@ -109,24 +116,18 @@ final class ShardReader implements ShardView {
   @Override
   public @Nullable EventView event(int event) {
     EventState found = state.event(event);
-    return found == null ? null : found.view();
+    return found == null ? archive.event(event) : found.view();
   }
 
   @Override
   public @Nullable EventView eventByKey(String key) {
     EventState found = state.eventByKey(key);
-    return found == null ? null : found.view();
+    return found == null ? archive.eventByKey(key) : found.view();
   }
 
   @Override
   public List<EventView> events(String workspace) {
-    List<EventView> views = new ArrayList<>();
-    for (EventState event : state.events()) {
-      if (event.origin().workspace().equals(workspace) && !event.isDeleted()) {
-        views.add(event.view());
-      }
-    }
-    return views;
+    return events().stream().filter(event -> event.workspace().equals(workspace)).toList();
   }
 
   @Override
@@ -170,6 +171,13 @@ final class ShardReader implements ShardView {
 
   @Override
   public List<EventView> events() {
+    return Stream.concat(residentEvents().stream(), archive.events())
+        .sorted(Comparator.comparingInt(EventView::event))
+        .toList();
+  }
+
+  @Override
+  public List<EventView> residentEvents() {
     List<EventView> views = new ArrayList<>(state.eventCount());
     for (EventState event : state.events()) {
       if (!event.isDeleted()) {
@@ -192,14 +200,17 @@ final class ShardReader implements ShardView {
   @Override
   public @Nullable OrderView order(int event, String reference) {
     EventState found = state.event(event);
-    OrderView order = found == null ? null : state.orders().find(found.group(), reference);
+    OrderView order =
+        found == null
+            ? archive.order(state.archives().withEvent(event), reference)
+            : state.orders().find(found.group(), reference);
     return order != null && order.isIn(event) ? order : null;
   }
 
   @Override
   public List<OrderView> orders(int event) {
     EventState found = state.event(event);
-    return found == null ? List.of() : state.orders().of(event, found.group());
+    return found == null ? archive.ordersOfEvent(event) : state.orders().of(event, found.group());
   }
 
   @Override
@@ -216,12 +227,17 @@ final class ShardReader implements ShardView {
 
   @Override
   public EventRevenueView money(int event) {
-    return state.event(event) == null ? EventRevenueView.NONE : state.orders().money(event);
+    return state.event(event) == null ? archive.money(event) : state.orders().money(event);
   }
 
   @Override
   public int orderCount() {
     return state.orders().size();
+  }
+
+  @Override
+  public Archived archived() {
+    return state.archives().totals();
   }
 
   @Override
@@ -289,61 +305,7 @@ final class ShardReader implements ShardView {
 
   @Override
   public Indexes indexes() {
-    return new IndexReader();
-  }
-
-  private final class IndexReader implements Indexes {
-    @Override
-    public Changes<OrderKey> changedOrders(@Nullable Cursor after) {
-      return state.orders().journal().after(after);
-    }
-
-    @Override
-    public Changes<Integer> changedEvents(@Nullable Cursor after) {
-      return state.eventJournal().after(after);
-    }
-
-    @Override
-    public Changes<DocumentKey> changedDocuments(@Nullable Cursor after) {
-      return state.papers().journal().after(after);
-    }
-
-    @Override
-    public @Nullable OrderView order(OrderKey key) {
-      return state.orders().find(key.group(), key.reference());
-    }
-
-    @Override
-    public List<OrderView> ordersOfGroup(String group) {
-      return state.orders().ofGroup(group);
-    }
-
-    @Override
-    public List<OrderView> ordersOfBasket(String basket) {
-      return state.orders().ofBasket(basket);
-    }
-
-    @Override
-    public List<String> groupsWithOrders() {
-      return state.orders().groups();
-    }
-
-    @Override
-    public long hashOfOrders(String group) {
-      return state.orders().hashOf(group);
-    }
-
-    @Override
-    public Usage usage() {
-      return new Usage(
-          state.eventObjectCount(),
-          state.papers().size(),
-          state.papers().bytes(),
-          state.catalogue().chartVersionCount(),
-          state.catalogue().chartObjectCount(),
-          state.catalogue().workspaceCount(),
-          state.placements().size());
-    }
+    return new ShardIndexes(state, archive);
   }
 
   /** What a token holds: events in the order of their first holding. */

@@ -27,6 +27,7 @@ public final class ShardState {
   private final ShardPlacementTable placements = new ShardPlacementTable(hash);
   private final PlacementGroupMoveTable groups = new PlacementGroupMoveTable(hash);
   private final OrderTable orders = new OrderTable(hash, groups);
+  private final ArchiveTable archives = new ArchiveTable(hash);
   private final PlacementGroupStateTransfer moves = new PlacementGroupStateTransfer(this);
   private final SaleAndDrawTimers saleTimes = new SaleAndDrawTimers();
   private final PurgeSchedule deletionTimes = new PurgeSchedule();
@@ -34,7 +35,7 @@ public final class ShardState {
   private final Object2ObjectHashMap<String, EventState> eventByKey = new Object2ObjectHashMap<>();
   private final List<EventState> events = new ArrayList<>();
   private final ChangeJournal<Integer> eventJournal = new ChangeJournal<>();
-  private final ShardView view = new ShardReader(this);
+  private final ShardView view = new ShardReader(this, null);
   private long index;
   private long position;
   private long logMillis;
@@ -83,6 +84,10 @@ public final class ShardState {
     return orders;
   }
 
+  public ArchiveTable archives() {
+    return archives;
+  }
+
   /** What takes placement groups out of this state and into it. */
   public PlacementGroupStateTransfer moves() {
     return moves;
@@ -91,6 +96,11 @@ public final class ShardState {
   /** The event with a number, deleted or not, or null. */
   public @Nullable EventState event(int number) {
     return eventByNumber.get(number);
+  }
+
+  /** Whether the shard has an event, in memory or archived. */
+  public boolean hasEvent(int number) {
+    return eventByNumber.containsKey(number) || archives.withEvent(number) != null;
   }
 
   /** The event with a key that is not deleted, or null. */
@@ -178,6 +188,11 @@ public final class ShardState {
 
   public ShardView view() {
     return view;
+  }
+
+  /** A view that also has the content of archives. */
+  public ShardView view(ArchiveSource source) {
+    return new ShardReader(this, source);
   }
 
   /** Counts one more command and takes its times; index and log time never fall. */
@@ -272,6 +287,7 @@ public final class ShardState {
     leaveLists(event);
     event.setDeletion(deletion);
     enterLists(event);
+    eventJournal.add(event.number());
   }
 
   /** From some behaviour on, wall time never falls, so that no sale shuts again. */
@@ -310,6 +326,7 @@ public final class ShardState {
     hash.replace(before, boundsTerm());
     EventState event = new EventState(hash, orders, number, origin, chart, name, settings);
     enter(event);
+    eventJournal.add(number);
     return event;
   }
 
@@ -329,6 +346,12 @@ public final class ShardState {
 
   /** Removes an event of which no token holds anything. */
   void removeEvent(EventState event) {
+    unloadEvent(event);
+    eventJournal.add(event.number());
+  }
+
+  /** The same for an event that readers will find in its archive. */
+  void unloadEvent(EventState event) {
     eventByNumber.remove(event.number());
     leaveLists(event);
     events.remove(event);
@@ -356,67 +379,27 @@ public final class ShardState {
     hash.set(FullStateHash.of(this));
   }
 
-  /** A copy of the whole state. */
-  public ShardStateSnapshot image() {
-    return new ShardStateSnapshot(
-        index,
-        position,
-        logMillis,
-        wallMillis,
-        behaviourVersion,
-        requestCapacity,
-        requestWindowMillis,
-        firstEvent,
-        lastEvent,
-        nextEvent,
-        receiptSeries,
-        stateHash(),
-        catalogue.workspaces(),
-        papers.image(),
-        catalogue.charts(),
-        catalogue.uploadImages(),
-        placements.image(),
-        events.stream().map(EventStateSnapshot::of).toList(),
-        orders.all(),
-        groups.images(),
-        groups.uploadImages(),
-        tokens.image(),
-        requests.image());
+  /** The number that the next event gets, unless it is taken. */
+  int nextEvent() {
+    return nextEvent;
   }
 
-  /**
-   * The state an image is of.
-   *
-   * @throws InvariantBrokenException when the image does not hang together
-   */
-  public static ShardState restore(ShardStateSnapshot image) {
-    ShardState state = new ShardState();
-    state.hash.remove(state.clockTerm() + state.boundsTerm());
-    state.index = image.index();
-    state.position = image.position();
-    state.logMillis = image.logMillis();
-    state.wallMillis = image.wallMillis();
-    state.behaviourVersion = image.behaviourVersion();
-    state.requestCapacity = image.requestCapacity();
-    state.requestWindowMillis = image.requestWindowMillis();
-    state.firstEvent = image.firstEvent();
-    state.lastEvent = image.lastEvent();
-    state.nextEvent = image.nextEvent();
-    state.receiptSeries = image.receiptSeries();
-    state.clockTermNow = state.clockTerm();
-    state.hash.add(state.clockTermNow + state.boundsTerm());
-    image.workspaces().forEach(state.catalogue::addWorkspace);
-    image.papers().forEach(state.papers::put);
-    image.charts().forEach(state.catalogue::addChart);
-    image.uploads().forEach(state.catalogue::restoreUpload);
-    state.placements.restore(image.placements());
-    image.events().forEach(state::restoreEvent);
-    image.orders().forEach(state.orders::put);
-    image.groups().forEach(state.moves::restore);
-    image.groupUploads().forEach(state.groups::restoreUpload);
-    state.tokens.restore(image.tokens());
-    state.requests.restore(image.requests());
-    return state;
+  /** Takes the clocks and bounds of a snapshot, before anything is in the state. */
+  void restoreHead(ShardStateSnapshot image) {
+    hash.remove(clockTerm() + boundsTerm());
+    index = image.index();
+    position = image.position();
+    logMillis = image.logMillis();
+    wallMillis = image.wallMillis();
+    behaviourVersion = image.behaviourVersion();
+    requestCapacity = image.requestCapacity();
+    requestWindowMillis = image.requestWindowMillis();
+    firstEvent = image.firstEvent();
+    lastEvent = image.lastEvent();
+    nextEvent = image.nextEvent();
+    receiptSeries = image.receiptSeries();
+    clockTermNow = clockTerm();
+    hash.add(clockTermNow + boundsTerm());
   }
 
   /** All events by number, deleted ones included. */
@@ -437,15 +420,20 @@ public final class ShardState {
   /** The next number that no event has here or left with. */
   private int nextFreeEvent() {
     int number = nextEvent;
-    while (number <= lastEvent
-        && (eventByNumber.containsKey(number) || groups.movedWith(number) != null)) {
+    while (number <= lastEvent && (hasEvent(number) || groups.movedWith(number) != null)) {
       number++;
     }
     return number;
   }
 
   /** Brings an event back from its image, for a chart that is here. */
-  EventState restoreEvent(EventStateSnapshot image) {
+  void restoreEvent(EventStateSnapshot image) {
+    loadEvent(image);
+    eventJournal.add(image.number());
+  }
+
+  /** The same for an event that readers already see. */
+  void loadEvent(EventStateSnapshot image) {
     ChartVersion chart =
         catalogue.chart(image.origin().workspace(), image.chart(), image.chartVersion());
     if (chart == null) {
@@ -456,7 +444,6 @@ public final class ShardState {
             hash, orders, image.number(), image.origin(), chart, image.name(), image.settings());
     image.restoreInto(event);
     enter(event);
-    return event;
   }
 
   private void enter(EventState event) {
@@ -474,14 +461,12 @@ public final class ShardState {
     if (!event.isDeleted()) {
       eventByKey.put(event.key(), event);
     }
-    eventJournal.add(event.number());
     saleTimes.add(event);
     deletionTimes.add(event);
   }
 
   private void leaveLists(EventState event) {
     eventByKey.remove(event.key(), event);
-    eventJournal.add(event.number());
     saleTimes.remove(event);
     deletionTimes.remove(event);
   }

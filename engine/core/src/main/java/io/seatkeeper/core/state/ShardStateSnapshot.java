@@ -21,6 +21,7 @@ import java.util.List;
  * @param orders by group and reference
  * @param groups by name
  * @param groupUploads by group
+ * @param archives groups by name, then documents by workspace and subject
  */
 public record ShardStateSnapshot(
     long index,
@@ -45,4 +46,58 @@ public record ShardStateSnapshot(
     List<PlacementGroupMoveRecord> groups,
     List<PlacementGroupUploadSnapshot> groupUploads,
     HoldTokenTableSnapshot tokens,
-    IdempotencyCacheSnapshot requests) {}
+    IdempotencyCacheSnapshot requests,
+    List<Archive> archives) {
+
+  /** Copies a state. */
+  public static ShardStateSnapshot of(ShardState state) {
+    return new ShardStateSnapshot(
+        state.index(),
+        state.position(),
+        state.logMillis(),
+        state.wallMillis(),
+        state.behaviourVersion(),
+        state.requestCapacity(),
+        state.requestWindowMillis(),
+        state.firstEvent(),
+        state.lastEvent(),
+        state.nextEvent(),
+        state.receiptSeries(),
+        state.stateHash(),
+        state.catalogue().workspaces(),
+        state.papers().image(),
+        state.catalogue().charts(),
+        state.catalogue().uploadImages(),
+        state.placements().image(),
+        state.events().stream().map(EventStateSnapshot::of).toList(),
+        state.orders().all(),
+        state.groups().images(),
+        state.groups().uploadImages(),
+        state.tokens().image(),
+        state.requests().image(),
+        state.archives().all());
+  }
+
+  /**
+   * The state that was copied.
+   *
+   * @throws InvariantBrokenException when the copy is inconsistent
+   */
+  public ShardState restore() {
+    ShardState state = new ShardState();
+    state.restoreHead(this);
+    workspaces.forEach(state.catalogue()::addWorkspace);
+    papers.forEach(state.papers()::put);
+    charts.forEach(state.catalogue()::addChart);
+    uploads.forEach(state.catalogue()::restoreUpload);
+    state.placements().restore(placements);
+    events.forEach(state::loadEvent);
+    orders.forEach(state.orders()::load);
+    groups.forEach(state.moves()::restore);
+    groupUploads.forEach(state.groups()::restoreUpload);
+    state.tokens().restore(tokens);
+    state.requests().restore(requests);
+    archives.forEach(new ArchiveTransfer(state)::restore);
+    return state;
+  }
+}

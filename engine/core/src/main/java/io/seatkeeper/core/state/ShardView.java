@@ -1,16 +1,21 @@
 package io.seatkeeper.core.state;
 
+import io.seatkeeper.core.command.ArchiveCommand.ArchiveDocuments;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.log.ChangeJournal.Changes;
 import io.seatkeeper.core.log.ChangeJournal.Cursor;
 import io.seatkeeper.core.log.StateMachineProgressView;
 import io.seatkeeper.core.outcome.Outcome;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A read-only view of a shard's state. Not safe for concurrent use: the engine's owner decides who
  * may read and when, and no view may be kept beyond that.
+ *
+ * <p>Archived data is part of the view, except where a method says <em>in memory</em>. Periodic
+ * tasks use those methods, so that their cost does not grow with history.
  */
 public interface ShardView extends StateMachineProgressView {
   /** All workspaces, by name. */
@@ -21,6 +26,14 @@ public interface ShardView extends StateMachineProgressView {
 
   /** A workspace's papers whose names begin with a text, by name. */
   List<StoredDocument> papers(String workspace, String beginning);
+
+  /** The document with a name, and those that continue it with {@link ArchiveDocuments#PART}. */
+  default List<StoredDocument> withParts(String workspace, String name) {
+    return Stream.concat(
+            Stream.ofNullable(paper(workspace, name)),
+            papers(workspace, name + ArchiveDocuments.PART).stream())
+        .toList();
+  }
 
   /** No paper has a higher revision. Cheap, for who follows papers. */
   default long paperRevision() {
@@ -51,12 +64,17 @@ public interface ShardView extends StateMachineProgressView {
   /** The events of all workspaces by number. */
   List<EventView> events();
 
+  /** Those of them that are in memory. */
+  default List<EventView> residentEvents() {
+    return events();
+  }
+
   /** The events of all workspaces that are deleted and can be brought back, by number. */
   default List<EventView> deletedEvents() {
     return List.of();
   }
 
-  /** The events whose waiting room is on, by number. */
+  /** The events in memory whose waiting room is on, by number. */
   List<EventView> eventsWithRooms();
 
   /**
@@ -65,7 +83,7 @@ public interface ShardView extends StateMachineProgressView {
    */
   int choosing(int event);
 
-  /** Events of all workspaces, deleted ones included. */
+  /** Events in memory of all workspaces, deleted ones included. */
   int eventCount();
 
   /** The order with a reference that has something of an event in it, or null. */
@@ -86,8 +104,13 @@ public interface ShardView extends StateMachineProgressView {
   /** The money of an event's orders. */
   EventRevenueView money(int event);
 
-  /** Orders of all events. */
+  /** Orders in memory. */
   int orderCount();
+
+  /** How much is archived. */
+  default Archived archived() {
+    return new Archived(0, 0, 0);
+  }
 
   /** Where a placement group is, or null: the catalogue's part. */
   @Nullable ShardPlacementView placement(String group);
@@ -145,8 +168,34 @@ public interface ShardView extends StateMachineProgressView {
     /** A hash of all of a group's orders; 0 if it has none. */
     long hashOfOrders(String group);
 
+    /** The events whose keys begin with a text, without deleted ones. */
+    List<EventView> eventsWithPrefix(String prefix);
+
+    /** The placements that have a move in progress, by group. */
+    List<ShardPlacementView> movingPlacements();
+
+    /** How many placement groups a shard has. */
+    int placementsOn(String shard);
+
+    /** A document, if it is in memory. */
+    @Nullable StoredDocument residentDocument(String workspace, String name);
+
+    /** The documents in memory whose names begin with a text, by name. */
+    List<StoredDocument> residentDocuments(String workspace, String beginning);
+
+    /** The archives that may have documents whose names begin with a text, by subject. */
+    List<ArchivedDocuments> documentArchives(String workspace, String beginning);
+
+    /** The archive with a name, or null. */
+    @Nullable Archive archive(String name);
+
+    List<Archive> archives();
+
     Usage usage();
   }
+
+  /** The number of a shard's archives, and of the events and orders in them. */
+  record Archived(int archives, int events, long orders) {}
 
   /** Identifies an order; references are unique within a placement group. */
   record OrderKey(String group, String reference) {

@@ -22,6 +22,7 @@ final class StateInvariants {
    */
   void run() {
     checkGroups();
+    checkArchives();
     new OrderInvariants(state).run();
     for (EventState event : state.events()) {
       if (!event.isFenced()) {
@@ -69,6 +70,24 @@ final class StateInvariants {
       frozen -= event.isFrozen() ? 1 : 0;
     }
     require(frozen == 0, "groups have their events");
+  }
+
+  private void checkArchives() {
+    for (EventState event : state.events()) {
+      require(state.archives().group(event.group()) == null, "groups are archived as a whole");
+      require(state.archives().withEvent(event.number()) == null, "archived events are not here");
+    }
+    for (ArchivedGroup group : state.archives().groups()) {
+      require(state.orders().ofGroup(group.group()).isEmpty(), "archived orders are not here");
+      require(
+          state.groups().group(group.group()).state() == GroupState.ACTIVE,
+          "archived groups do not move");
+      for (ArchivedGroup.Event event : group.events()) {
+        require(
+            state.catalogue().kept(event.workspace(), event.chart(), event.chartVersion()) != null,
+            "events have their chart");
+      }
+    }
   }
 
   private Holders holdersOf(EventState event) {

@@ -41,6 +41,7 @@ final class Images {
         image.groups(),
         image.groupUploads(),
         image.tokens(),
-        image.requests());
+        image.requests(),
+        image.archives());
   }
 }

@@ -19,7 +19,6 @@ import io.seatkeeper.core.outcome.Outcome.EventUpdated;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventView;
-import io.seatkeeper.core.state.ShardState;
 import io.seatkeeper.core.state.ShardStateSnapshot;
 import java.util.List;
 import java.util.Objects;
@@ -177,7 +176,7 @@ class EventTest {
   @Test
   void shouldRefuseAnEventWhenEveryNumberWasUsed() {
     ShardStateSnapshot last = withNextEvent(house.engine.image(), Integer.MAX_VALUE - 1, 0);
-    long hash = ShardState.restore(last).computeStateHash();
+    long hash = last.restore().computeStateHash();
     EngineFixture old =
         new EngineFixture(SeatEngine.fromImage(withNextEvent(last, Integer.MAX_VALUE - 1, hash)));
 
@@ -213,7 +212,8 @@ class EventTest {
         image.groups(),
         image.groupUploads(),
         image.tokens(),
-        image.requests());
+        image.requests(),
+        image.archives());
   }
 
   private static CreateEvent create(String key) {

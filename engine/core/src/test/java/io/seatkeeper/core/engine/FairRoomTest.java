@@ -26,7 +26,6 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.snapshot.SnapshotCodec;
 import io.seatkeeper.core.state.ImageVariants;
 import io.seatkeeper.core.state.QueueDraw;
-import io.seatkeeper.core.state.ShardState;
 import io.seatkeeper.core.state.ShardStateSnapshot;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -307,7 +306,6 @@ class FairRoomTest {
     assertThat(ImageVariants.of(image))
         .filteredOn(variant -> variant.place().matches(".*room\\.(draws|plan).*"))
         .hasSize(26)
-        .noneMatch(
-            variant -> ShardState.restore(variant.image()).computeStateHash() == image.stateHash());
+        .noneMatch(variant -> variant.image().restore().computeStateHash() == image.stateHash());
   }
 }

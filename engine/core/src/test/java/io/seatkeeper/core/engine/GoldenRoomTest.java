@@ -14,7 +14,6 @@ import io.seatkeeper.core.snapshot.SnapshotCodec;
 import io.seatkeeper.core.state.ImageVariants;
 import io.seatkeeper.core.state.ImageVariants.Variant;
 import io.seatkeeper.core.state.InvariantBrokenException;
-import io.seatkeeper.core.state.ShardState;
 import io.seatkeeper.core.state.ShardStateSnapshot;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -85,7 +84,7 @@ class GoldenRoomTest {
 
   private static long hashOf(ShardStateSnapshot image) {
     try {
-      return ShardState.restore(image).computeStateHash();
+      return image.restore().computeStateHash();
     } catch (InvariantBrokenException noSuchState) {
       return ~image.stateHash();
     }

@@ -13,7 +13,6 @@ import io.seatkeeper.core.snapshot.SnapshotCodec;
 import io.seatkeeper.core.state.ImageVariants;
 import io.seatkeeper.core.state.ImageVariants.Variant;
 import io.seatkeeper.core.state.InvariantBrokenException;
-import io.seatkeeper.core.state.ShardState;
 import io.seatkeeper.core.state.ShardStateSnapshot;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
@@ -110,7 +109,7 @@ class MovingStateHashTest {
 
   private static boolean hasHash(ShardStateSnapshot image, long hash) {
     try {
-      return ShardState.restore(image).computeStateHash() == hash;
+      return image.restore().computeStateHash() == hash;
     } catch (InvariantBrokenException noSuchState) {
       return false;
     }

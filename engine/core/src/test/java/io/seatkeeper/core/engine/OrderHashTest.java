@@ -10,7 +10,6 @@ import io.seatkeeper.core.command.SaleSchedule.PresaleWindow;
 import io.seatkeeper.core.state.ImageVariants;
 import io.seatkeeper.core.state.ImageVariants.Variant;
 import io.seatkeeper.core.state.InvariantBrokenException;
-import io.seatkeeper.core.state.ShardState;
 import io.seatkeeper.core.state.ShardStateSnapshot;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,7 +54,7 @@ class OrderHashTest {
 
   private static long hashOf(ShardStateSnapshot image) {
     try {
-      return ShardState.restore(image).computeStateHash();
+      return image.restore().computeStateHash();
     } catch (InvariantBrokenException noSuchState) {
       return ~image.stateHash();
     }

@@ -16,7 +16,6 @@ import io.seatkeeper.core.state.EventStateSnapshot;
 import io.seatkeeper.core.state.ImageVariants;
 import io.seatkeeper.core.state.ImageVariants.Variant;
 import io.seatkeeper.core.state.InvariantBrokenException;
-import io.seatkeeper.core.state.ShardState;
 import io.seatkeeper.core.state.ShardStateSnapshot;
 import java.util.ArrayList;
 import java.util.List;
@@ -231,7 +230,7 @@ class StateHashTest {
 
   private static @Nullable Long hashOf(ShardStateSnapshot image) {
     try {
-      return ShardState.restore(image).computeStateHash();
+      return image.restore().computeStateHash();
     } catch (InvariantBrokenException noSuchState) {
       return null;
     }

@@ -11,6 +11,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntPredicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -19,6 +21,7 @@ import java.util.stream.Stream;
  */
 final class AuditLogRecovery {
   private static final int LENGTH_AND_INDEX = Integer.BYTES + Long.BYTES;
+  private static final Pattern NUMBER = Pattern.compile("\\d{1,10}");
 
   private final Path root;
   private long lastIndex;
@@ -41,25 +44,41 @@ final class AuditLogRecovery {
    * @throws AuditDamagedException when a trail is shorter than its head, or its newest segment is
    *     not what was written
    */
-  Recovered recover(List<AuditHead> heads) throws IOException {
+  Recovered recover(List<AuditHead> heads, IntPredicate archived) throws IOException {
     DurableFiles.createDirectories(root);
-    heads.parallelStream().forEach(this::verify);
+    List<AuditHead> open =
+        heads.stream().filter(head -> !(archived.test(head.event()) && endsAt(head))).toList();
+    open.parallelStream().forEach(this::verify);
+    Set<Integer> givenUp = new HashSet<>();
+    for (AuditHead head : open) {
+      cut(head);
+      if (isGivenUp(head.event())) {
+        givenUp.add(head.event());
+      }
+    }
     Set<Integer> known = new HashSet<>();
     for (AuditHead head : heads) {
       known.add(head.event());
       lastIndex = Math.max(lastIndex, head.index());
-      cut(head);
     }
     for (Path directory : list(root)) {
       String name = String.valueOf(directory.getFileName());
-      if (name.matches("\\d{1,10}") && !known.contains((int) Long.parseLong(name))) {
+      if (NUMBER.matcher(name).matches() && !known.contains((int) Long.parseLong(name))) {
         for (Path file : list(directory)) {
           noteBlocks(file, AuditSegment.HEADER_BYTES);
         }
         DurableFiles.deleteTree(directory);
       }
     }
-    return new Recovered(heads.stream().map(this::orNewTrail).toList(), lastIndex);
+    return new Recovered(
+        heads.stream().map(head -> givenUp.contains(head.event()) ? anew(head) : head).toList(),
+        lastIndex);
+  }
+
+  /** Whether nothing can follow a head: its segment has its length, and is not full. */
+  private boolean endsAt(AuditHead head) {
+    return head.length() < AuditLogWriter.SEGMENT_BYTES
+        && AuditSegment.file(root, head.event(), head.segment()).toFile().length() == head.length();
   }
 
   /** Notes up to which log entry the blocks in a file go, as far as they are whole. */
@@ -138,16 +157,9 @@ final class AuditLogRecovery {
   }
 
   /** An operator renamed a damaged trail: the next block begins another segment. */
-  private AuditHead orNewTrail(AuditHead head) {
-    return isGivenUp(head.event())
-        ? new AuditHead(
-            head.event(),
-            head.segment(),
-            Long.MAX_VALUE,
-            head.index(),
-            head.version(),
-            head.chain())
-        : head;
+  private static AuditHead anew(AuditHead head) {
+    return new AuditHead(
+        head.event(), head.segment(), Long.MAX_VALUE, head.index(), head.version(), head.chain());
   }
 
   private boolean isGivenUp(int event) {

@@ -52,7 +52,10 @@ final class AuditSegment {
   }
 
   static Path file(Path root, int event, int segment) {
-    return directory(root, event).resolve("%08d%s".formatted(segment, SUFFIX));
+    // Without a formatter: a start asks this for every event there ever was.
+    String number = Integer.toString(segment);
+    return directory(root, event)
+        .resolve("0".repeat(Math.max(0, 8 - number.length())) + number + SUFFIX);
   }
 
   /** The segment number of a file, or -1 when it is none. */

@@ -71,15 +71,21 @@ public final class ShardAuditLogs implements AutoCloseable {
    * Opens the trails as a snapshot saw them; the log's later entries must be appended again.
    *
    * @param heads the snapshot's heads; none without a snapshot
+   * @param archived the events whose audit logs are verified only when they are read
    * @param index the log index of the snapshot
    * @param broken told when a trail cannot be written
    * @throws io.seatkeeper.replication.AuditDamagedException when a trail is not what was written
    */
   public static ShardAuditLogs open(
-      Path root, List<AuditHead> heads, long index, Consumer<IOException> broken)
+      Path root,
+      List<AuditHead> heads,
+      IntPredicate archived,
+      long index,
+      Consumer<IOException> broken)
       throws IOException {
     ShardAuditLogs logs =
-        new ShardAuditLogs(root, new AuditLogRecovery(root).recover(heads), index, broken);
+        new ShardAuditLogs(
+            root, new AuditLogRecovery(root).recover(heads, archived), index, broken);
     logs.thread.start();
     return logs;
   }

@@ -102,11 +102,20 @@ record BackedUpLog(
     return reached[0];
   }
 
-  /** Begins to apply it. */
+  /**
+   * Begins to apply it.
+   *
+   * @param trailsRoot a copy of its audit logs to write to; null to look at the state only
+   */
   OfflineState replay(ReplicatedState.Factory states, @Nullable Path trailsRoot)
       throws IOException {
     return OfflineState.from(
-        state == null ? null : state.file(), begin(), incarnation, states, trailsRoot);
+        state == null ? null : state.file(),
+        begin(),
+        incarnation,
+        states,
+        trailsRoot == null ? folder.trails() : trailsRoot,
+        trailsRoot != null);
   }
 
   /** Its state at a wall time; each entry up to then is reported as it is applied. */

@@ -58,7 +58,8 @@ public record FullBackup(Path directory) implements BackupSource {
             Objects.requireNonNull(manifest.snapshots().get(log)),
             manifest.incarnation(),
             states,
-            null)) {
+            ClusterBackup.auditFolder(directory, log),
+            false)) {
       return state.readLog(view -> view);
     }
   }

@@ -1,5 +1,6 @@
 package io.seatkeeper.replication.backup;
 
+import io.seatkeeper.replication.archive.ArchiveFolder;
 import io.seatkeeper.replication.backup.BackupSegment.Entry;
 import io.seatkeeper.replication.backup.LogBackupFolder.State;
 import io.seatkeeper.replication.cluster.Replica;
@@ -265,6 +266,7 @@ final class LogBackupWriter {
    * Trails only grow, and most of their files are full: what has its length is not written again.
    */
   private void copyTrails() throws IOException {
+    replica.shard().archives().copying();
     Path trails = source.audit();
     if (!Files.isDirectory(trails)) {
       return;
@@ -274,10 +276,16 @@ final class LogBackupWriter {
       files = all.filter(Files::isRegularFile).toList();
     }
     Path aside = folder.place().resolve("trail" + UNFINISHED);
+    ArchiveFolder archives = new ArchiveFolder(trails);
     LongUnaryOperator sizes = encryption.sizes();
     for (Path file : files) {
       Path target = folder.trails().resolve(trails.relativize(file).toString());
-      if (target.toFile().length() != sizes.applyAsLong(Files.size(file))) {
+      // A damaged archive must not replace its good copy, nor keep the repaired file out.
+      boolean due =
+          archives.contains(file)
+              ? !Files.exists(target) && ArchiveFolder.isIntact(file)
+              : target.toFile().length() != sizes.applyAsLong(Files.size(file));
+      if (due) {
         folder.create(Objects.requireNonNull(target.getParent()));
         encryption.copy(file, aside);
         Files.move(

@@ -1,9 +1,11 @@
 package io.seatkeeper.replication.backup;
 
 import io.seatkeeper.core.codec.CommandCodec;
+import io.seatkeeper.core.command.ArchiveCommand.UnarchiveChunk;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.archive.ArchiveLoader;
 import io.seatkeeper.replication.entry.EntryFormat;
 import io.seatkeeper.replication.snapshot.SnapshotId;
 import io.seatkeeper.replication.snapshot.SnapshotStore;
@@ -45,7 +47,8 @@ public final class RestoredLogs implements AutoCloseable {
                 snapshot,
                 directory.identity().incarnation(),
                 SeatEngineStateMachine.FACTORY,
-                files.audit()));
+                files.audit(),
+                true));
       }
       return logs;
     } catch (IOException | RuntimeException e) {
@@ -61,9 +64,23 @@ public final class RestoredLogs implements AutoCloseable {
     return BackupContents.of(logs);
   }
 
-  /** Applies one request as an entry of its own. */
+  /** Applies one request as an entry of its own, after loading the archives that it needs. */
   public Outcome apply(String log, Request request) throws IOException {
     OfflineState state = Objects.requireNonNull(states.get(log));
+    Outcome outcome = apply(state, request);
+    String archive = ArchiveLoader.neededBy(outcome);
+    if (archive == null) {
+      return outcome;
+    }
+    for (UnarchiveChunk chunk : state.unarchiving(archive)) {
+      if (apply(state, Request.unkeyed(chunk)) instanceof Outcome.Refused refused) {
+        return refused;
+      }
+    }
+    return apply(log, request);
+  }
+
+  private static Outcome apply(OfflineState state, Request request) throws IOException {
     byte[] entry =
         state.read(
             view ->
@@ -76,6 +93,11 @@ public final class RestoredLogs implements AutoCloseable {
   /** Checks all invariants of every log, and throws if one does not hold. */
   public void verify() {
     states.values().forEach(OfflineState::verify);
+  }
+
+  /** The names of the archives whose files the backup lacks, or has damaged. */
+  public List<String> damagedArchives() {
+    return states.values().stream().flatMap(state -> state.damagedArchives().stream()).toList();
   }
 
   /** Replaces the snapshots that were opened. */

@@ -156,6 +156,11 @@ public final class ClusterBackup {
     return BackupManifest.place(backup, log).resolve(SNAPSHOT);
   }
 
+  /** Where a backup has the audit logs and archives of a log. */
+  public static Path auditFolder(Path backup, String log) {
+    return BackupManifest.place(backup, log).resolve(AUDIT);
+  }
+
   private static void make(Path target) throws IOException {
     DurableFiles.createDirectories(target.toAbsolutePath().resolveSibling(""));
     PrivateFolder.forBackup(target);

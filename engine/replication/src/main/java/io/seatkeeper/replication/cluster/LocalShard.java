@@ -1,5 +1,6 @@
 package io.seatkeeper.replication.cluster;
 
+import io.seatkeeper.core.command.ArchiveCommand;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.log.StateMachineProgressView;
@@ -18,9 +19,12 @@ import io.seatkeeper.replication.NodeHealth;
 import io.seatkeeper.replication.OutcomeUnknownException;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.replication.ShardObserver;
 import io.seatkeeper.replication.ShardStatus;
 import io.seatkeeper.replication.ShardUnavailableException;
+import io.seatkeeper.replication.archive.ArchiveLoader;
+import io.seatkeeper.replication.archive.ShardArchives;
 import io.seatkeeper.replication.audit.ShardAuditLogs;
 import io.seatkeeper.replication.batch.CommandBatcher;
 import io.seatkeeper.replication.batch.LeaderForwarder;
@@ -33,6 +37,7 @@ import io.seatkeeper.replication.state.SnapshotScheduler;
 import io.seatkeeper.replication.storage.RaftGroupDirectory;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
@@ -62,6 +67,7 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
   private final ShardTime time;
   private final SnapshotScheduler snapshots;
   private final Supplier<ShardAuditLogs> audit;
+  private final ShardArchives archives;
   private final NodeHealth health;
   private final ListenerSet listeners = new ListenerSet();
   private final IndexWaiters waiters;
@@ -89,6 +95,7 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
       ShardTime time,
       SnapshotScheduler snapshots,
       Supplier<ShardAuditLogs> audit,
+      Function<Shard, ShardArchives> archivesOf,
       NodeHealth health,
       int mostWaiters) {
     this.group = group;
@@ -104,6 +111,7 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
     this.audit = audit;
     this.health = health;
     this.waiters = new IndexWaiters(mostWaiters, Thread::startVirtualThread);
+    this.archives = archivesOf.apply(this);
   }
 
   @Override
@@ -123,6 +131,14 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
 
   @Override
   public CompletableFuture<Reply> submit(
+      Request request,
+      CommandTrace trace,
+      CancellationCheck cancellationCheck,
+      @Nullable Executor home) {
+    return archives.loader().submit(request, () -> send(request, trace, cancellationCheck, home));
+  }
+
+  private CompletableFuture<Reply> send(
       Request request,
       CommandTrace trace,
       CancellationCheck cancellationCheck,
@@ -198,7 +214,33 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
 
   @Override
   public @Nullable Refused whyRefused(Command command) {
+    Refused refused = applied.whyRefused(command);
+    String archive = ArchiveLoader.neededBy(refused);
+    if (archive == null) {
+      return refused;
+    }
+    try {
+      archives.loader().load(archive, false).join();
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof ShardException failure ? failure : e;
+    }
     return applied.whyRefused(command);
+  }
+
+  @Override
+  public boolean archive(ArchiveCommand.Drop command) throws InterruptedException {
+    requireOpen();
+    return archives.writer().archive(command);
+  }
+
+  @Override
+  public int damagedArchives() {
+    return archives.damaged();
+  }
+
+  /** The shard's archives on this node. */
+  public ShardArchives archives() {
+    return archives;
   }
 
   @Override

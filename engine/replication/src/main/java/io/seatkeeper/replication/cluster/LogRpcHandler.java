@@ -13,6 +13,7 @@ import io.seatkeeper.replication.storage.NodeIdentity;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import org.apache.ratis.protocol.RaftPeer;
 
 /** Handles peers' calls to this node's logs, mostly those that it leads. */
@@ -37,6 +38,7 @@ record LogRpcHandler(
     service.handleAside(PeerMethod.SNAPSHOT, this::writeSnapshot);
     service.handleAside(PeerMethod.LIST_SNAPSHOT, request -> replicaOf(request).courier().list());
     service.handleAside(PeerMethod.FETCH, request -> replicaOf(request).courier().piece(request));
+    service.handleAside(PeerMethod.STORE_ARCHIVE, request -> storeArchive(new PeerReader(request)));
   }
 
   private byte[] admit(PeerReader request) {
@@ -77,6 +79,11 @@ record LogRpcHandler(
 
   private byte[] writeSnapshot(byte[] request) throws Exception {
     replicaOf(request).snapshotNow();
+    return new byte[0];
+  }
+
+  private byte[] storeArchive(PeerReader request) throws InterruptedException, ExecutionException {
+    replica(request.text()).shard().archives().writer().storeForPeer(request);
     return new byte[0];
   }
 

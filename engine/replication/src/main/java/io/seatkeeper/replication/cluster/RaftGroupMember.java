@@ -1,5 +1,6 @@
 package io.seatkeeper.replication.cluster;
 
+import io.seatkeeper.replication.archive.ArchivePeers;
 import io.seatkeeper.replication.batch.CommandBatcher;
 import io.seatkeeper.replication.batch.CommandBatcher.Fate;
 import io.seatkeeper.replication.peer.PeerRefusedException;
@@ -181,6 +182,13 @@ public final class RaftGroupMember implements CommandBatcher.EntryLog {
       LOGGER.debug("{} is not open yet", group, e);
     }
     return known;
+  }
+
+  List<ArchivePeers.Member> archiveMembers() {
+    String self = node.server().getId().toString();
+    return peers().stream()
+        .map(peer -> new ArchivePeers.Member(peer.address(), peer.voter(), peer.id().equals(self)))
+        .toList();
   }
 
   /** The leader, if this node knows one. */

@@ -7,6 +7,9 @@ import io.seatkeeper.replication.NodeConfig;
 import io.seatkeeper.replication.NodeHealth;
 import io.seatkeeper.replication.ReplicaStatus;
 import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.archive.ArchivePeers;
+import io.seatkeeper.replication.archive.ArchiveStore;
+import io.seatkeeper.replication.archive.ShardArchives;
 import io.seatkeeper.replication.audit.ShardAuditLogs;
 import io.seatkeeper.replication.batch.CommandBatcher;
 import io.seatkeeper.replication.batch.LeaderForwarder;
@@ -106,7 +109,9 @@ public final class Replica implements ShardStateMachine.Restorer {
         newest == null
             ? contents.nothing()
             : StartupIntegrityCheck.load(store, contents, newest, logStart);
-    this.applied = new AppliedShard(restored, time::nanos);
+    ArchivePeers archivePeers = new ArchivePeers(group, peers, () -> member().archiveMembers());
+    ArchiveStore archives = ArchiveStore.open(directory.audit(), archivePeers);
+    this.applied = new AppliedShard(restored, archives, time::nanos);
     this.audit = openAudit(restored);
     this.snapshots =
         new SnapshotScheduler(
@@ -140,6 +145,14 @@ public final class Replica implements ShardStateMachine.Restorer {
             new ShardTime(clock, applied, batcher, time),
             snapshots,
             () -> this.audit,
+            own ->
+                new ShardArchives(
+                    own,
+                    applied::archiveContent,
+                    archives,
+                    archivePeers,
+                    snapshots::request,
+                    config.scheduler()),
             health,
             config.batching().queueCommands());
     LogTruncationWatcher replaced = new LogTruncationWatcher(directory, health);
@@ -150,7 +163,11 @@ public final class Replica implements ShardStateMachine.Restorer {
 
   private ShardAuditLogs openAudit(SnapshotContents.Restored restored) throws IOException {
     return ShardAuditLogs.open(
-        directory.audit(), restored.auditHeads(), restored.after().index(), this::auditBroke);
+        directory.audit(),
+        restored.auditHeads(),
+        restored::isArchived,
+        restored.after().index(),
+        this::auditBroke);
   }
 
   /** Ties the replica to its log, before that is opened. */
@@ -261,6 +278,7 @@ public final class Replica implements ShardStateMachine.Restorer {
   }
 
   SnapshotTransfer courier() {
+    shard.archives().copying();
     return transfer;
   }
 
@@ -301,6 +319,7 @@ public final class Replica implements ShardStateMachine.Restorer {
    * waits until it is durable.
    */
   SnapshotId snapshotNow() throws IOException, InterruptedException {
+    shard.archives().copying();
     long deadline = time.nanos() + SNAPSHOT_NANOS;
     long from = -1;
     while (time.nanos() - deadline < 0) {
@@ -421,6 +440,9 @@ public final class Replica implements ShardStateMachine.Restorer {
   public void start() {
     batcher.start();
     shard.start();
+    if (sells()) {
+      shard.archives().start();
+    }
   }
 
   /** Takes no more requests and answers those in flight. */
@@ -437,6 +459,7 @@ public final class Replica implements ShardStateMachine.Restorer {
 
   /** Ends what works for the log; the log itself is closed after it. */
   public void stop() {
+    shard.archives().close();
     shard.close();
     batcher.close();
     snapshots.close();

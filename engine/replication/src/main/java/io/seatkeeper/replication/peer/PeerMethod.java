@@ -56,7 +56,9 @@ public enum PeerMethod {
   /** Ask to be elected now: the leader hands over. */
   STAND(24, Lane.SHORT),
   /** Confirm that your data directory is empty. Only a node that waits for a cluster responds. */
-  EMPTY(25, Lane.OTHER);
+  EMPTY(25, Lane.OTHER),
+  /** Write the file of an archive from your own state. */
+  STORE_ARCHIVE(26, Lane.OTHER);
 
   private static final Map<Byte, PeerMethod> BY_NUMBER =
       Stream.of(values()).collect(Collectors.toUnmodifiableMap(PeerMethod::number, each -> each));

@@ -1,5 +1,9 @@
 package io.seatkeeper.replication.state;
 
+import io.seatkeeper.core.codec.ArchiveDecoder;
+import io.seatkeeper.core.codec.ArchiveDecoder.Decoded;
+import io.seatkeeper.core.codec.ArchiveIndex;
+import io.seatkeeper.core.command.ArchiveCommand;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.log.StateMachineProgressView;
@@ -7,9 +11,13 @@ import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.snapshot.PlacementGroupExport;
+import io.seatkeeper.core.state.Archive;
+import io.seatkeeper.core.state.ArchiveContent;
+import io.seatkeeper.core.state.ArchiveSource;
 import io.seatkeeper.core.state.DeletedEvent;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.ShardObserver;
+import io.seatkeeper.replication.archive.ArchiveStore;
 import io.seatkeeper.replication.entry.EntryFormat;
 import io.seatkeeper.replication.entry.InternalCommands;
 import io.seatkeeper.replication.snapshot.FrameWriter;
@@ -20,6 +28,7 @@ import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +43,8 @@ public final class AppliedShard implements InternalCommands.AppliedState {
 
   private final ReentrantLock lock = new ReentrantLock();
   private final LongSupplier nanoTime;
+  private final ArchiveStore archives;
+  private final ArchiveSource archiveSource = new ArchiveDecoder(this::loadUnlocked);
   private ReplicatedState state;
   private SnapshotId appliedEntry;
   private volatile long index;
@@ -73,11 +84,13 @@ public final class AppliedShard implements InternalCommands.AppliedState {
   public record Reached(long index, long stateHash) {}
 
   /** A state whose entries are not timed, as in a replay. */
-  public AppliedShard(SnapshotContents.Restored restored) {
-    this(restored, () -> 0);
+  public AppliedShard(SnapshotContents.Restored restored, ArchiveStore archives) {
+    this(restored, archives, () -> 0);
   }
 
-  public AppliedShard(SnapshotContents.Restored restored, LongSupplier nanoTime) {
+  public AppliedShard(
+      SnapshotContents.Restored restored, ArchiveStore archives, LongSupplier nanoTime) {
+    this.archives = archives;
     this.nanoTime = nanoTime;
     this.state = restored.state();
     this.appliedEntry = restored.after();
@@ -123,6 +136,10 @@ public final class AppliedShard implements InternalCommands.AppliedState {
                 reader.offset(),
                 reader.length());
         applied.add(result);
+        ArchiveContent archived = state.takeArchived();
+        if (archived != null) {
+          archives.keep(archived);
+        }
         changes.addAll(result.changes());
         taken = isTaken(result) ? taken + TAKEN_WEIGHT : taken - 1;
       }
@@ -195,7 +212,14 @@ public final class AppliedShard implements InternalCommands.AppliedState {
   Image capture() {
     lock.lock();
     try {
-      return new Image(appliedEntry, state.capture());
+      FrameWriter content = state.capture();
+      return new Image(
+          appliedEntry,
+          sink -> {
+            // The snapshot replaces the log entries from which the files could be written again.
+            archives.flush();
+            content.writeTo(sink);
+          });
     } finally {
       lock.unlock();
     }
@@ -231,10 +255,31 @@ public final class AppliedShard implements InternalCommands.AppliedState {
   public <T> T readLog(Function<? super StateMachineProgressView, ? extends T> reader) {
     lock.lock();
     try {
-      return reader.apply(state.view());
+      return reader.apply(state.view(archiveSource));
     } finally {
       lock.unlock();
     }
+  }
+
+  /** The log goes on while a reader waits for a file. */
+  private <T> T loadUnlocked(
+      Archive archive, String part, Function<ArchiveIndex.File, Decoded<T>> decoder) {
+    T cached = archives.cached(archive, part);
+    if (cached != null) {
+      return cached;
+    }
+    int holds = lock.getHoldCount();
+    IntStream.range(0, holds).forEach(_ -> lock.unlock());
+    try {
+      return archives.load(archive, part, decoder);
+    } finally {
+      IntStream.range(0, holds).forEach(_ -> lock.lock());
+    }
+  }
+
+  /** See {@link ReplicatedState#archiveContent}. */
+  public @Nullable ArchiveContent archiveContent(ArchiveCommand.Drop command) {
+    return readLog(_ -> Optional.ofNullable(state.archiveContent(command))).orElse(null);
   }
 
   private void publish() {

@@ -15,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Replays a stopped node's log: its newest snapshot and every later entry, committed or not. Does
@@ -72,7 +71,7 @@ public final class LogReplay {
     StoredLog.read(directory.log(), 0, bytes -> reached.note(LogEntryProto.parseFrom(bytes)));
     List<SnapshotId> snapshots = SnapshotStore.in(directory.snapshots());
     if (!snapshots.isEmpty() && snapshots.getLast().index() > reached.last.index()) {
-      try (OfflineState newest = begin(null)) {
+      try (OfflineState newest = begin(trails(), false)) {
         reached.last = newest.last();
         reached.wallMillis = newest.readLog(StateMachineProgressView::wallMillis);
       }
@@ -91,7 +90,7 @@ public final class LogReplay {
    */
   public void writeTo(RaftGroupDirectory target, NodeIdentity next) throws IOException {
     DurableFiles.copyTree(trails(), target.audit());
-    try (OfflineState offlineState = begin(target.audit())) {
+    try (OfflineState offlineState = begin(target.audit(), true)) {
       StoredLog.read(
           directory.log(),
           offlineState.last().index() + 1,
@@ -137,14 +136,14 @@ public final class LogReplay {
   }
 
   /** Begins with the newest snapshot that can be read and that the log goes on after. */
-  private OfflineState begin(@Nullable Path trailsRoot) throws IOException {
+  private OfflineState begin(Path trailsRoot, boolean writable) throws IOException {
     long first = StoredLog.firstIndex(directory.log());
     DamagedSnapshotException damaged = null;
     for (SnapshotId snapshot : SnapshotStore.in(directory.snapshots()).reversed()) {
       try {
         if (first <= snapshot.index() + 1) {
           Path file = directory.snapshots().resolve(snapshot.fileName());
-          return OfflineState.from(file, snapshot, incarnation, states, trailsRoot);
+          return OfflineState.from(file, snapshot, incarnation, states, trailsRoot, writable);
         }
       } catch (DamagedSnapshotException e) {
         damaged = e;
@@ -160,6 +159,7 @@ public final class LogReplay {
               + ": earlier entries are gone. Specify another node's directory, or restore a"
               + " backup.");
     }
-    return OfflineState.from(null, new SnapshotId(0, -1), incarnation, states, trailsRoot);
+    return OfflineState.from(
+        null, new SnapshotId(0, -1), incarnation, states, trailsRoot, writable);
   }
 }

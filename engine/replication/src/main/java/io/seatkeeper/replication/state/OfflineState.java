@@ -1,12 +1,17 @@
 package io.seatkeeper.replication.state;
 
+import io.seatkeeper.core.codec.ArchiveCodec;
+import io.seatkeeper.core.command.ArchiveCommand.UnarchiveChunk;
 import io.seatkeeper.core.log.StateMachineProgressView;
+import io.seatkeeper.core.state.Archive;
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.archive.ArchiveStore;
 import io.seatkeeper.replication.audit.ShardAuditLogs;
 import io.seatkeeper.replication.snapshot.SnapshotId;
 import io.seatkeeper.replication.snapshot.SnapshotStore;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -23,20 +28,29 @@ public final class OfflineState implements AutoCloseable {
 
   private final AppliedShard applied;
   private final @Nullable ShardAuditLogs logs;
+  private final ArchiveStore archives;
   private final ReplicatedState state;
   private SnapshotId last;
   private volatile @Nullable IOException broken;
 
-  private OfflineState(SnapshotContents.Restored begin, @Nullable Path trailsRoot)
+  private OfflineState(SnapshotContents.Restored begin, Path trailsRoot, boolean writable)
       throws IOException {
-    this.applied = new AppliedShard(begin);
+    this.archives =
+        writable
+            ? ArchiveStore.open(trailsRoot, ArchiveStore.Copies.NONE)
+            : ArchiveStore.readOnly(trailsRoot);
+    this.applied = new AppliedShard(begin, archives);
     this.state = begin.state();
     this.last = begin.after();
     this.logs =
-        trailsRoot == null
+        !writable
             ? null
             : ShardAuditLogs.open(
-                trailsRoot, begin.auditHeads(), last.index(), failure -> broken = failure);
+                trailsRoot,
+                begin.auditHeads(),
+                begin::isArchived,
+                last.index(),
+                failure -> broken = failure);
     if (logs != null) {
       logs.dropLaterDeletions(event -> applied.read(view -> view.event(event) != null));
     }
@@ -48,19 +62,20 @@ public final class OfflineState implements AutoCloseable {
    * @param file the snapshot; null for a log that begins with nothing
    * @param after the entry it was taken after
    * @param incarnation the history that the log tells
-   * @param trailsRoot the trails, which may be longer than the snapshot knows; null to look at the
-   *     state only
+   * @param trailsRoot the audit logs, which may be longer than the snapshot knows, and the archives
+   * @param writable false to look at the state only, and leave these files as they are
    */
   public static OfflineState from(
       @Nullable Path file,
       SnapshotId after,
       long incarnation,
       ReplicatedState.Factory states,
-      @Nullable Path trailsRoot)
+      Path trailsRoot,
+      boolean writable)
       throws IOException {
     SnapshotContents contents = new SnapshotContents(incarnation, states);
     return new OfflineState(
-        file == null ? contents.nothing() : contents.read(file, after), trailsRoot);
+        file == null ? contents.nothing() : contents.read(file, after), trailsRoot, writable);
   }
 
   /** Applies the next entry; one without bytes has no commands, and gives null. */
@@ -74,6 +89,7 @@ public final class OfflineState implements AutoCloseable {
       if (writes != null) {
         done.deleted().forEach(writes::keep);
         writes.append(done.index(), done.logMillis(), done.wallMillis(), done.changes());
+        archives.flush();
       }
     }
     last = entry;
@@ -97,6 +113,20 @@ public final class OfflineState implements AutoCloseable {
   /** Reads a shard of events. */
   public <T> T read(Function<? super ShardView, ? extends T> reader) {
     return applied.read(reader);
+  }
+
+  /** The commands that return an archive to memory. */
+  public List<UnarchiveChunk> unarchiving(String name) {
+    Archive archive = Objects.requireNonNull(read(view -> view.indexes().archive(name)));
+    return ArchiveCodec.chunks(archive, archives.bytes(archive));
+  }
+
+  /** The names of the archives whose files are missing or damaged. */
+  public List<String> damagedArchives() {
+    return read(view -> view.indexes().archives()).stream()
+        .filter(archive -> !archives.verify(archive))
+        .map(Archive::name)
+        .toList();
   }
 
   /** Checks all invariants of a shard of events, and throws if one does not hold. */

@@ -1,11 +1,14 @@
 package io.seatkeeper.replication.state;
 
+import io.seatkeeper.core.command.ArchiveCommand;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.log.StateMachineProgressView;
 import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.snapshot.PlacementGroupExport;
+import io.seatkeeper.core.state.ArchiveContent;
+import io.seatkeeper.core.state.ArchiveSource;
 import io.seatkeeper.core.state.DeletedEvent;
 import io.seatkeeper.replication.snapshot.FrameWriter;
 import java.io.IOException;
@@ -37,6 +40,21 @@ public interface ReplicatedState {
 
   /** The state, for reading. */
   StateMachineProgressView view();
+
+  /** The same with the content of its archives. */
+  default StateMachineProgressView view(ArchiveSource archives) {
+    return view();
+  }
+
+  /** See {@link io.seatkeeper.core.engine.SeatEngine#archiveContent}. */
+  default @Nullable ArchiveContent archiveContent(ArchiveCommand.Drop command) {
+    return null;
+  }
+
+  /** What the latest request archived, once; null for nothing. */
+  default @Nullable ArchiveContent takeArchived() {
+    return null;
+  }
 
   /** An image of the state as it is now, cheap to take, written later by another thread. */
   FrameWriter capture();

@@ -2,6 +2,7 @@ package io.seatkeeper.replication.state;
 
 import io.seatkeeper.core.codec.CommandCodec;
 import io.seatkeeper.core.codec.Snapshot;
+import io.seatkeeper.core.command.ArchiveCommand;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.engine.SeatEngine;
@@ -9,6 +10,8 @@ import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.snapshot.PlacementGroupExport;
 import io.seatkeeper.core.snapshot.SnapshotCodec;
+import io.seatkeeper.core.state.ArchiveContent;
+import io.seatkeeper.core.state.ArchiveSource;
 import io.seatkeeper.core.state.DeletedEvent;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.snapshot.FrameWriter;
@@ -75,6 +78,21 @@ public final class SeatEngineStateMachine implements ReplicatedState {
   @Override
   public ShardView view() {
     return engine.view();
+  }
+
+  @Override
+  public ShardView view(ArchiveSource archives) {
+    return engine.view(archives);
+  }
+
+  @Override
+  public @Nullable ArchiveContent archiveContent(ArchiveCommand.Drop command) {
+    return engine.archiveContent(command);
+  }
+
+  @Override
+  public @Nullable ArchiveContent takeArchived() {
+    return engine.takeArchived();
   }
 
   @Override

@@ -1,5 +1,7 @@
 package io.seatkeeper.replication.state;
 
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.audit.AuditHead;
 import io.seatkeeper.replication.snapshot.DamagedSnapshotException;
 import io.seatkeeper.replication.snapshot.SnapshotFile;
@@ -22,7 +24,16 @@ public final class SnapshotContents {
   private final ReplicatedState.Factory states;
 
   /** A snapshot that was read. */
-  public record Restored(SnapshotId after, ReplicatedState state, List<AuditHead> auditHeads) {}
+  public record Restored(SnapshotId after, ReplicatedState state, List<AuditHead> auditHeads) {
+    /** Whether the state has an event in an archive. */
+    public boolean isArchived(int event) {
+      EventView seen =
+          state.view() instanceof ShardView shard && shard.archived().events() > 0
+              ? shard.event(event)
+              : null;
+      return seen != null && seen.archived();
+    }
+  }
 
   public SnapshotContents(long incarnation, ReplicatedState.Factory states) {
     this.incarnation = incarnation;

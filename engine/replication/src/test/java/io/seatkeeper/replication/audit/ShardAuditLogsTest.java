@@ -14,6 +14,7 @@ import io.seatkeeper.replication.AuditReader.AuditPage;
 import io.seatkeeper.replication.AuditReader.AuditQuery;
 import io.seatkeeper.replication.AuditReader.AuditRecord;
 import io.seatkeeper.replication.AuditReader.Direction;
+import io.seatkeeper.replication.archive.ArchiveStore;
 import io.seatkeeper.replication.state.AppliedShard;
 import io.seatkeeper.replication.state.SeatEngineStateMachine;
 import io.seatkeeper.replication.state.SnapshotContents;
@@ -127,7 +128,8 @@ class ShardAuditLogsTest {
   void shouldReportAMissingRootInsteadOfCreatingIt(@TempDir Path parent) throws IOException {
     Path missing = parent.resolve("audit");
     List<IOException> failures = new CopyOnWriteArrayList<>();
-    try (ShardAuditLogs logs = ShardAuditLogs.open(missing, List.of(), 0, failures::add)) {
+    try (ShardAuditLogs logs =
+        ShardAuditLogs.open(missing, List.of(), _ -> false, 0, failures::add)) {
       Files.delete(missing);
 
       logs.append(1, 10, 100, changes(1, EVENT));
@@ -141,9 +143,9 @@ class ShardAuditLogsTest {
   void shouldNotWaitInALogThatHasNoEntryYet(@TempDir Path empty) throws IOException {
     SnapshotContents.Restored nothing =
         new SnapshotContents(1, SeatEngineStateMachine.FACTORY).nothing();
-    AppliedShard applied = new AppliedShard(nothing);
+    AppliedShard applied = new AppliedShard(nothing, ArchiveStore.readOnly(empty));
     try (ShardAuditLogs logs =
-        ShardAuditLogs.open(empty, List.of(), nothing.after().index(), _ -> {})) {
+        ShardAuditLogs.open(empty, List.of(), _ -> false, nothing.after().index(), _ -> {})) {
       assertThat(logs.reader(applied::changedIndex).changedSince(0)).isEmpty();
     }
   }
@@ -317,7 +319,7 @@ class ShardAuditLogsTest {
   }
 
   private ShardAuditLogs open() throws IOException {
-    return ShardAuditLogs.open(root, heads, heads.isEmpty() ? 0 : ENTRIES, broken::add);
+    return ShardAuditLogs.open(root, heads, _ -> false, heads.isEmpty() ? 0 : ENTRIES, broken::add);
   }
 
   private void readAll() throws IOException {

@@ -2,6 +2,7 @@ package io.seatkeeper.server.api;
 
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.server.api.analytics.AnalyticsFeature;
+import io.seatkeeper.server.api.archive.ArchiveFeature;
 import io.seatkeeper.server.api.buyers.BuyersFeature;
 import io.seatkeeper.server.api.changes.ChangesFeature;
 import io.seatkeeper.server.api.charts.ChartsFeature;
@@ -87,6 +88,7 @@ public final class Api implements AutoCloseable {
     with(new ListImportsFeature(context, terms, houses, shows, orders, mails));
     EventsFeature events =
         with(new EventsFeature(context, terms, shows, orders, List.copyOf(parts)));
+    with(new ArchiveFeature(context, shows, List.copyOf(parts)));
     with(new AnalyticsFeature(context, shows, money, tickets));
     with(new SeatsioFeature(context, houses, events));
     setup =

@@ -15,7 +15,6 @@ import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.PlacementGroupView;
 import io.seatkeeper.core.state.ShardPlacementView;
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.core.state.WorkspaceView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardUnavailableException;
 import io.seatkeeper.replication.time.TimeSource;
@@ -117,13 +116,11 @@ record PlacementGroupMove(
 
   private List<ChartView> charts(ShardView view) {
     List<ChartView> charts = new ArrayList<>();
-    for (WorkspaceView workspace : view.workspaces()) {
-      for (EventView event : view.events(workspace.workspace())) {
-        if (event.group().equals(group)) {
-          charts.add(
-              Objects.requireNonNull(
-                  view.chart(event.workspace(), event.chart(), event.chartVersion())));
-        }
+    for (EventView event : view.indexes().eventsWithPrefix(group)) {
+      if (event.group().equals(group)) {
+        charts.add(
+            Objects.requireNonNull(
+                view.chart(event.workspace(), event.chart(), event.chartVersion())));
       }
     }
     return charts;

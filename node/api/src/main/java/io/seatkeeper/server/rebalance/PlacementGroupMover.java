@@ -157,11 +157,7 @@ public final class PlacementGroupMover implements ClusterParticipant.Mover, Auto
       shards.catalogue().awaitLatest(CATCH_UP).get();
       tidyUp();
       List<ShardPlacementView> moving =
-          shards
-              .catalogue()
-              .read(
-                  view ->
-                      view.placements().stream().filter(each -> each.movingTo() != null).toList());
+          shards.catalogue().read(view -> view.indexes().movingPlacements());
       for (ShardPlacementView each : moving) {
         drive(each);
       }

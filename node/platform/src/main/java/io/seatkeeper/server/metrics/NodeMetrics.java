@@ -118,12 +118,18 @@ final class NodeMetrics implements MultiCollector {
   }
 
   /** What one look at a shard's state shows. */
-  private record State(int remembered, int firm, int capacity, int orders, long fenced) {
+  private record State(
+      int remembered,
+      int firm,
+      int capacity,
+      int orders,
+      long fenced,
+      ShardView.Archived archived) {
     static State of(
         ShardView view, EventMetrics.Gathering gathering, WaitingRoomMetrics.Gathering waiting) {
       waiting.see(view);
       long fenced = 0;
-      for (EventView event : view.events()) {
+      for (EventView event : view.residentEvents()) {
         gathering.see(event);
         fenced += event.fenced() ? 1 : 0;
       }
@@ -132,7 +138,8 @@ final class NodeMetrics implements MultiCollector {
           view.firmRequestCount(),
           view.requestCapacity(),
           view.orderCount(),
-          fenced);
+          fenced,
+          view.archived());
     }
   }
 
@@ -165,7 +172,7 @@ final class NodeMetrics implements MultiCollector {
         shard.name());
     families.gauge(
         "orders",
-        "Orders kept, ended ones too, until their events are deleted; at a million none is opened",
+        "Orders in memory, ended ones included; at a million none is opened",
         state.orders(),
         SHARD,
         shard.name());
@@ -175,6 +182,19 @@ final class NodeMetrics implements MultiCollector {
         state.fenced(),
         SHARD,
         shard.name());
+    showArchives(shard, state.archived(), families);
+  }
+
+  private static void showArchives(
+      Shard shard, ShardView.Archived archived, MetricFamilies families) {
+    String[] labels = {SHARD, shard.name()};
+    families.gauge("archived_events", "Events in archive files", archived.events(), labels);
+    families.gauge("archived_orders", "Orders in archive files", archived.orders(), labels);
+    families.gauge(
+        "archives_damaged",
+        "Archive files that are missing or damaged here, and that no other node has supplied",
+        shard.damagedArchives(),
+        labels);
   }
 
   private static @Nullable State read(

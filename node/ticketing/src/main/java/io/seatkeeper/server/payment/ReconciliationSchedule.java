@@ -5,7 +5,6 @@ import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.core.state.WorkspaceView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.time.TimeSource;
 import java.time.Duration;
@@ -181,9 +180,7 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
         shard.read(
             view -> {
               List<Integer> all = new ArrayList<>();
-              for (WorkspaceView workspace : view.workspaces()) {
-                view.events(workspace.workspace()).forEach(event -> all.add(event.event()));
-              }
+              view.residentEvents().forEach(event -> all.add(event.event()));
               view.deletedEvents().forEach(event -> all.add(event.event()));
               return all;
             });

@@ -68,7 +68,7 @@ final class UnpaidOrderDeadlines extends LeaderOrderTracker {
 
   private static List<Unpaid> all(ShardView view) {
     List<Unpaid> found = new ArrayList<>();
-    for (EventView event : view.events()) {
+    for (EventView event : view.residentEvents()) {
       for (OrderView order : view.orders(event.event())) {
         add(found, event, order);
       }

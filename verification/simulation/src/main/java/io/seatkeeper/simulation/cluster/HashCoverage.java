@@ -232,6 +232,7 @@ final class HashCoverage {
         image.groups(),
         image.groupUploads(),
         image.tokens(),
-        requests);
+        requests,
+        image.archives());
   }
 }

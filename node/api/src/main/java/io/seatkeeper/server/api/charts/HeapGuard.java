@@ -58,7 +58,7 @@ final class HeapGuard implements CommandDispatcher.BeforeCommand {
               ProblemCode.MEMORY_LOW,
               "The node needs %d %% of its memory, so it accepts no new events or imports. Sales"
                       .formatted(percent)
-                  + " continue. Give it more memory, or delete past events permanently.")
+                  + " continue. Give it more memory, or wait until finished events are archived.")
           .retryAfter(RETRY_SECONDS)
           .thrown();
     }

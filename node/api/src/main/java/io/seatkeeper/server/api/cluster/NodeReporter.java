@@ -4,7 +4,6 @@ import io.seatkeeper.core.engine.SeatEngine;
 import io.seatkeeper.core.log.StateMachineProgressView;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.core.state.WorkspaceView;
 import io.seatkeeper.replication.ReplicaStatus;
 import io.seatkeeper.replication.ShardStatus;
 import io.seatkeeper.replication.cluster.ClusterParticipant;
@@ -88,13 +87,11 @@ public record NodeReporter(
     }
     int count = 0;
     List<String> first = new ArrayList<>();
-    for (WorkspaceView workspace : view.workspaces()) {
-      for (EventView event : view.events(workspace.workspace())) {
-        if (event.fenced()) {
-          count++;
-          if (first.size() < MAX_FENCED_NAMED) {
-            first.add(event.key());
-          }
+    for (EventView event : view.residentEvents()) {
+      if (event.fenced()) {
+        count++;
+        if (first.size() < MAX_FENCED_NAMED) {
+          first.add(event.key());
         }
       }
     }

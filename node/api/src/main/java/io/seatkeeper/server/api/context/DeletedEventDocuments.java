@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.context;
 
+import io.seatkeeper.core.command.ArchiveCommand.ArchiveDocuments;
 import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.core.command.Command.RemovePaper;
 import io.seatkeeper.core.command.Command.RenamePaper;
@@ -30,7 +31,7 @@ public final class DeletedEventDocuments {
   private static final String ASIDE = "deleted/";
 
   /** Events have no capital letters in their keys: none begins as another one's papers do. */
-  public static final String PART = ".P";
+  public static final String PART = ArchiveDocuments.PART;
 
   private static final long EVERY_MILLIS = Duration.ofMinutes(10).toMillis();
   private static final Duration CATCH_UP = Duration.ofSeconds(5);
@@ -122,9 +123,7 @@ public final class DeletedEventDocuments {
 
   private List<StoredDocument> of(EventMetadata event, String folder) {
     String name = folder + event.key();
-    return catalogue.read(view -> view.papers(event.workspace(), name)).stream()
-        .filter(document -> document.name().equals(name) || document.name().startsWith(name + PART))
-        .toList();
+    return catalogue.read(view -> view.withParts(event.workspace(), name));
   }
 
   /** What the names of a deleted event's papers of a kind begin with. */
@@ -180,10 +179,15 @@ public final class DeletedEventDocuments {
       String key = keyOf(number);
       if (key == null) {
         forget(document);
-      } else if (events.numberOf(WorkspaceScope.of(document.workspace()), key) == number) {
+      } else if (isRestored(document.workspace(), key, number)) {
         bringBack(events.find(WorkspaceScope.of(document.workspace()), key));
       }
     }
+  }
+
+  private boolean isRestored(String workspace, String key, int number) {
+    EventMetadata event = events.findOrNull(WorkspaceScope.of(workspace), key);
+    return event != null && event.number() == number;
   }
 
   /** The key of the event with a number, deleted or not; null when it is forgotten. */

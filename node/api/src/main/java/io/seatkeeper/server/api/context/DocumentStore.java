@@ -1,7 +1,5 @@
 package io.seatkeeper.server.api.context;
 
-import static java.util.stream.Collectors.toSet;
-
 import io.avaje.json.JsonException;
 import io.avaje.jsonb.JsonType;
 import io.seatkeeper.core.command.Bytes;
@@ -33,6 +31,7 @@ public final class DocumentStore<T extends Record> implements EventAttachedData 
   private static final Logger LOG = LoggerFactory.getLogger(DocumentStore.class);
 
   private static final int MAX_TRIES = 10;
+  private static final int MIN_SWEEP = 256;
 
   private final Shard catalogue;
   private final CommandDispatcher dispatcher;
@@ -42,6 +41,7 @@ public final class DocumentStore<T extends Record> implements EventAttachedData 
   private final T none;
   private final Map<String, Kept<T>> parsed = new ConcurrentHashMap<>();
   private final AtomicLong stores = new AtomicLong();
+  private volatile int sweepAbove = MIN_SWEEP;
 
   /**
    * A folder in the catalogue.
@@ -102,11 +102,9 @@ public final class DocumentStore<T extends Record> implements EventAttachedData 
         .toList();
   }
 
-  /** All of every workspace. */
+  /** All of every workspace, without the archived ones. */
   public List<Kept<T>> all() {
     List<StoredDocument> papers = DocumentMirror.list(catalogue, folder);
-    // Those that went with their events are not to stay here.
-    parsed.keySet().retainAll(papers.stream().map(DocumentStore::place).collect(toSet()));
     return papers.stream().map(this::read).toList();
   }
 
@@ -149,7 +147,25 @@ public final class DocumentStore<T extends Record> implements EventAttachedData 
             document.storedWallMillis(),
             parse(document));
     parsed.put(place, read);
+    if (parsed.size() > sweepAbove) {
+      sweep();
+    }
     return read;
+  }
+
+  /**
+   * Drops what was removed or archived. Doubling the threshold keeps the cost per read constant.
+   */
+  private void sweep() {
+    parsed
+        .values()
+        .removeIf(
+            kept ->
+                catalogue.read(
+                    view ->
+                        view.indexes().residentDocument(kept.workspace, folder + kept.name)
+                            == null));
+    sweepAbove = Math.max(MIN_SWEEP, 2 * parsed.size());
   }
 
   /** Parses a document of this kind, without caching it. */

@@ -31,13 +31,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds events by key within a {@link WorkspaceScope}. All events are loaded at startup and kept up
- * to date; an event that is not cached yet is read on demand.
+ * Finds events by key within a {@link WorkspaceScope}. The events in memory are loaded at startup
+ * and kept up to date; an event that is not cached, such as an archived one, is read on demand.
  */
 public final class EventDirectory implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(EventDirectory.class);
@@ -90,6 +91,28 @@ public final class EventDirectory implements AutoCloseable {
   public @Nullable EventMetadata known(WorkspaceScope scope, String key) {
     EventMetadata found = known.get(key);
     return found != null && scope.includes(found.workspace()) ? found : null;
+  }
+
+  /** The event, or null when the scope has none; may block. */
+  public @Nullable EventMetadata findOrNull(WorkspaceScope scope, String key) {
+    EventMetadata found = known.containsKey(key) ? known(scope, key) : readAhead(key);
+    return found != null && scope.includes(found.workspace()) ? found : null;
+  }
+
+  /** Drops archived events from the cache, so that it does not grow with history. */
+  public void evictArchived() {
+    known.values().stream()
+        .collect(Collectors.groupingBy(EventMetadata::shard))
+        .forEach(
+            (shard, events) ->
+                shard
+                    .read(view -> events.stream().filter(each -> isArchived(view, each)).toList())
+                    .forEach(this::forget));
+  }
+
+  private static boolean isArchived(ShardView view, EventMetadata event) {
+    EventView seen = view.event(event.number());
+    return seen != null && seen.archived();
   }
 
   /** The event that a request's path names, in the request's scope; may block. */
@@ -295,17 +318,11 @@ public final class EventDirectory implements AutoCloseable {
   private void readAll(Shard shard) {
     List<EventMetadata> all =
         shard.read(
-            view -> {
-              List<EventMetadata> found = new ArrayList<>();
-              for (WorkspaceView workspace : view.workspaces()) {
-                for (EventView event : view.events(workspace.workspace())) {
-                  if (view.group(event.group()).state() == GroupState.ACTIVE) {
-                    found.add(describe(shard, event, workspace));
-                  }
-                }
-              }
-              return found;
-            });
+            view ->
+                view.residentEvents().stream()
+                    .filter(event -> view.group(event.group()).state() == GroupState.ACTIVE)
+                    .map(event -> describe(shard, event, workspaceOf(view, event.workspace())))
+                    .toList());
     all.forEach(event -> known.putIfAbsent(event.key(), event));
   }
 

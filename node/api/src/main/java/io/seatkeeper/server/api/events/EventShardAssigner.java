@@ -18,8 +18,9 @@ import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.rebalance.IdempotentCommandSender;
 import io.seatkeeper.server.rebalance.ShardProvisioner;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
 
 /**
  * Assigns a shard to a placement group and copies there what its events need. Every step is
@@ -93,21 +94,11 @@ public final class EventShardAssigner {
   }
 
   private String emptiest() {
-    Map<String, Integer> groups = new HashMap<>();
-    shards
+    List<String> names = shards.ofEvents().stream().map(Shard::name).toList();
+    return shards
         .catalogue()
-        .<Void>read(
-            view -> {
-              view.placements().forEach(each -> groups.merge(each.shard(), 1, Integer::sum));
-              return null;
-            });
-    String emptiest = shards.ofEvents().getFirst().name();
-    for (Shard shard : shards.ofEvents()) {
-      if (groups.getOrDefault(shard.name(), 0) < groups.getOrDefault(emptiest, 0)) {
-        emptiest = shard.name();
-      }
-    }
-    return emptiest;
+        .read(
+            view -> Collections.min(names, Comparator.comparingInt(view.indexes()::placementsOn)));
   }
 
   /** These commands repeat harmlessly by nature; they have no keys. */

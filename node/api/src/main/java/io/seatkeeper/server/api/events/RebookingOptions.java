@@ -10,6 +10,7 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.orders.CorrectionBodies.OtherDate;
 import io.seatkeeper.server.api.orders.CorrectionBodies.OtherDateList;
@@ -109,7 +110,8 @@ public final class RebookingOptions {
   /** The events of the same group, and the other dates of the same run. */
   private static List<Seen> near(ShardView view, EventMetadata event) {
     String run = EventCopier.runOf(event.key());
-    return view.events(event.workspace()).stream()
+    return view.indexes().eventsWithPrefix(EventDirectory.groupOf(run)).stream()
+        .filter(other -> other.workspace().equals(event.workspace()))
         .filter(other -> !other.key().equals(event.key()))
         .filter(
             other ->

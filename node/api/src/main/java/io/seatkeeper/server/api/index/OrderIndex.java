@@ -53,6 +53,19 @@ public final class OrderIndex {
     return database.query(query);
   }
 
+  /**
+   * The same for the sums of a period, which must not lack anything.
+   *
+   * @throws ArchiveDamagedException when orders of that time could not be indexed
+   */
+  public <T> T queryComplete(long fromMillis, long untilMillis, Database.Query<T> query) {
+    return database.query(
+        sql -> {
+          orders.requireComplete(fromMillis, untilMillis);
+          return query.run(sql);
+        });
+  }
+
   /** The key in a row that has the columns {@code placement_group} and {@code reference}. */
   public static OrderKey key(ResultSet row) throws SQLException {
     return new OrderKey(row.getString("placement_group"), row.getString("reference"));

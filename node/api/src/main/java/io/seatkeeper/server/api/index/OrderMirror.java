@@ -1,15 +1,19 @@
 package io.seatkeeper.server.api.index;
 
+import io.seatkeeper.core.command.ArchiveCommand;
 import io.seatkeeper.core.log.ChangeJournal.Changes;
 import io.seatkeeper.core.log.ChangeJournal.Cursor;
+import io.seatkeeper.core.state.ArchivedGroup;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.ShardView.OrderKey;
+import io.seatkeeper.replication.ArchiveDamagedException;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.readmodel.Mirror;
 import io.seatkeeper.server.readmodel.Sql;
 import java.sql.SQLException;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -42,6 +46,11 @@ final class OrderMirror implements Mirror {
   private final List<Shard> shards;
   private final List<OrderProjection> projections = new CopyOnWriteArrayList<>();
   private final Map<Shard, Cursor> cursors = new HashMap<>();
+
+  /** Groups whose archive is damaged. They are tried again at each call, and stop no others. */
+  private final Set<Located> unreadable = new HashSet<>();
+
+  private record Located(Shard shard, String group) {}
 
   /** The hashes of the changed groups are read with the keys, so the rows are at least as new. */
   private record Seen(Changes<OrderKey> changes, Map<String, Long> hashes) {
@@ -83,18 +92,38 @@ final class OrderMirror implements Mirror {
       if (keys == null) {
         reconcile(sql, shard, seen.hashes);
       } else {
-        update(sql, shard, keys);
+        Map<String, List<OrderKey>> groups =
+            keys.stream().distinct().collect(Collectors.groupingBy(OrderKey::group));
         for (Map.Entry<String, Long> group : seen.hashes.entrySet()) {
-          storeHash(sql, shard, group.getKey(), group.getValue());
+          try {
+            update(sql, shard, Objects.requireNonNull(groups.get(group.getKey())));
+            storeHash(sql, shard, group.getKey(), group.getValue());
+          } catch (ArchiveDamagedException _) {
+            unreadable.add(new Located(shard, group.getKey()));
+          }
         }
       }
       cursors.put(shard, seen.changes.next());
     }
+    for (Located group : List.copyOf(unreadable)) {
+      rewrite(sql, group.shard, group.group);
+    }
+  }
+
+  /** See {@link OrderIndex#queryComplete}. */
+  void requireComplete(long fromMillis, long untilMillis) {
+    for (Located each : unreadable) {
+      String name = ArchiveCommand.nameOfGroup(each.group);
+      if (each.shard.read(view -> view.indexes().archive(name)) instanceof ArchivedGroup archive
+          && archive.firstOrderWallMillis() <= untilMillis
+          && archive.lastOrderWallMillis() >= fromMillis) {
+        throw new ArchiveDamagedException(name);
+      }
+    }
   }
 
   private void update(Sql sql, Shard shard, List<OrderKey> keys) throws SQLException {
-    for (List<OrderKey> batch :
-        keys.stream().distinct().gather(Gatherers.windowFixed(BATCH)).toList()) {
+    for (List<OrderKey> batch : keys.stream().gather(Gatherers.windowFixed(BATCH)).toList()) {
       List<OrderView> orders =
           shard.read(
               view -> batch.stream().map(view.indexes()::order).filter(Objects::nonNull).toList());
@@ -122,6 +151,12 @@ final class OrderMirror implements Mirror {
         shard.name());
     stale.addAll(hashes.keySet());
     for (String name : stale) {
+      rewrite(sql, shard, name);
+    }
+  }
+
+  private void rewrite(Sql sql, Shard shard, String name) throws SQLException {
+    try {
       Group group =
           shard.read(
               view ->
@@ -129,6 +164,9 @@ final class OrderMirror implements Mirror {
       sql.update("DELETE FROM orders WHERE shard = ? AND placement_group = ?", shard.name(), name);
       insert(sql, shard, group.orders);
       storeHash(sql, shard, name, group.hash);
+      unreadable.remove(new Located(shard, name));
+    } catch (ArchiveDamagedException _) {
+      unreadable.add(new Located(shard, name));
     }
   }
 

@@ -189,7 +189,7 @@ public final class OrderLists {
   /** Where the event that is asked about is; null where it was deleted. */
   private @Nullable Shard home(Exchange exchange) {
     EventMetadata metadata =
-        orderService.events().known(WorkspaceScope.of(exchange), exchange.param("event"));
+        orderService.events().findOrNull(WorkspaceScope.of(exchange), exchange.param("event"));
     return metadata == null ? null : metadata.shard();
   }
 

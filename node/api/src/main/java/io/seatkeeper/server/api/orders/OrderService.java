@@ -109,7 +109,7 @@ public final class OrderService implements PaymentOrderAccess {
    * @throws io.seatkeeper.server.problem.ProblemException when there is no such event
    */
   public EventMetadata event(WorkspaceScope scope, String key, String reference) {
-    EventMetadata living = events.known(scope, key);
+    EventMetadata living = events.findOrNull(scope, key);
     if (living != null && see(living, reference).order != null) {
       return living;
     }
@@ -210,7 +210,7 @@ public final class OrderService implements PaymentOrderAccess {
   /** The same order as it is. */
   public Shown show(Exchange exchange, String reference) {
     String event = exchange.param("event");
-    EventMetadata known = events.known(WorkspaceScope.any(), event);
+    EventMetadata known = events.findOrNull(WorkspaceScope.any(), event);
     Credential credential =
         known == null ? exchange.credentialOrNull() : exchange.credentialAt(known.workspace());
     return show(event, reference, credential, exchange.query("key"));

@@ -1,10 +1,12 @@
 package io.seatkeeper.server.api.payments;
 
+import io.seatkeeper.core.command.ArchiveCommand;
 import io.seatkeeper.core.command.Command.SetSaleState;
 import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.command.OrderCommand;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.SaleState;
+import io.seatkeeper.core.state.Archive;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
@@ -15,6 +17,7 @@ import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.context.DocumentStore.Kept;
+import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.orders.OrderOperations;
 import io.seatkeeper.server.api.shows.EventCancellationBodies.CalledOff;
@@ -24,6 +27,7 @@ import io.seatkeeper.server.payment.PaymentProcessor;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -63,6 +67,9 @@ public final class EventCancellationTask {
   /** Until when nobody asks for a refund again, by this process' monotonic clock. */
   private final Map<OrderName, Long> resting = new ConcurrentHashMap<>();
 
+  /** By event: the archive in which nothing was left to do, which need not be read again. */
+  private final Map<String, Archive> finished = new HashMap<>();
+
   public EventCancellationTask(
       ShardRouter shards,
       EventCancellationStore store,
@@ -83,7 +90,9 @@ public final class EventCancellationTask {
     for (Shard shard : shows.isEmpty() ? List.<Shard>of() : shards.ofEvents()) {
       for (Kept<CalledOff> show : shows) {
         if (shard.status().leader()) {
-          goOn(shard, WorkspaceScope.of(show.workspace()), show.name(), show.record());
+          PeriodicTask.attempt(
+              "call-off-keeper",
+              () -> goOn(shard, WorkspaceScope.of(show.workspace()), show.name(), show.record()));
         }
       }
     }
@@ -91,7 +100,15 @@ public final class EventCancellationTask {
 
   private void goOn(Shard shard, WorkspaceScope scope, String event, CalledOff show)
       throws InterruptedException {
+    String name = ArchiveCommand.nameOfGroup(EventDirectory.groupOf(event));
+    Archive archive = shard.read(view -> view.indexes().archive(name));
+    if (archive != null && archive.equals(finished.get(event))) {
+      return;
+    }
     Work work = shard.read(view -> Work.of(view, scope.event(view, event)));
+    if (archive != null && work.closed && work.steps.isEmpty()) {
+      finished.put(event, archive);
+    }
     if (!work.closed) {
       var _ = shard.submit(Request.unkeyed(new SetSaleState(work.number, SaleState.CLOSED)));
     }

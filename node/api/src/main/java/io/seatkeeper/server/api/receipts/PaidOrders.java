@@ -160,7 +160,7 @@ public final class PaidOrders {
   }
 
   List<Source> ofEvent(String key, Credential asking) {
-    EventMetadata living = events.known(WorkspaceScope.of(asking), key);
+    EventMetadata living = events.findOrNull(WorkspaceScope.of(asking), key);
     Shard home = living == null ? null : living.shard();
     return archive.read(
         key,

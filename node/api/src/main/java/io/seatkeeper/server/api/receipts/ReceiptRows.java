@@ -77,7 +77,7 @@ final class ReceiptRows implements TableRows {
     Set<Integer> events = new TreeSet<>();
     sources.forEach(source -> events.add(source.event));
     sources.forEach(source -> events.addAll(source.otherDates));
-    events.forEach(event -> rates.addAll(service.rates(workspace, event)));
+    rates.addAll(service.rates(workspace, events));
     Stream<String> first =
         Stream.of(
             "number", "corrects", "date", "order", "event", "currency", "net", "tax", "total");

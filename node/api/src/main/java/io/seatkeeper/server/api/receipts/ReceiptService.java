@@ -17,12 +17,10 @@ import io.seatkeeper.server.ticketing.receipt.OrderRevision;
 import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.Receipt;
 import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.Receipts;
 import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.Recipient;
-import io.seatkeeper.server.ticketing.receipt.TaxRates;
 import io.seatkeeper.server.ticketing.receipt.TaxRequests.Taxes;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +32,7 @@ public final class ReceiptService {
   private final PaidOrderHistory history;
   private final ReceiptWordingArchive receiptWordingArchive;
   private final TaxStore taxes;
+  private final TaxRateIndex rates;
   private final PersonalDataStore people;
   private final ReceiptRecipientStore recipients;
   private final ReceiptNumbers numbers;
@@ -43,6 +42,7 @@ public final class ReceiptService {
     this.history = new PaidOrderHistory(context, OrderState.CAPTURED);
     this.receiptWordingArchive = receiptWordingArchive;
     this.taxes = taxes;
+    this.rates = new TaxRateIndex(context.orderIndex(), taxes.documents());
     this.people = context.personalData();
     this.recipients = new ReceiptRecipientStore(people);
     this.numbers = new ReceiptNumbers(context);
@@ -57,11 +57,9 @@ public final class ReceiptService {
     return ofOrder.replace("?key=", "/receipt?key=");
   }
 
-  /** All rates that the receipts of an event can have. */
-  Set<BigDecimal> rates(String workspace, int event) {
-    return taxes.of(workspace, event).versions().stream()
-        .flatMap(version -> new TaxRates(version.taxes()).percents().stream())
-        .collect(Collectors.toSet());
+  /** All rates that the receipts of some events can have. */
+  List<BigDecimal> rates(String workspace, Set<Integer> events) {
+    return rates.of(workspace, events);
   }
 
   /** The receipts of an order, for who may see it. */

@@ -119,7 +119,9 @@ final class ReceiptWordingArchive implements CommandDispatcher.BeforeCommand {
     CommandDispatcher.catchUp(context.shards().shards(), CATCH_UP);
     List<Shard> shards = context.shards().ofEvents();
     boolean sold =
-        shards.stream().anyMatch(shard -> shard.read(ShardView::orderCount) > 0)
+        shards.stream()
+                .anyMatch(
+                    shard -> shard.read(view -> view.orderCount() + view.archived().orders()) > 0)
             || !context.archive().of(workspace).isEmpty();
     if (sold) {
       long now =

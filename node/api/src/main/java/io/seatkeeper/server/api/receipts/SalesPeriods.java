@@ -101,7 +101,9 @@ final class SalesPeriods implements OrderProjection {
 
   /** The numbers of the events, ascending. */
   List<Integer> events(String workspace, Period period) {
-    return index.query(
+    return index.queryComplete(
+        period.fromMillis,
+        period.untilMillis,
         sql ->
             sql.list(
                 """

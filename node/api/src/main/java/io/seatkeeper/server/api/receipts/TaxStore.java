@@ -30,6 +30,10 @@ public final class TaxStore implements EventAttachedData {
     this.folder = folder;
   }
 
+  DocumentStore<TaxHistory> documents() {
+    return folder;
+  }
+
   TaxHistory of(String workspace, int event) {
     return folder.of(workspace, Integer.toString(event)).record();
   }

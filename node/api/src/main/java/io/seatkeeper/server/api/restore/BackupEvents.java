@@ -1,6 +1,8 @@
 package io.seatkeeper.server.api.restore;
 
+import io.seatkeeper.core.command.ArchiveCommand;
 import io.seatkeeper.core.engine.SeatEngine;
+import io.seatkeeper.core.state.Archive;
 import io.seatkeeper.core.state.DeletedEvent;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
@@ -24,7 +26,15 @@ final class BackupEvents {
    * @param shard the state that has it; for a purged event, one with only some of its orders
    * @param log the name of its shard; empty for a purged event
    */
-  record Located(EventView event, ShardView shard, String log, Supplier<List<OrderView>> orders) {}
+  record Located(EventView event, ShardView shard, String log, Supplier<List<OrderView>> orders) {
+    /** Whether the same event at another time is unchanged. Equal archives are not opened. */
+    boolean isSameAs(Located other) {
+      String name = ArchiveCommand.nameOfGroup(event.group());
+      Archive archive = shard.indexes().archive(name);
+      return (archive != null && archive.equals(other.shard.indexes().archive(name)))
+          || event.version() == other.event.version();
+    }
+  }
 
   BackupEvents(BackupContents contents) {
     for (DeletedEvent purged : contents.purged()) {

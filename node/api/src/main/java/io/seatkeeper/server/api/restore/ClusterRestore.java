@@ -43,8 +43,8 @@ public final class ClusterRestore {
    *
    * @param laterSales how many orders and bookings await a decision
    * @param notices sentences for the operator
-   * @param complete false if the later sales could not be read, or the restored state is
-   *     inconsistent
+   * @param complete false if the later sales could not be read, the restored state is inconsistent,
+   *     or an archive is damaged
    */
   public record Report(
       UUID cluster,
@@ -116,6 +116,12 @@ public final class ClusterRestore {
       complete = false;
       cluster.notices.add("The restored state is inconsistent: " + e.getMessage());
     }
+    for (String archive : logs.damagedArchives()) {
+      complete = false;
+      cluster.notices.add(
+          "The backup has no intact file of the archive %s. Copy it from another backup."
+              .formatted(archive));
+    }
     long point =
         source instanceof RestorePoint at ? at.wallMillis() : cluster.contents.wallMillis();
     long known = end == null ? point : end.wallMillis();
@@ -131,7 +137,7 @@ public final class ClusterRestore {
         identity.cluster(),
         record,
         shards.stream().mapToInt(shard -> shard.events().size()).sum(),
-        shards.stream().mapToLong(ShardView::orderCount).sum(),
+        shards.stream().mapToLong(shard -> shard.orderCount() + shard.archived().orders()).sum(),
         workspaces.stream().flatMap(each -> sales.pending(each.workspace())).count(),
         List.copyOf(cluster.notices),
         complete);

@@ -1,6 +1,7 @@
 package io.seatkeeper.server.api.restore;
 
 import io.seatkeeper.core.codec.VenueCodec;
+import io.seatkeeper.core.command.ArchiveCommand;
 import io.seatkeeper.core.command.Command.CopyChartChunk;
 import io.seatkeeper.core.command.Command.CreateEvent;
 import io.seatkeeper.core.command.Command.PlaceGroup;
@@ -8,6 +9,7 @@ import io.seatkeeper.core.command.Command.SetPrices;
 import io.seatkeeper.core.command.Command.SetSaleState;
 import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.state.ArchivedDocuments;
 import io.seatkeeper.core.state.ChartView;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderAnnotations;
@@ -23,6 +25,7 @@ import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.server.api.restore.BackupEvents.Located;
 import io.seatkeeper.server.rebalance.ShardProvisioner;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
@@ -137,13 +140,29 @@ final class LaterEvents {
   }
 
   private void copyDocuments(EventView event, int number) throws IOException {
-    for (StoredDocument document : laterCatalogue.papers(event.workspace(), "")) {
-      if (document.name().equals(LaterFacts.SERIES + event.event())) {
-        cluster.copy(document, LaterFacts.SERIES + number);
-      } else if (!event.deleted() && LaterFacts.isAbout(document, event.key())) {
+    StoredDocument series =
+        laterCatalogue.paper(event.workspace(), LaterFacts.SERIES + event.event());
+    if (series != null) {
+      cluster.copy(series, LaterFacts.SERIES + number);
+    }
+    for (StoredDocument document : candidates(event)) {
+      if (!event.deleted() && LaterFacts.isAbout(document, event.key())) {
         cluster.copy(document, document.name());
       }
     }
+  }
+
+  /** The documents in memory and those of the event's archive; no other archive is opened. */
+  private List<StoredDocument> candidates(EventView event) {
+    ShardView.Indexes indexes = laterCatalogue.indexes();
+    List<StoredDocument> all = new ArrayList<>(indexes.residentDocuments(event.workspace(), ""));
+    String name = ArchiveCommand.nameOfDocuments(event.workspace(), event.key());
+    if (indexes.archive(name) instanceof ArchivedDocuments archive) {
+      for (ArchivedDocuments.Folder folder : archive.folders()) {
+        all.addAll(laterCatalogue.withParts(event.workspace(), folder.name() + event.key()));
+      }
+    }
+    return all;
   }
 
   /** An order with the numbers that its events have in the restored cluster. */

@@ -1,6 +1,8 @@
 package io.seatkeeper.server.api.restore;
 
+import io.seatkeeper.core.command.ArchiveCommand;
 import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.state.Archive;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.StoredDocument;
@@ -59,11 +61,14 @@ record LaterFacts(
   }
 
   private void ofEvent(EventView event) throws IOException {
+    String name = ArchiveCommand.nameOfDocuments(event.workspace(), event.key());
+    Archive archive = later.indexes().archive(name);
+    if (archive != null && archive.equals(cluster.catalogue().indexes().archive(name))) {
+      return;
+    }
     for (String folder : OF_EVENT) {
-      for (StoredDocument document : later.papers(event.workspace(), folder + event.key())) {
-        if (isAbout(document, event.key())) {
-          cluster.copy(document, document.name());
-        }
+      for (StoredDocument document : later.withParts(event.workspace(), folder + event.key())) {
+        cluster.copy(document, document.name());
       }
     }
   }

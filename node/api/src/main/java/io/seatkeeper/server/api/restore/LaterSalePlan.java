@@ -83,7 +83,7 @@ final class LaterSalePlan {
       throws IOException {
     for (Located end : later.all()) {
       Located start = restored.find(end.event().event());
-      if (start == null) {
+      if (start == null || start.event().archived()) {
         continue;
       }
       for (OrderView after : end.orders().get()) {

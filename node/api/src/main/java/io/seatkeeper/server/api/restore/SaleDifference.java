@@ -41,7 +41,7 @@ record SaleDifference(
     Map<String, SaleDifference> found = new LinkedHashMap<>();
     for (Located end : later.all()) {
       Located start = restored.find(end.event().event());
-      if (start == null || start.event().version() != end.event().version()) {
+      if (start == null || !start.isSameAs(end)) {
         end.orders().get().forEach(order -> addOrder(found, restored, later, order));
         addBookings(found, start, end);
       }

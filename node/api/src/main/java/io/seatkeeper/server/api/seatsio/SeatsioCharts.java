@@ -10,6 +10,7 @@ import io.seatkeeper.server.api.charts.ChartsFeature;
 import io.seatkeeper.server.api.charts.EventChartUpdater;
 import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.seatsio.SeatsioEvents.Listed;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
@@ -69,7 +70,7 @@ final class SeatsioCharts {
 
   private ApiResponse list(Exchange exchange) {
     String workspace = exchange.credential().workspace();
-    List<EventMetadata> all = events.all(workspace);
+    List<Listed> all = events.all(workspace);
     String filter =
         String.join("", SeatsioRequest.query(exchange, "filter")).toLowerCase(Locale.ROOT);
     // No chart has a tag here.
@@ -107,9 +108,8 @@ final class SeatsioCharts {
     return SeatsioRequest.answer(document);
   }
 
-  private JsonObject document(Exchange exchange, ChartView chart, List<EventMetadata> all) {
-    List<EventMetadata> its =
-        all.stream().filter(metadata -> metadata.chart().equals(chart.chart())).toList();
+  private JsonObject document(Exchange exchange, ChartView chart, List<Listed> all) {
+    List<Listed> its = all.stream().filter(event -> event.chart().equals(chart.chart())).toList();
     JsonObject document =
         JsonObject.of(
             "id",
@@ -125,7 +125,7 @@ final class SeatsioCharts {
             "archived",
             false);
     if (SeatsioRequest.query(exchange, "expand").contains("events")) {
-      document.put("events", its.stream().map(events::document).toList());
+      document.put("events", its.stream().map(events::find).map(events::document).toList());
     }
     return document;
   }
@@ -159,8 +159,10 @@ final class SeatsioCharts {
           "The chart has no draft. Draw one in the box office, or save one with PUT"
               + " /v1/charts/{chart}/drawing.");
     }
-    for (EventMetadata metadata : events.all(chart.workspace())) {
-      if (metadata.chart().equals(chart.chart())) {
+    for (Listed event : events.all(chart.workspace())) {
+      // Archived events are over, and keep the chart that they were sold with.
+      if (event.chart().equals(chart.chart()) && !event.archived()) {
+        EventMetadata metadata = events.find(event);
         eventChartUpdater.change(
             exchange.requestKey(metadata.group(), null, metadata.number()), metadata, 0);
       }

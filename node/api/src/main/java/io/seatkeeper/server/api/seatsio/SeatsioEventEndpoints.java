@@ -71,8 +71,8 @@ final class SeatsioEventEndpoints {
                 SeatsioPagination.of(
                     exchange,
                     events.all(exchange.credential().workspace()),
-                    EventMetadata::number,
-                    events::document)),
+                    SeatsioEvents.Listed::number,
+                    event -> events.document(events.find(event)))),
         SeatsioRequest.route(
             HttpMethod.GET,
             "events/{event}",

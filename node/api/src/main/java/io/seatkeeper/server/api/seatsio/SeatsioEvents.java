@@ -30,6 +30,8 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -145,19 +147,29 @@ final class SeatsioEvents {
     }
   }
 
+  /** An event in a list. Listing opens no archive. */
+  record Listed(int number, String workspace, String key, String chart, boolean archived) {
+    static Listed of(EventView event) {
+      return new Listed(
+          event.event(), event.workspace(), event.key(), event.chart(), event.archived());
+    }
+  }
+
   /** The events of a workspace, the newest first. */
-  List<EventMetadata> all(String workspace) {
+  List<Listed> all(String workspace) {
     shards.shards().forEach(SeatsioEvents::catchUp);
-    return shards.ofEvents().stream()
-        .flatMap(
-            shard ->
-                shard
-                    .read(view -> view.events(workspace).stream().map(EventView::key).toList())
-                    .stream())
-        .distinct()
-        .map(key -> events.find(WorkspaceScope.of(workspace), key))
-        .sorted(Comparator.comparingInt(EventMetadata::number).reversed())
-        .toList();
+    // A moving event is on two shards for a moment.
+    SortedMap<Integer, Listed> all = new TreeMap<>(Comparator.reverseOrder());
+    for (Shard shard : shards.ofEvents()) {
+      shard
+          .read(view -> view.events(workspace).stream().map(Listed::of).toList())
+          .forEach(event -> all.put(event.number, event));
+    }
+    return List.copyOf(all.values());
+  }
+
+  EventMetadata find(Listed event) {
+    return events.find(WorkspaceScope.of(event.workspace), event.key);
   }
 
   Outer outer(EventMetadata metadata) {

@@ -23,8 +23,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The times of all events, in memory. Buyers' pages and the closing of sales depend on them, so
- * they are not in the read model, which can be unavailable.
+ * The times of all events whose details are not archived. Buyers' pages and the closing of sales
+ * depend on them, so they are not in the read model, which can be unavailable.
  */
 public final class EventSchedule {
   /** The assumed length of an event without an end time. */
@@ -85,7 +85,10 @@ public final class EventSchedule {
 
   private void update(DocumentKey event) {
     StoredDocument document =
-        catalogue.read(view -> view.paper(event.workspace(), documents.folder() + event.name()));
+        catalogue.read(
+            view ->
+                view.indexes()
+                    .residentDocument(event.workspace(), documents.folder() + event.name()));
     End before = endByEvent.remove(event);
     if (before != null) {
       ends.remove(before);
@@ -100,7 +103,8 @@ public final class EventSchedule {
     }
   }
 
-  private static Instant end(Show show) {
+  /** When an event is over; {@link Instant#MAX} if it has no date. */
+  public static Instant end(Show show) {
     if (show.endsAt() != null) {
       return Instant.parse(show.endsAt());
     }

@@ -5,6 +5,7 @@ import static io.seatkeeper.core.command.KeyRole.READER;
 
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.replication.ArchiveDamagedException;
 import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.context.DocumentStore;
 import io.seatkeeper.server.api.shows.EventDetailsBodies.Profile;
@@ -52,8 +53,13 @@ public final class OrganiserProfileStore {
   public Letterhead letterhead(String workspace) {
     Profile profile = folder.of(workspace, NAME).record();
     String logo = Objects.requireNonNullElse(profile.logo(), "");
-    return new Letterhead(
-        Objects.requireNonNullElse(profile.name(), ""), logo, pictures.bytes(logo));
+    String name = Objects.requireNonNullElse(profile.name(), "");
+    try {
+      return new Letterhead(name, logo, pictures.bytes(logo));
+    } catch (ArchiveDamagedException _) {
+      // A ticket matters more than its logo.
+      return new Letterhead(name, logo, null);
+    }
   }
 
   private ApiResponse read(Exchange exchange) {

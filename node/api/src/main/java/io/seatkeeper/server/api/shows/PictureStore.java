@@ -3,6 +3,8 @@ package io.seatkeeper.server.api.shows;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command.StorePaper;
 import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.state.ArchivedDocuments;
+import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.core.state.WorkspaceView;
 import io.seatkeeper.replication.Shard;
@@ -15,18 +17,21 @@ import io.seatkeeper.server.problem.ProblemCode;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Stores event pictures under content-derived names, so duplicates are stored once and browser
- * caches never go stale.
+ * caches never go stale. A picture arrives through the log, and is archived within a minute.
  */
 public final class PictureStore {
   /** The largest picture: the pages scale theirs down to a third of this. */
   static final int MAX_BYTES = 1 << 20;
 
-  static final String PICTURES = "picture/";
+  public static final String PICTURES = "picture/";
   static final Pattern NAME = Pattern.compile("[0-9a-f]{32}\\.(jpeg|png|webp)");
   private static final int NAME_BYTES = 16;
 
@@ -118,7 +123,17 @@ public final class PictureStore {
   /** Whether a workspace has a picture. */
   public boolean has(String workspace, String picture) {
     return NAME.matcher(picture).matches()
-        && catalogue.read(view -> view.paper(workspace, PICTURES + picture)) != null;
+        && catalogue.read(view -> names(view, workspace, picture).contains(picture));
+  }
+
+  /** The names of a workspace's pictures that begin with a text. Reads no file. */
+  static Set<String> names(ShardView view, String workspace, String beginning) {
+    return Stream.concat(
+            view.indexes().residentDocuments(workspace, PICTURES + beginning).stream()
+                .map(document -> document.name().substring(PICTURES.length())),
+            view.indexes().documentArchives(workspace, PICTURES + beginning).stream()
+                .map(ArchivedDocuments::subject))
+        .collect(Collectors.toSet());
   }
 
   /** A picture's bytes, whoever has it; null when nobody does. */

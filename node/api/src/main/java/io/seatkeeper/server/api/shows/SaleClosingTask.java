@@ -60,7 +60,7 @@ public final class SaleClosingTask {
     Instant own = time.instant();
     List<Command> ends = new ArrayList<>();
     boolean late = false;
-    for (EventView event : view.events()) {
+    for (EventView event : view.residentEvents()) {
       Instant end =
           event.sale().state() == SaleState.CLOSED
               ? null

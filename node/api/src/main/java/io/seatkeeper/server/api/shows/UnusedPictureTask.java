@@ -15,11 +15,16 @@ import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.index.DocumentProjection;
+import io.seatkeeper.server.api.index.OrderIndex;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.regex.MatchResult;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 
 /**
  * Removes the pictures that no document names, such as replaced posters and those of purged events.
@@ -31,6 +36,9 @@ final class UnusedPictureTask {
 
   private static final long EVERY_MILLIS = Duration.ofHours(1).toMillis();
 
+  /** The pictures that are in memory at a time. */
+  private static final int BATCH = 16;
+
   /** They are binary, and name no picture. Every other kind of document is searched. */
   private static final List<String> BINARY =
       List.of(PictureStore.PICTURES, "scan/", "drawing/", "response/");
@@ -38,11 +46,28 @@ final class UnusedPictureTask {
   private final Shard catalogue;
   private final CommandDispatcher dispatcher;
   private final TimeSource time;
+  private final OrderIndex index;
 
   UnusedPictureTask(ApiContext context) {
     this.catalogue = context.catalogue();
     this.dispatcher = context.dispatcher();
     this.time = context.time();
+    this.index = context.orderIndex();
+    // Event details are the only archived documents that name pictures.
+    index.add(
+        new DocumentProjection(
+            EventDetailsStore.FOLDER,
+            """
+            CREATE TABLE posters (
+              document_id INTEGER REFERENCES documents ON DELETE CASCADE,
+              workspace TEXT, picture TEXT, PRIMARY KEY (document_id, picture)) WITHOUT ROWID;
+            """,
+            (sql, id, _, document) -> {
+              for (String picture : namedIn(document).distinct().toList()) {
+                sql.update(
+                    "INSERT INTO posters VALUES (?, ?, ?)", id, document.workspace(), picture);
+              }
+            }));
   }
 
   ScheduledTask start(Scheduler scheduler) {
@@ -59,12 +84,26 @@ final class UnusedPictureTask {
 
   private void clean(String workspace) throws InterruptedException {
     long uploadedBefore = time.millis() - GRACE.toMillis();
-    List<StoredDocument> old =
-        catalogue.read(view -> view.papers(workspace, PictureStore.PICTURES)).stream()
-            .filter(picture -> picture.storedWallMillis() < uploadedBefore)
-            .toList();
-    Set<String> used = old.isEmpty() ? Set.of() : used(workspace);
-    List<StoredDocument> unused = old.stream().filter(each -> !used.contains(each.name())).toList();
+    Set<String> stored = catalogue.read(view -> PictureStore.names(view, workspace, ""));
+    Set<String> used = stored.isEmpty() ? Set.of() : used(workspace);
+    // The details in a damaged archive may name any of them.
+    if (catalogue.damagedArchives() > 0) {
+      return;
+    }
+    List<String> candidates = stored.stream().filter(name -> !used.contains(name)).toList();
+    for (List<String> batch : candidates.stream().gather(Gatherers.windowFixed(BATCH)).toList()) {
+      remove(
+          workspace,
+          batch.stream()
+              .map(name -> PictureStore.PICTURES + name)
+              .flatMap(
+                  name -> Stream.ofNullable(catalogue.read(view -> view.paper(workspace, name))))
+              .filter(picture -> picture.storedWallMillis() < uploadedBefore)
+              .toList());
+    }
+  }
+
+  private void remove(String workspace, List<StoredDocument> unused) throws InterruptedException {
     for (StoredDocument picture : unused) {
       // Refused if it was uploaded again meanwhile.
       send(new RemovePaper(workspace, picture.name(), picture.revision()));
@@ -72,20 +111,32 @@ final class UnusedPictureTask {
     // An event may have been saved with one of them since the search.
     Set<String> usedNow = unused.isEmpty() ? Set.of() : used(workspace);
     for (StoredDocument picture : unused) {
-      if (usedNow.contains(picture.name())) {
+      if (usedNow.contains(picture.name().substring(PictureStore.PICTURES.length()))) {
         send(new StorePaper(workspace, picture.name(), 0, picture.bytes()));
       }
     }
   }
 
-  /** The document names of the pictures that a workspace's documents mention. */
+  /** The pictures that a workspace's documents name. */
   private Set<String> used(String workspace) {
-    return catalogue.read(view -> view.papers(workspace, "")).stream()
+    Set<String> used =
+        new HashSet<>(
+            index.query(
+                sql ->
+                    sql.list(
+                        "SELECT DISTINCT picture FROM posters WHERE workspace = ?",
+                        row -> row.getString(1),
+                        workspace)));
+    catalogue.read(view -> view.indexes().residentDocuments(workspace, "")).stream()
         .filter(document -> BINARY.stream().noneMatch(document.name()::startsWith))
-        .map(document -> new String(document.bytes().toArray(), ISO_8859_1))
-        .flatMap(text -> PictureStore.NAME.matcher(text).results())
-        .map(name -> PictureStore.PICTURES + name.group())
-        .collect(Collectors.toSet());
+        .flatMap(UnusedPictureTask::namedIn)
+        .forEach(used::add);
+    return used;
+  }
+
+  private static Stream<String> namedIn(StoredDocument document) {
+    String text = new String(document.bytes().toArray(), ISO_8859_1);
+    return PictureStore.NAME.matcher(text).results().map(MatchResult::group);
   }
 
   private void send(Command command) throws InterruptedException {

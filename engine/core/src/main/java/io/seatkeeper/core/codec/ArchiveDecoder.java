@@ -1,0 +1,122 @@
+package io.seatkeeper.core.codec;
+
+import io.seatkeeper.core.state.Archive;
+import io.seatkeeper.core.state.ArchiveSource;
+import io.seatkeeper.core.state.ArchivedDocuments;
+import io.seatkeeper.core.state.ArchivedGroup;
+import io.seatkeeper.core.state.ChartVersion;
+import io.seatkeeper.core.state.EventStateSnapshot;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.StoredChart;
+import io.seatkeeper.core.state.StoredDocument;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Answers a view's questions from archive files, decoding only the blocks that it needs. */
+public final class ArchiveDecoder implements ArchiveSource {
+  // Estimates of the heap that decoded data takes.
+  private static final int ENTRY_BYTES = 200;
+  private static final int ORDER_BYTES = 1000;
+  private static final int EVENT_BYTES = 4000;
+  private static final int OBJECT_BYTES = 20;
+
+  private final Storage storage;
+
+  /** Has the files, and may cache what was decoded from them. */
+  public interface Storage {
+    /**
+     * Decodes a part of an archive.
+     *
+     * @param part identifies the result within the archive
+     * @param decoder throws {@link UnreadableException} if the file is damaged
+     */
+    <T> T load(Archive archive, String part, Function<ArchiveIndex.File, Decoded<T>> decoder);
+  }
+
+  /** An immutable result, with an estimate of its size in memory. */
+  public record Decoded<T>(T value, long heapBytes) {}
+
+  public ArchiveDecoder(Storage storage) {
+    this.storage = storage;
+  }
+
+  @Override
+  public EventView event(ArchivedGroup group, int number, StoredChart chart) {
+    ArchiveIndex index = index(group);
+    return storage.load(
+        group,
+        "event " + number,
+        file -> {
+          ChartVersion opened = chart.open();
+          EventStateSnapshot event = index.event(file, number, opened.venue());
+          long entries =
+              (long) event.orders().length
+                  + event.buyers().length
+                  + event.extraData().texts().length
+                  + event.room().entries().size();
+          long objects = opened.venue().objectCount();
+          return new Decoded<>(
+              event.view(opened), EVENT_BYTES + entries * ENTRY_BYTES + objects * OBJECT_BYTES);
+        });
+  }
+
+  @Override
+  public @Nullable OrderView order(ArchivedGroup group, String reference) {
+    ArchiveIndex index = index(group);
+    Integer block = index.orderBlockOf(reference);
+    for (OrderView order : block == null ? List.<OrderView>of() : orders(group, index, block)) {
+      if (order.reference().equals(reference)) {
+        return order;
+      }
+    }
+    return null;
+  }
+
+  @Override
+  public List<OrderView> orders(ArchivedGroup group) {
+    ArchiveIndex index = index(group);
+    List<OrderView> orders = new ArrayList<>(group.orders());
+    index.orderBlocks().forEach(block -> orders.addAll(orders(group, index, block)));
+    return orders;
+  }
+
+  private List<OrderView> orders(ArchivedGroup group, ArchiveIndex index, int block) {
+    return storage.load(
+        group,
+        "orders " + block,
+        file -> {
+          List<OrderView> orders = index.orders(file, block);
+          return new Decoded<>(orders, (long) orders.size() * ORDER_BYTES);
+        });
+  }
+
+  @Override
+  public List<StoredDocument> documents(ArchivedDocuments archive, String folder) {
+    return storage.load(
+        archive,
+        folder,
+        file -> {
+          List<StoredDocument> documents = index(archive, file).documents(file, folder);
+          return new Decoded<>(
+              documents,
+              documents.stream().mapToLong(each -> ENTRY_BYTES + each.bytes().length()).sum());
+        });
+  }
+
+  private ArchiveIndex index(ArchivedGroup group) {
+    return storage.load(
+        group,
+        "index",
+        file -> {
+          ArchiveIndex index = index(group, file);
+          return new Decoded<>(index, (1L + index.size()) * ENTRY_BYTES);
+        });
+  }
+
+  private static ArchiveIndex index(Archive archive, ArchiveIndex.File file) {
+    return ArchiveIndex.read(file, archive.name(), archive.contentHash());
+  }
+}

@@ -1,0 +1,166 @@
+package io.seatkeeper.core.engine;
+
+import io.seatkeeper.core.codec.ArchiveCodec;
+import io.seatkeeper.core.codec.UnknownFormatException;
+import io.seatkeeper.core.codec.UnreadableException;
+import io.seatkeeper.core.command.ArchiveCommand;
+import io.seatkeeper.core.command.ArchiveCommand.ArchiveDocuments;
+import io.seatkeeper.core.command.ArchiveCommand.ArchiveGroup;
+import io.seatkeeper.core.command.ArchiveCommand.Drop;
+import io.seatkeeper.core.command.ArchiveCommand.UnarchiveChunk;
+import io.seatkeeper.core.command.Command.ActivateGroupChunk;
+import io.seatkeeper.core.command.VersionedFeature;
+import io.seatkeeper.core.outcome.Outcome;
+import io.seatkeeper.core.outcome.Outcome.Archived;
+import io.seatkeeper.core.outcome.Outcome.GroupChunkStored;
+import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Outcome.Unarchived;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.Archive;
+import io.seatkeeper.core.state.ArchiveContent;
+import io.seatkeeper.core.state.ArchiveTransfer;
+import io.seatkeeper.core.state.ArchivedGroup;
+import io.seatkeeper.core.state.ChartVersion;
+import io.seatkeeper.core.state.ShardState;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Archives placement groups and documents, and brings them back. Each command is idempotent. */
+final class ArchiveHandler implements Handler<ArchiveCommand> {
+  private static final Pattern FOLDER = Pattern.compile("[a-z]{1,32}/");
+
+  private final ShardState state;
+  private final ArchiveTransfer transfer;
+  private final GroupUploads uploads;
+  private @Nullable ArchiveContent checked;
+  private @Nullable ArchiveContent dropped;
+
+  ArchiveHandler(ShardState state) {
+    this.state = state;
+    this.transfer = new ArchiveTransfer(state);
+    this.uploads = new GroupUploads(state);
+  }
+
+  /** The refusal of a command that needs an archive's content; null for no archive. */
+  static @Nullable Refused refusalFor(@Nullable Archive archive) {
+    return archive == null ? null : new Refused(Rejection.ARCHIVED, archive.name());
+  }
+
+  /** What a command would archive if it had the right hash; null for nothing. */
+  @Nullable ArchiveContent content(Drop command) {
+    if (!VersionedFeature.ARCHIVE.isIn(state.behaviourVersion())
+        || !isWellFormed(command)
+        || state.archives().named(command.archive()) != null) {
+      return null;
+    }
+    return switch (command) {
+      case ArchiveGroup group -> transfer.ofGroup(group.group());
+      case ArchiveDocuments documents -> transfer.ofDocuments(documents);
+    };
+  }
+
+  private static boolean isWellFormed(Drop command) {
+    return !(command instanceof ArchiveDocuments documents)
+        || (!documents.subject().contains(ArchiveDocuments.PART)
+            && documents.folders().stream().allMatch(FOLDER.asMatchPredicate()));
+  }
+
+  /** What the latest request archived, once; null for nothing. */
+  @Nullable ArchiveContent takeDropped() {
+    ArchiveContent taken = dropped;
+    dropped = null;
+    return taken;
+  }
+
+  @Override
+  public @Nullable Outcome check(ArchiveCommand command) {
+    checked = null;
+    Refused refused = SelectionCheck.behaviour(state, VersionedFeature.ARCHIVE);
+    if (refused != null) {
+      return refused;
+    }
+    Archive archive = state.archives().named(command.archive());
+    if (archive != null && archive.contentHash() != command.contentHash()) {
+      return command instanceof Drop ? notArchivable(command) : refusalFor(archive);
+    }
+    return switch (command) {
+      case Drop drop -> archive == null ? check(drop) : new Archived(command.archive());
+      case UnarchiveChunk chunk ->
+          archive == null ? new Unarchived(command.archive()) : check(chunk, archive);
+    };
+  }
+
+  private @Nullable Refused check(Drop command) {
+    ArchiveContent content = content(command);
+    if (content == null || content.archive().contentHash() != command.contentHash()) {
+      return notArchivable(command);
+    }
+    checked = content;
+    return null;
+  }
+
+  private static Refused notArchivable(ArchiveCommand command) {
+    return new Refused(Rejection.NOT_ARCHIVABLE, command.archive());
+  }
+
+  private @Nullable Outcome check(UnarchiveChunk command, Archive archive) {
+    ActivateGroupChunk chunk = asUpload(command);
+    Outcome early = GroupUploads.shape(chunk);
+    if (early == null) {
+      early = uploads.check(chunk);
+    }
+    if (early != null || !GroupUploads.isLast(chunk)) {
+      return early;
+    }
+    try {
+      checked = ArchiveCodec.decode(archive, state.groups().joinWith(chunk), charts(archive));
+      return null;
+    } catch (UnknownFormatException newer) {
+      throw new UpgradeNeededException(
+          "an archive was written by a newer build: " + newer.getMessage());
+    } catch (UnreadableException _) {
+      return new Refused(Rejection.ARCHIVE_UNREADABLE, command.archive());
+    }
+  }
+
+  private List<ChartVersion> charts(Archive archive) {
+    return archive instanceof ArchivedGroup group
+        ? group.events().stream()
+            .map(
+                each ->
+                    state.catalogue().chart(each.workspace(), each.chart(), each.chartVersion()))
+            .map(Objects::requireNonNull)
+            .toList()
+        : List.of();
+  }
+
+  /** Chunks wait where those of a move do. No group has the name of an archive. */
+  private static ActivateGroupChunk asUpload(UnarchiveChunk chunk) {
+    return new ActivateGroupChunk(
+        chunk.archive(),
+        chunk.contentHash(),
+        "",
+        chunk.upload(),
+        chunk.chunk(),
+        chunk.chunks(),
+        chunk.bytes());
+  }
+
+  @Override
+  public Outcome carryOut(ArchiveCommand command) {
+    ArchiveContent content = checked;
+    checked = null;
+    if (command instanceof UnarchiveChunk chunk) {
+      if (!uploads.add(asUpload(chunk))) {
+        return new GroupChunkStored(chunk.archive(), chunk.chunk());
+      }
+      transfer.unarchive(Objects.requireNonNull(content));
+      return new Unarchived(command.archive());
+    }
+    transfer.archive(Objects.requireNonNull(content));
+    dropped = content;
+    return new Archived(command.archive());
+  }
+}

@@ -1,0 +1,68 @@
+package io.seatkeeper.core.engine;
+
+import io.seatkeeper.core.command.Command.ActivateGroupChunk;
+import io.seatkeeper.core.outcome.Outcome;
+import io.seatkeeper.core.outcome.Outcome.GroupChunkStored;
+import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.PlacementGroupMoveTable;
+import io.seatkeeper.core.state.ShardState;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects the chunks of a placement group or an archive. An upload that has been idle for ten
+ * minutes is dropped when the next chunk of any upload arrives.
+ */
+final class GroupUploads {
+  private final ShardState state;
+  private final PlacementGroupMoveTable groups;
+
+  GroupUploads(ShardState state) {
+    this.state = state;
+    this.groups = state.groups();
+  }
+
+  static @Nullable Refused shape(ActivateGroupChunk chunk) {
+    if (chunk.chunk() < 0 || chunk.chunk() >= chunk.chunks()) {
+      return new Refused(Rejection.MALFORMED_COMMAND, "chunk");
+    }
+    int length = chunk.bytes().length();
+    return length == 0 || length > Limits.GROUP_CHUNK_BYTES
+        ? new Refused(Rejection.MALFORMED_COMMAND, "bytes")
+        : null;
+  }
+
+  static boolean isLast(ActivateGroupChunk chunk) {
+    return chunk.chunk() == chunk.chunks() - 1;
+  }
+
+  /** Null if the chunk is the next one and there is room for it. */
+  @Nullable Outcome check(ActivateGroupChunk chunk) {
+    if (groups.has(chunk)) {
+      return new GroupChunkStored(chunk.group(), chunk.chunk());
+    }
+    if (!groups.expects(chunk, oldestUpload())) {
+      return new Refused(Rejection.GROUP_CHUNK_UNEXPECTED, chunk.group());
+    }
+    long others = groups.uploadBytes(oldestUpload());
+    long replaced = chunk.chunk() == 0 ? groups.uploadBytes(chunk.group(), oldestUpload()) : 0;
+    return !isLast(chunk) && others - replaced + chunk.bytes().length() > Limits.GROUP_UPLOAD_BYTES
+        ? new Refused(Rejection.TOO_MUCH_STATE, "groups on their way")
+        : null;
+  }
+
+  /** Keeps a chunk that was checked. The last one ends its upload instead, and gives true. */
+  boolean add(ActivateGroupChunk chunk) {
+    groups.dropUploadsUntouchedSince(oldestUpload());
+    if (isLast(chunk)) {
+      groups.dropUpload(chunk.group());
+    } else {
+      groups.addPiece(chunk, state.logMillis());
+    }
+    return isLast(chunk);
+  }
+
+  private long oldestUpload() {
+    return state.logMillis() - Limits.UPLOAD_MILLIS;
+  }
+}

@@ -1,0 +1,21 @@
+package io.seatkeeper.core.state;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads archived data for a {@link ShardView}. The engine itself never does: it refuses a command
+ * about archived data. The results are immutable.
+ */
+public interface ArchiveSource {
+  /** An event of a group, without its orders. */
+  EventView event(ArchivedGroup group, int number, StoredChart chart);
+
+  @Nullable OrderView order(ArchivedGroup group, String reference);
+
+  /** All orders of a group, by reference. */
+  List<OrderView> orders(ArchivedGroup group);
+
+  /** The documents in one of an archive's folders, by name. */
+  List<StoredDocument> documents(ArchivedDocuments archive, String folder);
+}

@@ -1,0 +1,193 @@
+package io.seatkeeper.core.state;
+
+import io.seatkeeper.core.command.ArchiveCommand.ArchiveDocuments;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.agrona.collections.Int2ObjectHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** A shard's archives, indexed for lookups. */
+public final class ArchiveTable {
+  private static final long ARCHIVE = 0x74;
+
+  private final StateHash hash;
+  private final TreeMap<String, ArchivedGroup> groups = new TreeMap<>();
+  private final Int2ObjectHashMap<ArchivedGroup> groupByEvent = new Int2ObjectHashMap<>();
+  private final Int2ObjectHashMap<List<ArchivedGroup>> groupsByBasket = new Int2ObjectHashMap<>();
+
+  /** By workspace, then subject. */
+  private final TreeMap<String, TreeMap<String, ArchivedDocuments>> documents = new TreeMap<>();
+
+  /** How many archives have each folder, so that a list of another folder visits none. */
+  private final TreeMap<String, Integer> archivesByFolder = new TreeMap<>();
+
+  private int size;
+  private long orders;
+
+  ArchiveTable(StateHash hash) {
+    this.hash = hash;
+  }
+
+  /** The archive of a placement group, or null. */
+  public @Nullable ArchivedGroup group(String group) {
+    return groups.get(group);
+  }
+
+  /** The archive with an event, or null. */
+  public @Nullable ArchivedGroup withEvent(int number) {
+    return groupByEvent.get(number);
+  }
+
+  /** The archive of a subject's documents, or null. */
+  public @Nullable ArchivedDocuments documents(String workspace, String subject) {
+    TreeMap<String, ArchivedDocuments> ofWorkspace = documents.get(workspace);
+    return ofWorkspace == null ? null : ofWorkspace.get(subject);
+  }
+
+  /** The archive with a name, or null. */
+  public @Nullable Archive named(String name) {
+    String[] words = name.split("/", -1);
+    Archive found =
+        switch (words.length) {
+          case 2 -> group(words[1]);
+          case 3 -> documents(words[1], words[2]);
+          default -> null;
+        };
+    return found != null && found.name().equals(name) ? found : null;
+  }
+
+  /** By name. */
+  public Collection<ArchivedGroup> groups() {
+    return groups.values();
+  }
+
+  Collection<ArchivedGroup> groupsWithPrefix(String prefix) {
+    return groups.subMap(prefix, prefix + Character.MAX_VALUE).values();
+  }
+
+  /** The archives that may have orders of a basket. */
+  List<ArchivedGroup> withBasket(String basket) {
+    List<ArchivedGroup> found = groupsByBasket.get(ArchivedGroup.basketHash(basket));
+    return found == null ? List.of() : found;
+  }
+
+  /** The archives that may have documents whose names begin with a text. */
+  List<ArchivedDocuments> withDocuments(String workspace, String beginning) {
+    String folder = ArchiveDocuments.folderOf(beginning);
+    TreeMap<String, ArchivedDocuments> ofWorkspace = documents.get(workspace);
+    if (ofWorkspace == null || (!folder.isEmpty() && !archivesByFolder.containsKey(folder))) {
+      return List.of();
+    }
+    if (folder.isEmpty()) {
+      return List.copyOf(ofWorkspace.values());
+    }
+    String subject = ArchiveDocuments.subjectOf(beginning);
+    boolean whole = beginning.length() > folder.length() + subject.length();
+    // A final dot may be the first half of the part mark.
+    String first = whole || !subject.endsWith(".") ? subject : subject.replaceFirst(".$", "");
+    String last = whole ? subject : subject + Character.MAX_VALUE;
+    return ofWorkspace.subMap(first, true, last, true).values().stream()
+        .filter(archive -> archive.documentsIn(folder) > 0)
+        .toList();
+  }
+
+  /** Groups by name, then documents by workspace and subject. */
+  List<Archive> all() {
+    List<Archive> all = new ArrayList<>(groups.values());
+    documents.values().forEach(ofWorkspace -> all.addAll(ofWorkspace.values()));
+    return all;
+  }
+
+  ShardView.Archived totals() {
+    return new ShardView.Archived(size, groupByEvent.size(), orders);
+  }
+
+  void add(Archive archive) {
+    hash.add(term(archive));
+    size++;
+    switch (archive) {
+      case ArchivedGroup group -> {
+        groups.put(group.group(), group);
+        orders += group.orders();
+        group.events().forEach(event -> groupByEvent.put(event.number(), group));
+        List<ArchivedGroup> alone = List.of(group);
+        for (int basket : group.baskets()) {
+          List<ArchivedGroup> others = groupsByBasket.get(basket);
+          groupsByBasket.put(
+              basket,
+              others == null ? alone : Stream.concat(others.stream(), alone.stream()).toList());
+        }
+      }
+      case ArchivedDocuments stored -> {
+        documents
+            .computeIfAbsent(stored.workspace(), _ -> new TreeMap<>())
+            .put(stored.subject(), stored);
+        stored.folders().forEach(folder -> archivesByFolder.merge(folder.name(), 1, Integer::sum));
+      }
+    }
+  }
+
+  void remove(Archive archive) {
+    hash.remove(term(archive));
+    size--;
+    switch (archive) {
+      case ArchivedGroup group -> {
+        groups.remove(group.group());
+        orders -= group.orders();
+        group.events().forEach(event -> groupByEvent.remove(event.number()));
+        for (int basket : group.baskets()) {
+          List<ArchivedGroup> others = new ArrayList<>(groupsByBasket.remove(basket));
+          others.removeIf(other -> other.group().equals(group.group()));
+          if (!others.isEmpty()) {
+            groupsByBasket.put(basket, List.copyOf(others));
+          }
+        }
+      }
+      case ArchivedDocuments stored -> {
+        Objects.requireNonNull(documents.get(stored.workspace())).remove(stored.subject());
+        for (ArchivedDocuments.Folder folder : stored.folders()) {
+          archivesByFolder.computeIfPresent(
+              folder.name(), (_, count) -> count == 1 ? null : count - 1);
+        }
+      }
+    }
+  }
+
+  /** The sum of all terms, from the content. */
+  long terms() {
+    return all().stream().mapToLong(ArchiveTable::term).sum();
+  }
+
+  private static long term(Archive archive) {
+    long term = StateHash.fold(ARCHIVE, StateHash.of(archive.name()));
+    term = StateHash.fold(term, archive.contentHash());
+    switch (archive) {
+      case ArchivedGroup group -> {
+        term = StateHash.fold(StateHash.fold(term, group.ordersHash()), group.orders());
+        term = StateHash.fold(term, group.firstOrderWallMillis());
+        term = StateHash.fold(term, group.lastOrderWallMillis());
+        for (ArchivedGroup.Event event : group.events()) {
+          term = StateHash.fold(StateHash.fold(term, event.number()), event.chartVersion());
+          for (String text : List.of(event.workspace(), event.key(), event.name(), event.chart())) {
+            term = StateHash.fold(term, StateHash.of(text));
+          }
+        }
+        for (int basket : group.baskets()) {
+          term = StateHash.fold(term, basket);
+        }
+      }
+      case ArchivedDocuments stored -> {
+        term = StateHash.fold(term, stored.highestRevision());
+        for (ArchivedDocuments.Folder folder : stored.folders()) {
+          term = StateHash.fold(term, StateHash.of(folder.name()));
+          term = StateHash.fold(term, folder.documents());
+        }
+      }
+    }
+    return StateHash.mix(term);
+  }
+}

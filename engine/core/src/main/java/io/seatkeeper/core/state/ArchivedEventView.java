@@ -1,0 +1,223 @@
+package io.seatkeeper.core.state;
+
+import io.seatkeeper.core.chart.Venue;
+import io.seatkeeper.core.command.EventSettings;
+import io.seatkeeper.core.command.Prices;
+import io.seatkeeper.core.state.EventView.AllotmentView;
+import io.seatkeeper.core.state.EventView.AreaShareView;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** An archived event. Its file is read only for what its summary does not have. */
+final class ArchivedEventView implements EventView {
+  private final ArchivedGroup group;
+  private final ArchivedGroup.Event summary;
+  private final StoredChart chart;
+  private final Supplier<ArchiveSource> source;
+  private @Nullable EventView content;
+  private @Nullable List<PromoCodeUsage> codesUsed;
+
+  ArchivedEventView(
+      ArchivedGroup group,
+      ArchivedGroup.Event summary,
+      StoredChart chart,
+      Supplier<ArchiveSource> source) {
+    this.group = group;
+    this.summary = summary;
+    this.chart = chart;
+    this.source = source;
+  }
+
+  private EventView content() {
+    if (content == null) {
+      content = source.get().event(group, summary.number(), chart);
+    }
+    return content;
+  }
+
+  @Override
+  public int event() {
+    return summary.number();
+  }
+
+  @Override
+  public String key() {
+    return summary.key();
+  }
+
+  @Override
+  public String workspace() {
+    return summary.workspace();
+  }
+
+  @Override
+  public String group() {
+    return group.group();
+  }
+
+  @Override
+  public String name() {
+    return summary.name();
+  }
+
+  @Override
+  public String chart() {
+    return summary.chart();
+  }
+
+  @Override
+  public int chartVersion() {
+    return summary.chartVersion();
+  }
+
+  @Override
+  public boolean archived() {
+    return true;
+  }
+
+  @Override
+  public boolean fenced() {
+    return false;
+  }
+
+  @Override
+  public Venue venue() {
+    return content == null ? chart.open().venue() : content.venue();
+  }
+
+  @Override
+  public EventSettings settings() {
+    return content().settings();
+  }
+
+  @Override
+  public EventSale sale() {
+    return content().sale();
+  }
+
+  @Override
+  public Prices prices() {
+    return content().prices();
+  }
+
+  @Override
+  public @Nullable WaitingRoomView room() {
+    return content().room();
+  }
+
+  @Override
+  public long version() {
+    return content().version();
+  }
+
+  @Override
+  public long createdWallMillis() {
+    return content().createdWallMillis();
+  }
+
+  @Override
+  public InventoryCounts counts() {
+    return content().counts();
+  }
+
+  @Override
+  public long freeToAll() {
+    return content().freeToAll();
+  }
+
+  @Override
+  public int statusCode(int object) {
+    return content().statusCode(object);
+  }
+
+  @Override
+  public String statusName(int statusCode) {
+    return content().statusName(statusCode);
+  }
+
+  @Override
+  public int statusCodes() {
+    return content().statusCodes();
+  }
+
+  @Override
+  public byte stateByte(int object) {
+    return content().stateByte(object);
+  }
+
+  @Override
+  public boolean forSale(int object) {
+    return content().forSale(object);
+  }
+
+  @Override
+  public String blockReason(int object) {
+    return content().blockReason(object);
+  }
+
+  @Override
+  public String channel(int object) {
+    return content().channel(object);
+  }
+
+  @Override
+  public boolean hasChannel(String name) {
+    return content().hasChannel(name);
+  }
+
+  @Override
+  public String extraData(int object) {
+    return content().extraData(object);
+  }
+
+  @Override
+  public long token(int object) {
+    return content().token(object);
+  }
+
+  @Override
+  public String order(int object) {
+    return content().order(object);
+  }
+
+  @Override
+  public int areaHeld(int object) {
+    return content().areaHeld(object);
+  }
+
+  @Override
+  public int areaBooked(int object) {
+    return content().areaBooked(object);
+  }
+
+  @Override
+  public List<AllotmentView> allotments(int object) {
+    return content().allotments(object);
+  }
+
+  @Override
+  public List<AreaShareView> areaShares(int object) {
+    return content().areaShares(object);
+  }
+
+  @Override
+  public int bookedBy(int object, String reference) {
+    return content().bookedBy(object, reference);
+  }
+
+  @Override
+  public int peopleOf(String buyer) {
+    return content().peopleOf(buyer);
+  }
+
+  @Override
+  public List<PromoCodeUsage> codesUsed() {
+    if (codesUsed == null) {
+      PromoCodeUsageTable codes = new PromoCodeUsageTable();
+      source.get().orders(group).forEach(codes::enter);
+      codesUsed = codes.of(summary.number());
+    }
+    return codesUsed;
+  }
+}

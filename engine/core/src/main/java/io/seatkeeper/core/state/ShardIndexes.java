@@ -1,0 +1,120 @@
+package io.seatkeeper.core.state;
+
+import io.seatkeeper.core.log.ChangeJournal.Changes;
+import io.seatkeeper.core.log.ChangeJournal.Cursor;
+import io.seatkeeper.core.state.ShardView.DocumentKey;
+import io.seatkeeper.core.state.ShardView.OrderKey;
+import io.seatkeeper.core.state.ShardView.Usage;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The lookups and journals behind {@link ShardView#indexes}. */
+record ShardIndexes(ShardState state, ArchiveLookup archived) implements ShardView.Indexes {
+  @Override
+  public Changes<OrderKey> changedOrders(@Nullable Cursor after) {
+    return state.orders().journal().after(after);
+  }
+
+  @Override
+  public Changes<Integer> changedEvents(@Nullable Cursor after) {
+    return state.eventJournal().after(after);
+  }
+
+  @Override
+  public Changes<DocumentKey> changedDocuments(@Nullable Cursor after) {
+    return state.papers().journal().after(after);
+  }
+
+  @Override
+  public @Nullable OrderView order(OrderKey key) {
+    OrderView found = state.orders().find(key.group(), key.reference());
+    return found == null
+        ? archived.order(state.archives().group(key.group()), key.reference())
+        : found;
+  }
+
+  @Override
+  public List<OrderView> ordersOfGroup(String group) {
+    ArchivedGroup archive = state.archives().group(group);
+    return archive == null ? state.orders().ofGroup(group) : archived.orders(archive);
+  }
+
+  @Override
+  public List<OrderView> ordersOfBasket(String basket) {
+    List<OrderView> found = new ArrayList<>(state.orders().ofBasket(basket));
+    found.addAll(archived.ordersOfBasket(basket));
+    found.sort(Comparator.comparing(OrderView::group).thenComparing(OrderView::reference));
+    return found;
+  }
+
+  @Override
+  public List<String> groupsWithOrders() {
+    Stream<ArchivedGroup> archives =
+        state.archives().groups().stream().filter(group -> group.orders() > 0);
+    return Stream.concat(state.orders().groups().stream(), archives.map(ArchivedGroup::group))
+        .toList();
+  }
+
+  @Override
+  public long hashOfOrders(String group) {
+    ArchivedGroup archive = state.archives().group(group);
+    return archive == null ? state.orders().hashOf(group) : archive.ordersHash();
+  }
+
+  @Override
+  public List<EventView> eventsWithPrefix(String prefix) {
+    return Stream.concat(state.view().residentEvents().stream(), archived.eventsNear(prefix))
+        .filter(event -> event.key().startsWith(prefix))
+        .toList();
+  }
+
+  @Override
+  public List<ShardPlacementView> movingPlacements() {
+    return state.placements().moving();
+  }
+
+  @Override
+  public int placementsOn(String shard) {
+    return state.placements().countOn(shard);
+  }
+
+  @Override
+  public @Nullable StoredDocument residentDocument(String workspace, String name) {
+    return state.papers().paper(workspace, name);
+  }
+
+  @Override
+  public List<StoredDocument> residentDocuments(String workspace, String beginning) {
+    return state.papers().papers(workspace, beginning);
+  }
+
+  @Override
+  public List<ArchivedDocuments> documentArchives(String workspace, String beginning) {
+    return state.archives().withDocuments(workspace, beginning);
+  }
+
+  @Override
+  public @Nullable Archive archive(String name) {
+    return state.archives().named(name);
+  }
+
+  @Override
+  public List<Archive> archives() {
+    return state.archives().all();
+  }
+
+  @Override
+  public Usage usage() {
+    return new Usage(
+        state.eventObjectCount(),
+        state.papers().size(),
+        state.papers().bytes(),
+        state.catalogue().chartVersionCount(),
+        state.catalogue().chartObjectCount(),
+        state.catalogue().workspaceCount(),
+        state.placements().size());
+  }
+}

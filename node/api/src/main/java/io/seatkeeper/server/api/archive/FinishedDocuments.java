@@ -1,0 +1,100 @@
+package io.seatkeeper.server.api.archive;
+
+import io.seatkeeper.core.command.ArchiveCommand.ArchiveDocuments;
+import io.seatkeeper.core.command.ArchiveCommand.Drop;
+import io.seatkeeper.core.state.ShardView.DocumentKey;
+import io.seatkeeper.core.state.StoredDocument;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.server.api.index.DocumentMirror;
+import io.seatkeeper.server.api.shows.PictureStore;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Finds the pictures in memory, and the documents whose event is no longer there. */
+final class FinishedDocuments {
+  private static final Pattern NUMBER = Pattern.compile("[0-9]{1,10}");
+
+  /** Tax rates and receipt wording are named by the number of their event. */
+  private static final List<String> BY_NUMBER = List.of("taxes/", "wording/");
+
+  /** Named by an event's key like the attached documents, but not deleted with it. */
+  private static final String SCANNER_SERIES = "doors/";
+
+  private final ShardRouter shards;
+  private final List<String> byKey;
+  private final List<String> byKeyOrNumber;
+
+  /**
+   * @param attached the folders whose documents are named by the key of their event
+   */
+  FinishedDocuments(ShardRouter shards, List<String> attached) {
+    this.shards = shards;
+    this.byKey = Stream.concat(attached.stream(), Stream.of(SCANNER_SERIES)).distinct().toList();
+    this.byKeyOrNumber = Stream.concat(byKey.stream(), BY_NUMBER.stream()).toList();
+  }
+
+  /** The commands that archive them. */
+  List<Drop> find(ArchiveDelays delays, Instant now) {
+    List<Drop> due = new ArrayList<>();
+    for (StoredDocument picture : DocumentMirror.list(shards.catalogue(), PictureStore.PICTURES)) {
+      String subject = ArchiveDocuments.subjectOf(picture.name());
+      due.add(
+          new ArchiveDocuments(picture.workspace(), subject, List.of(PictureStore.PICTURES), 0));
+    }
+    Set<String> inUse = residentSubjects();
+    long changedBefore = now.minus(delays.afterChange()).toEpochMilli();
+    lastChanges()
+        .forEach(
+            (subject, millis) -> {
+              if (millis < changedBefore && !inUse.contains(subject.name())) {
+                due.add(
+                    new ArchiveDocuments(
+                        subject.workspace(), subject.name(), foldersOf(subject.name()), 0));
+              }
+            });
+    return due;
+  }
+
+  private List<String> foldersOf(String subject) {
+    return NUMBER.matcher(subject).matches() ? byKeyOrNumber : byKey;
+  }
+
+  /** By workspace and subject. */
+  private Map<DocumentKey, Long> lastChanges() {
+    Map<DocumentKey, Long> lastChanges = new TreeMap<>();
+    for (String folder : byKeyOrNumber) {
+      for (StoredDocument document : DocumentMirror.list(shards.catalogue(), folder)) {
+        String subject = ArchiveDocuments.subjectOf(document.name());
+        if (byKey.contains(folder) || NUMBER.matcher(subject).matches()) {
+          lastChanges.merge(
+              new DocumentKey(document.workspace(), subject),
+              document.storedWallMillis(),
+              Math::max);
+        }
+      }
+    }
+    return lastChanges;
+  }
+
+  /** The keys and numbers of the events in memory. */
+  private Set<String> residentSubjects() {
+    Set<String> subjects = new HashSet<>();
+    for (Shard shard : shards.ofEvents()) {
+      subjects.addAll(
+          shard.<List<String>>read(
+              view ->
+                  Stream.concat(view.residentEvents().stream(), view.deletedEvents().stream())
+                      .flatMap(event -> Stream.of(event.key(), Integer.toString(event.event())))
+                      .toList()));
+    }
+    return subjects;
+  }
+}
