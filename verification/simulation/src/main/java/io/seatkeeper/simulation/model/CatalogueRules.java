@@ -71,6 +71,7 @@ final class CatalogueRules {
       case KeyCommand key -> apiKeyRules.apply(key);
       case PaperCommand paper -> document(paper);
       case StoreChartChunk chunk -> storeChartChunk(chunk);
+      case Command.RemoveChartVersion remove -> removeChartVersion(remove);
       case CopyChartChunk _ -> throw new UnsupportedOperationException(NaiveShard.ALONE);
     };
   }
@@ -135,6 +136,26 @@ final class CatalogueRules {
     int version = 1 + newestVersion(command.workspace(), chart);
     charts.add(new ChartView(command.workspace(), chart, version, venue));
     return new Outcome.ChartStored(chart, version);
+  }
+
+  private Outcome removeChartVersion(Command.RemoveChartVersion command) {
+    shard.checkBehaviour(ArchiveRules.BEHAVIOUR);
+    String workspace = command.workspace();
+    String chart = command.chart();
+    int version = command.version();
+    String name = chart + " in version " + version;
+    ChartView there = version < 1 ? null : chart(workspace, chart, version);
+    ModelRejection.when(there == null, Rejection.CHART_UNKNOWN, name);
+    boolean used =
+        shard.events.values().stream()
+            .filter(event -> event.workspace.equals(workspace) && event.chart.equals(chart))
+            .anyMatch(event -> event.chartVersion == version);
+    ModelRejection.when(
+        used || version == newestVersion(workspace, chart), Rejection.CHART_VERSION_IN_USE, name);
+
+    shard.aboutToChange();
+    charts.remove(there);
+    return new Outcome.ChartVersionRemoved(chart, version);
   }
 
   private boolean abandoned(Upload upload) {
@@ -206,6 +227,8 @@ final class CatalogueRules {
     ModelRejection.when(!named, Rejection.MALFORMED_COMMAND, "name");
     ModelRejection.when(
         !shard.workspaces.containsKey(workspace), Rejection.WORKSPACE_UNKNOWN, workspace);
+    shard.archiveRules.checkDocument(workspace, name);
+    shard.archiveRules.checkDocument(workspace, newName);
     StoredDocument there = shard.paper(workspace, name);
     boolean stores = command instanceof StorePaper;
     ModelRejection.when(!stores && there == null, Rejection.PAPER_UNKNOWN, name);

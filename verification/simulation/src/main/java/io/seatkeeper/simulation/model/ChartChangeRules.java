@@ -25,10 +25,7 @@ final class ChartChangeRules {
 
   Outcome change(ChangeChart command) {
     shard.checkBehaviour(8);
-    NaiveEvent event = shard.living(command.event());
-    if (event == null) {
-      throw ModelRejection.of(Rejection.EVENT_UNKNOWN, command.event());
-    }
+    NaiveEvent event = shard.livingToChange(command.event());
     int version = command.chartVersion();
     ModelRejection.when(version < 1, Rejection.MALFORMED_COMMAND, "chartVersion");
     if (version == event.chartVersion) {

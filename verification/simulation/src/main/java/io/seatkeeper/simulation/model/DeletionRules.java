@@ -151,7 +151,7 @@ final class DeletionRules {
     return shard.orders(event.number).stream().anyMatch(DeletionRules::isUnsettled);
   }
 
-  private static boolean isUnsettled(OrderView order) {
+  static boolean isUnsettled(OrderView order) {
     return order.state() == OrderState.OPEN
         || (order.state() == OrderState.CONFIRMED && order.total() > 0)
         || (CorrectionRules.isCorrected(order) && CorrectionRules.counted(order) != 0)
@@ -159,10 +159,6 @@ final class DeletionRules {
   }
 
   private NaiveEvent event(int number) {
-    NaiveEvent event = shard.events.get(number);
-    if (event == null) {
-      throw ModelRejection.of(Rejection.EVENT_UNKNOWN, number);
-    }
-    return event;
+    return shard.toChange(number);
   }
 }

@@ -45,6 +45,7 @@ final class EventRules {
         !shard.workspaces.containsKey(command.workspace()),
         Rejection.WORKSPACE_UNKNOWN,
         command.workspace());
+    shard.archiveRules.checkGroup(command.key().replaceFirst("\\..*", ""));
     ModelRejection.when(
         shard.eventByKey(command.key()) != null, Rejection.EVENT_EXISTS, command.key());
     ChartView chart =
@@ -204,11 +205,7 @@ final class EventRules {
   }
 
   private NaiveEvent event(int number) {
-    NaiveEvent event = shard.living(number);
-    if (event == null) {
-      throw ModelRejection.of(Rejection.EVENT_UNKNOWN, number);
-    }
-    return event;
+    return shard.livingToChange(number);
   }
 
   private static EventSettings changed(EventSettings before, SettingsChange change) {

@@ -77,6 +77,11 @@ public final class NaiveEvent implements EventView {
     return key.contains(".") ? key.substring(0, key.indexOf('.')) : key;
   }
 
+  @Override
+  public boolean archived() {
+    return shard.isArchived(group());
+  }
+
   /** People of one buyer, held and booked together; nobody is the empty one. */
   @Override
   public int peopleOf(String buyer) {

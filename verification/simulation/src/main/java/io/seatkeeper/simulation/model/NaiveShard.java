@@ -1,5 +1,6 @@
 package io.seatkeeper.simulation.model;
 
+import io.seatkeeper.core.command.ArchiveCommand;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.BookObjects;
 import io.seatkeeper.core.command.Command.BringEventBack;
@@ -50,8 +51,8 @@ import org.jspecify.annotations.Nullable;
  * EventRules}, {@link DeletionRules}, {@link HoldRules} with {@link NaiveBestAvailable}, {@link
  * BookingRules}, {@link ReleaseRules}, {@link StatusRules}, {@link SaleRules}, {@link
  * WaitingRoomRules} with {@link QueueDrawRules}, {@link OrderRules}, {@link TokenRules}, {@link
- * ShardPlacementRules} and {@link CacheEvictionRules}. A rule first validates everything, in the
- * order of the engine's rejections, and changes state only below the blank line.
+ * ShardPlacementRules}, {@link ArchiveRules} and {@link CacheEvictionRules}. A rule first validates
+ * everything, in the order of the engine's rejections, and changes state only below the blank line.
  */
 public final class NaiveShard extends NaiveView {
   static final String ALONE = "the model is one shard, and no group ever leaves it";
@@ -67,6 +68,8 @@ public final class NaiveShard extends NaiveView {
   private final OrderRules orderRules = new OrderRules(this, releaseRules, saleRules);
   private final WaitingRoomRules waitingRoomRules = new WaitingRoomRules(this, saleRules);
   private final ShardPlacementRules placementRules = new ShardPlacementRules(this);
+  final ArchiveRules archiveRules = new ArchiveRules(this);
+  ArchiveOracle oracle = ArchiveOracle.PLACEHOLDERS;
   int firstEvent = 1;
   int lastEvent = Integer.MAX_VALUE - 1;
   int eventsEver;
@@ -82,6 +85,11 @@ public final class NaiveShard extends NaiveView {
 
   /** Whose key asked for what changes now. */
   String by = "";
+
+  /** Sets who knows hashes and files. The engine must then apply each request before the model. */
+  public void consult(ArchiveOracle archiveOracle) {
+    oracle = archiveOracle;
+  }
 
   /** Applies one request; the contract is that of {@code SeatEngine}. */
   public ApplyResult apply(long atIndex, long logMillis, long atWallMillis, Request request) {
@@ -158,6 +166,7 @@ public final class NaiveShard extends NaiveView {
       case ConfigureShard configure -> configure(configure);
       case NumberEvents numbers -> numberEvents(numbers);
       case PlacementCommand placement -> placementRules.apply(placement);
+      case ArchiveCommand archive -> archiveRules.apply(archive);
       case GroupCommand group -> throw new UnsupportedOperationException(ALONE);
     };
   }
@@ -232,6 +241,23 @@ public final class NaiveShard extends NaiveView {
   /** Commands that came with a behaviour version are refused before it. */
   void checkBehaviour(int needed) {
     ModelRejection.when(behaviourVersion < needed, Rejection.BEHAVIOUR_TOO_OLD, needed);
+  }
+
+  /** The event that a command is about, deleted or not. */
+  NaiveEvent toChange(int number) {
+    NaiveEvent event = events.get(number);
+    if (event == null) {
+      throw ModelRejection.of(Rejection.EVENT_UNKNOWN, number);
+    }
+    archiveRules.checkGroup(event.group());
+    return event;
+  }
+
+  /** The same for a command that a deleted event does not take. */
+  NaiveEvent livingToChange(int number) {
+    NaiveEvent event = toChange(number);
+    ModelRejection.when(event.deleted(), Rejection.EVENT_UNKNOWN, number);
+    return event;
   }
 
   /** Whether a reference is that of an order that was opened in an event's group. */

@@ -34,6 +34,9 @@ abstract sealed class NaiveView implements ShardView permits NaiveShard {
   final List<OrderView> orders = new ArrayList<>();
   final List<Remembered> requestLog = new ArrayList<>();
 
+  /** The content hash of each archive, by name. */
+  final SortedMap<String, Long> archives = new TreeMap<>();
+
   long index;
   long position;
   long now;
@@ -61,10 +64,8 @@ abstract sealed class NaiveView implements ShardView permits NaiveShard {
     return events.values().stream().filter(event -> !event.deleted()).toList();
   }
 
-  /** The event with a number that is not deleted, or null. */
-  @Nullable NaiveEvent living(int number) {
-    NaiveEvent event = events.get(number);
-    return event == null || event.deleted() ? null : event;
+  boolean isArchived(String group) {
+    return archives.containsKey("group/" + group);
   }
 
   @Nullable NaiveToken knownToken(long token) {
@@ -170,7 +171,7 @@ abstract sealed class NaiveView implements ShardView permits NaiveShard {
 
   @Override
   public List<EventView> eventsWithRooms() {
-    return events().stream().filter(event -> isOn(event.room())).toList();
+    return residentEvents().stream().filter(event -> isOn(event.room())).toList();
   }
 
   private static boolean isOn(@Nullable WaitingRoomView room) {
@@ -200,6 +201,11 @@ abstract sealed class NaiveView implements ShardView permits NaiveShard {
   }
 
   @Override
+  public List<EventView> residentEvents() {
+    return events().stream().filter(event -> !event.archived()).toList();
+  }
+
+  @Override
   public List<EventView> deletedEvents() {
     return events.values().stream()
         .filter(EventView::deleted)
@@ -209,7 +215,7 @@ abstract sealed class NaiveView implements ShardView permits NaiveShard {
 
   @Override
   public int eventCount() {
-    return events.size();
+    return events.size() - archived().events();
   }
 
   @Override
@@ -264,7 +270,15 @@ abstract sealed class NaiveView implements ShardView permits NaiveShard {
 
   @Override
   public int orderCount() {
-    return orders.size();
+    return orders.size() - (int) archived().orders();
+  }
+
+  @Override
+  public Archived archived() {
+    return new Archived(
+        archives.size(),
+        (int) events.values().stream().filter(NaiveEvent::archived).count(),
+        orders.stream().filter(order -> isArchived(order.group())).count());
   }
 
   @Override

@@ -468,11 +468,7 @@ final class OrderRules {
   }
 
   private OrderView order(OrderCommand command) {
-    NaiveEvent event = shard.events.get(command.event());
-    if (event == null) {
-      throw ModelRejection.of(Rejection.EVENT_UNKNOWN, command.event());
-    }
-    OrderView order = shard.order(command.event(), command.order());
+    OrderView order = shard.order(shard.toChange(command.event()).number, command.order());
     if (order == null) {
       throw ModelRejection.of(Rejection.ORDER_UNKNOWN, command.order());
     }

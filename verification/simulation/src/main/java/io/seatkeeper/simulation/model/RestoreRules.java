@@ -220,11 +220,7 @@ final class RestoreRules {
   }
 
   private NaiveEvent event(int number) {
-    NaiveEvent event = shard.events.get(number);
-    if (event == null) {
-      throw ModelRejection.of(Rejection.EVENT_UNKNOWN, number);
-    }
-    return event;
+    return shard.toChange(number);
   }
 
   private NaiveObject object(Claim claim) {

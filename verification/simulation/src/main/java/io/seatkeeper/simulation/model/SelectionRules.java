@@ -101,11 +101,7 @@ final class SelectionRules {
   }
 
   NaiveEvent event(int number) {
-    NaiveEvent event = shard.living(number);
-    if (event == null) {
-      throw ModelRejection.of(Rejection.EVENT_UNKNOWN, number);
-    }
-    return event;
+    return shard.livingToChange(number);
   }
 
   /** Step 5 for whoever takes an object: for sale, not blocked, in a channel the caller may use. */
