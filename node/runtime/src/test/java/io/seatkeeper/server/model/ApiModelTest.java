@@ -90,6 +90,7 @@ class ApiModelTest {
       }
       Run run = newRun(PATIENCE);
       assertThat(Scenario.of(seed).play(run)).as("seed %d", seed).isEmpty();
+      assertThat(run.archived).as("groups archived with seed %d", seed).isPositive();
       assertThat(run.routes).doesNotContainAnyElementsOf(ExemptRoutes.ALL);
       run.routes.forEach(route -> left.remove(route.split("\\?", 2)[0]));
     }

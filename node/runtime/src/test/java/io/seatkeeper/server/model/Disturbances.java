@@ -1,5 +1,6 @@
 package io.seatkeeper.server.model;
 
+import io.seatkeeper.server.http.TestArchives;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.model.Ledger.Event;
 import io.seatkeeper.server.model.Ledger.Order;
@@ -8,6 +9,7 @@ import io.seatkeeper.server.model.Run.Sent;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
@@ -49,6 +51,22 @@ final class Disturbances {
     // A mail whose sender stops may be sent twice with different texts, so none is under way.
     run.eventually(() -> MailChecks.all(run));
     run.node.restart(run.random.nextBoolean());
+  }
+
+  /**
+   * Archives some events and documents. It has choices of its own, so that it can come between any
+   * two steps without changing them.
+   */
+  static void archive(Run run, Random random) {
+    for (Event event : run.ledger.events) {
+      if (random.nextInt(4) == 0 && TestArchives.group(run.node.server(), event.key)) {
+        run.log.add("  archived " + event.key);
+        run.archived++;
+      }
+      if (random.nextInt(4) == 0) {
+        TestArchives.documents(run.node.server(), event.key);
+      }
+    }
   }
 
   /** Another workspace and the roles that may not sell try an earlier change, and read an order. */

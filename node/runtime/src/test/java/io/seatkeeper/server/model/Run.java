@@ -49,6 +49,9 @@ final class Run {
   /** What is left of the trial; null until the node goes live. */
   GoingLive.@Nullable Trial trial;
 
+  /** How often a group was archived. */
+  int archived;
+
   /** The choices of the current operation. */
   Random random = new Random(0);
 

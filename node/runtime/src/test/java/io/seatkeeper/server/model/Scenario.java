@@ -134,6 +134,7 @@ record Scenario(List<Step> steps) {
       Restoring.mark(run, step.operation.name);
       run.random = new Random(step.seed);
       step.operation.action.accept(run);
+      Disturbances.archive(run, new Random(~step.seed));
       boolean background = run.ledger.applyCancellations();
       for (Order order : run.ledger.orders) {
         List<Object> now =
@@ -154,6 +155,7 @@ record Scenario(List<Step> steps) {
     OrderChecks.orders(run);
     // From here on no order changes by itself.
     Disturbances.expire(run);
+    Disturbances.archive(run, run.random);
   }
 
   /** A shorter scenario that still fails: removes ever smaller runs of steps. */
