@@ -87,7 +87,7 @@ public final class Api implements AutoCloseable {
     with(new BuyersFeature(context, orders, receipts, tickets, mails));
     with(new ListImportsFeature(context, terms, houses, shows, orders, mails));
     EventsFeature events =
-        with(new EventsFeature(context, terms, shows, orders, List.copyOf(parts)));
+        with(new EventsFeature(context, terms, shows, orders, receipts, List.copyOf(parts)));
     with(new ArchiveFeature(context, shows, List.copyOf(parts)));
     with(new AnalyticsFeature(context, shows, money, tickets));
     with(new SeatsioFeature(context, houses, events));

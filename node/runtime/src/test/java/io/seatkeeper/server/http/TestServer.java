@@ -10,6 +10,7 @@ import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.replication.NodeConfig;
 import io.seatkeeper.replication.NodeConfig.Patience;
 import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.personaldata.PersonalDataLog;
 import io.seatkeeper.replication.time.AdjustableTime;
 import io.seatkeeper.replication.time.TimeSource;
@@ -258,6 +259,10 @@ public final class TestServer implements AutoCloseable {
 
   public int port() {
     return server.port();
+  }
+
+  public ShardRouter router() {
+    return server.router();
   }
 
   public Shard shard() {

@@ -105,6 +105,12 @@ final class ModelNode implements AutoCloseable {
   }
 
   private void furnish(String name, String owner, String browser) {
+    storeChart(owner);
+    workspaces.add(withRoles(name, owner, browser));
+  }
+
+  /** Stores the hall, or its next version. */
+  void storeChart(String owner) {
     JsonObject chart =
         JsonObject.of(
             "name", "Hall",
@@ -114,7 +120,6 @@ final class ModelNode implements AutoCloseable {
                 JsonObject.of(
                     "rows", List.of(row("A", Ledger.SEATS, 0), row("B", SPARE_SEATS, 40))));
     create("/v1/charts/hall", chart, owner);
-    workspaces.add(withRoles(name, owner, browser));
   }
 
   Workspace withRoles(String name, String owner, String browser) {

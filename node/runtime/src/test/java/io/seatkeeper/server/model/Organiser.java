@@ -129,7 +129,18 @@ final class Organiser {
         price(run, event);
       }
     }
+    if (run.random.nextInt(4) == 0) {
+      renewChart(run, event);
+    }
     OrderChecks.receipts(run);
+  }
+
+  /** Moves an event to a new version of its chart, and deletes the versions that are left over. */
+  private static void renewChart(Run run, Event event) {
+    String owner = event.workspace.owner();
+    run.node.storeChart(owner);
+    run.change(owner, "PATCH " + EVENT, JsonObject.of("chartVersion", 0), event.key);
+    run.change(owner, "DELETE /v1/charts/{chart}/unused-versions", null, "hall");
   }
 
   static void cancelEvent(Run run) {

@@ -344,6 +344,7 @@ final class Skeletons {
     add("DELETE", "/v1/texts/de/shop.hold", null, null);
     add("DELETE", "/v1/keys/door", null, null);
     add("DELETE", "/v1/charts/house/drawing", null, null);
+    add("DELETE", "/v1/charts/house/unused-versions", null, null);
     add("DELETE", "/admin/session", null, null);
   }
 

@@ -9,6 +9,7 @@ import io.seatkeeper.server.api.context.EventAttachedData;
 import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.SetupListener;
 import io.seatkeeper.server.api.orders.OrdersFeature;
+import io.seatkeeper.server.api.receipts.ReceiptsFeature;
 import io.seatkeeper.server.api.salesrules.SalesRulesFeature;
 import io.seatkeeper.server.api.shows.EventDetailsFeature;
 import java.util.List;
@@ -26,6 +27,7 @@ public final class EventsFeature extends ApiFeature {
       SalesRulesFeature terms,
       EventDetailsFeature shows,
       OrdersFeature feature,
+      ReceiptsFeature receipts,
       List<ApiFeature> others) {
     ShardRouter shards = context.shards();
     EventDirectory events = context.events();
@@ -66,6 +68,7 @@ public final class EventsFeature extends ApiFeature {
     addRoutes(
         new RebookingOptions(shards, feature.orders, shows.book, shows.calledOff, context.time())
             .route());
+    addRoutes(new UnusedChartVersionsEndpoint(context, receipts).route());
     addRoutes(new ReportEndpoint(context.archive()).routes());
     addRoutes(new AuditEndpoint(events, shards).routes());
   }

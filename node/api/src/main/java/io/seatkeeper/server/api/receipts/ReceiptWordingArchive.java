@@ -18,6 +18,7 @@ import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.context.DocumentStore;
+import io.seatkeeper.server.api.context.DocumentStore.Kept;
 import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.receipts.SellerRequests.Seller;
 import io.seatkeeper.server.api.salesrules.SaleBodies;
@@ -29,10 +30,13 @@ import io.seatkeeper.server.ticketing.receipt.WordingHistory;
 import io.seatkeeper.server.ticketing.receipt.WordingHistory.EventWording;
 import io.seatkeeper.server.ticketing.receipt.WordingHistory.WordingVersion;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -185,6 +189,21 @@ final class ReceiptWordingArchive implements CommandDispatcher.BeforeCommand {
     ChartView chart =
         context.catalogue().read(view -> view.chart(event.workspace, event.chart, chartVersion));
     return chart == null ? null : chart.venue();
+  }
+
+  /** See {@link ReceiptsFeature#chartVersions}. */
+  Set<Integer> chartVersions(String workspace, String chart) {
+    Set<Integer> versions = new HashSet<>();
+    for (Kept<WordingHistory> history : histories.all(workspace).values()) {
+      Named event =
+          history.name().equals(SELLER) ? null : find(null, Integer.parseInt(history.name()));
+      if (event != null && event.chart.equals(chart)) {
+        history.record().versions().stream()
+            .flatMap(version -> Stream.ofNullable(version.event()))
+            .forEach(wording -> versions.add(wording.chartVersion()));
+      }
+    }
+    return versions;
   }
 
   ReceiptSeller seller(String workspace, long issuedWallMillis) {

@@ -7,6 +7,7 @@ import io.seatkeeper.server.api.receipts.SellerRequests.Seller;
 import io.seatkeeper.server.api.shows.EventDetailsFeature;
 import io.seatkeeper.server.api.texts.CustomTextsFeature;
 import io.seatkeeper.server.ticketing.receipt.TaxHistory;
+import java.util.Set;
 
 /** Receipts, taxes and the seller's details. */
 public final class ReceiptsFeature extends ApiFeature {
@@ -14,6 +15,7 @@ public final class ReceiptsFeature extends ApiFeature {
   public final SellerEndpoints sellers;
   public final ReceiptService receipts;
   public final PaidOrders paid;
+  private final ReceiptWordingArchive archive;
 
   public ReceiptsFeature(
       ApiContext context,
@@ -27,7 +29,7 @@ public final class ReceiptsFeature extends ApiFeature {
     sellers =
         new SellerEndpoints(
             context.documentStore(SellerEndpoints.FOLDER, Seller.class, Seller.NONE));
-    ReceiptWordingArchive archive = new ReceiptWordingArchive(context, shows.book, sellers);
+    archive = new ReceiptWordingArchive(context, shows.book, sellers);
     context.dispatcher().listen(archive);
     receipts = new ReceiptService(context, archive, taxes);
     attach(taxes);
@@ -39,5 +41,10 @@ public final class ReceiptsFeature extends ApiFeature {
             .routes());
     paid = new PaidOrders(context, receipts);
     addRoutes(new ReceiptLists(paid, receipts).routes());
+  }
+
+  /** The earlier versions of a chart by which issued receipts name their places. Reads archives. */
+  public Set<Integer> chartVersions(String workspace, String chart) {
+    return archive.chartVersions(workspace, chart);
   }
 }
