@@ -175,7 +175,7 @@ groups:
           severity: ticket
         annotations:
           summary: 'Shard {{ $labels.shard }} of {{ $labels.cluster }} keeps {{ $value }} orders. With a million it opens no more.'
-          action: 'Delete events that are over, or move a group of events to another shard.'
+          action: 'Find out why past events are not archived, or move a group of events to another shard.'
           runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeeperorders'
 
       # One node sends for the whole cluster; the others tell 0.

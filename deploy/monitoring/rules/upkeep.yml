@@ -116,7 +116,7 @@ groups:
           node: '{{ $labels.instance }}'
         annotations:
           summary: 'Node {{ $labels.instance }} of {{ $labels.cluster }} needs {{ $value | humanizePercentage }} of its heap.'
-          action: 'Give the nodes more heap, or delete past events permanently.'
+          action: 'Give the nodes more heap, or find out why past events are not archived.'
           runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeeperheap'
 
       # A rebuild takes seconds to minutes.
@@ -130,3 +130,15 @@ groups:
           summary: 'Node {{ $labels.instance }} of {{ $labels.cluster }} cannot answer lists and searches. It still sells.'
           action: 'Search its log for "read model".'
           runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeeperreadmodel'
+
+      # A node asks the others for a copy every minute.
+      - alert: SeatkeeperArchiveDamaged
+        expr: sum by (cluster, instance) (seatkeeper_archives_damaged) > 0
+        for: 10m
+        labels:
+          severity: ticket
+          node: '{{ $labels.instance }}'
+        annotations:
+          summary: 'Node {{ $labels.instance }} of {{ $labels.cluster }} cannot repair {{ $value }} of its archive files. It still sells.'
+          action: 'Copy the files that its log names from a backup.'
+          runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeeperarchivedamaged'

@@ -369,7 +369,7 @@ tests:
           - exp_labels: {cluster: main, shard: s1, severity: ticket}
             exp_annotations:
               summary: 'Shard s1 of main keeps 750000 orders. With a million it opens no more.'
-              action: 'Delete events that are over, or move a group of events to another shard.'
+              action: 'Find out why past events are not archived, or move a group of events to another shard.'
               runbook_url: 'https://wiki.example/operations#seatkeeperorders'
       - {eval_time: 8m, alertname: SeatkeeperOrders, exp_alerts: []}
 

@@ -205,7 +205,7 @@ tests:
           - exp_labels: {cluster: main, instance: n1, node: n1, severity: ticket}
             exp_annotations:
               summary: 'Node n1 of main needs 82% of its heap.'
-              action: 'Give the nodes more heap, or delete past events permanently.'
+              action: 'Give the nodes more heap, or find out why past events are not archived.'
               runbook_url: 'https://wiki.example/operations#seatkeeperheap'
       - {eval_time: 25m, alertname: SeatkeeperHeap, exp_alerts: []}
 
@@ -226,3 +226,21 @@ tests:
               action: 'Search its log for "read model".'
               runbook_url: 'https://wiki.example/operations#seatkeeperreadmodel'
       - {eval_time: 25m, alertname: SeatkeeperReadModel, exp_alerts: []}
+
+  # Two archive files stay damaged for 20 minutes.
+  - interval: 5m
+    external_labels: {runbooks: 'https://wiki.example/operations'}
+    input_series:
+      - series: 'seatkeeper_archives_damaged{cluster="main", instance="n1", shard="s1"}'
+        values: '2x4 0x3'
+    alert_rule_test:
+      - {eval_time: 5m, alertname: SeatkeeperArchiveDamaged, exp_alerts: []}
+      - eval_time: 10m
+        alertname: SeatkeeperArchiveDamaged
+        exp_alerts:
+          - exp_labels: {cluster: main, instance: n1, node: n1, severity: ticket}
+            exp_annotations:
+              summary: 'Node n1 of main cannot repair 2 of its archive files. It still sells.'
+              action: 'Copy the files that its log names from a backup.'
+              runbook_url: 'https://wiki.example/operations#seatkeeperarchivedamaged'
+      - {eval_time: 25m, alertname: SeatkeeperArchiveDamaged, exp_alerts: []}
