@@ -1,6 +1,7 @@
 package io.seatkeeper.core.engine;
 
 import io.seatkeeper.core.command.Command.ActivateGroupChunk;
+import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.GroupChunkStored;
 import io.seatkeeper.core.outcome.Outcome.Refused;
@@ -38,7 +39,7 @@ final class GroupUploads {
 
   /** Null if the chunk is the next one and there is room for it. */
   @Nullable Outcome check(ActivateGroupChunk chunk) {
-    if (groups.has(chunk)) {
+    if (groups.has(chunk) && !mustRestart(chunk)) {
       return new GroupChunkStored(chunk.group(), chunk.chunk());
     }
     if (!groups.expects(chunk, oldestUpload())) {
@@ -49,6 +50,15 @@ final class GroupUploads {
     return !isLast(chunk) && others - replaced + chunk.bytes().length() > Limits.GROUP_UPLOAD_BYTES
         ? new Refused(Rejection.TOO_MUCH_STATE, "groups on their way")
         : null;
+  }
+
+  /**
+   * An expired upload cannot continue. If its first chunk still counted as stored, an archive's
+   * file, which is always sent under the same number, could never be sent again.
+   */
+  private boolean mustRestart(ActivateGroupChunk chunk) {
+    return VersionedFeature.ARCHIVE.isIn(state.behaviourVersion())
+        && groups.uploadBytes(chunk.group(), oldestUpload()) == 0;
   }
 
   /** Keeps a chunk that was checked. The last one ends its upload instead, and gives true. */
