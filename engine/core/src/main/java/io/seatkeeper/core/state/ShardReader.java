@@ -144,19 +144,19 @@ final class ShardReader implements ShardView {
 
   @Override
   public int choosing(int event) {
-    EventState found = state.event(event);
-    WaitingRoomState room = found == null ? null : found.room();
+    EventView found = event(event);
+    WaitingRoomView room = found == null ? null : found.room();
     int choosing = 0;
     if (found != null && room != null) {
-      for (AdmittedVisitor entry : room.entries()) {
-        choosing += isChoosing(found, entry) ? 1 : 0;
+      for (int entry = 0; entry < room.entries(); entry++) {
+        choosing += isChoosing(found, room.entry(entry)) ? 1 : 0;
       }
     }
     return choosing;
   }
 
   /** A token that has held nothing yet is not known. */
-  private boolean isChoosing(EventState event, AdmittedVisitor entry) {
+  private boolean isChoosing(EventView event, AdmittedVisitor entry) {
     TokenTable tokens = state.tokens();
     int slot = tokens.slotOf(entry.token());
     return slot == TokenTable.UNKNOWN
@@ -165,7 +165,7 @@ final class ShardReader implements ShardView {
   }
 
   /** Whether a shop has booked what a token held. */
-  private boolean hasBooked(EventState event, int slot) {
+  private boolean hasBooked(EventView event, int slot) {
     return state.tokens().holdings(slot) == 0 && event.peopleOf(state.tokens().buyer(slot)) > 0;
   }
 
