@@ -172,6 +172,12 @@ final class RestoreBookingsHandler implements Handler<RestoreBookings> {
 
   /** An order may outlive some of its events, but not all. */
   private @Nullable Refused events(OrderView order) {
+    for (int event : order.events()) {
+      Refused archived = ArchiveHandler.refusalFor(state.archives().withEvent(event));
+      if (archived != null) {
+        return archived;
+      }
+    }
     List<EventState> left =
         order.events().stream().map(state::event).filter(Objects::nonNull).toList();
     if (left.isEmpty()) {
@@ -212,7 +218,9 @@ final class RestoreBookingsHandler implements Handler<RestoreBookings> {
       Claim claim = wanted.getKey();
       EventState event = state.event(claim.event);
       if (event == null) {
-        return new Refused(Rejection.EVENT_UNKNOWN, Integer.toString(claim.event));
+        return state.hasEvent(claim.event)
+            ? selectionCheck.isThere(claim.event)
+            : new Refused(Rejection.EVENT_UNKNOWN, Integer.toString(claim.event));
       }
       if (!event.group().equals(home.group())) {
         return new Refused(Rejection.EVENTS_IN_DIFFERENT_GROUPS, event.key());
