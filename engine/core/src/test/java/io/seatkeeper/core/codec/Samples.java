@@ -178,6 +178,7 @@ final class Samples {
     kinds.putAll(OrderSamples.commands());
     kinds.putAll(RoomSamples.commands());
     kinds.putAll(RestoreSamples.commands());
+    kinds.putAll(ArchiveSamples.commands());
     return kinds;
   }
 
@@ -274,6 +275,7 @@ final class Samples {
     kinds.putAll(moveOutcomes());
     kinds.putAll(OrderSamples.outcomes());
     kinds.putAll(RoomSamples.outcomes());
+    kinds.putAll(ArchiveSamples.outcomes());
     return kinds;
   }
 

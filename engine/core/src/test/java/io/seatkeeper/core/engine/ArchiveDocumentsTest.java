@@ -1,0 +1,176 @@
+package io.seatkeeper.core.engine;
+
+import static io.seatkeeper.core.engine.EngineFixture.WORKSPACE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.core.command.ArchiveCommand.ArchiveDocuments;
+import io.seatkeeper.core.command.ArchiveCommand.Drop;
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.command.Command.RemovePaper;
+import io.seatkeeper.core.command.Command.RenamePaper;
+import io.seatkeeper.core.outcome.Outcome.PaperStored;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.StoredDocument;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The documents of one subject are archived together, and readers still find them. */
+final class ArchiveDocumentsTest {
+  private static final String NAME = "documents/acme/gala";
+  private static final long ANY = PaperCommand.ANY_REVISION;
+
+  private final ArchiveFixture archives = new ArchiveFixture();
+  private final EngineFixture house = archives.house;
+
+  @BeforeEach
+  void store() {
+    archives.store("scan/gala.P2", "show/gala", "scan/gala", "scan/gala.P1.Px", "drawing/gala");
+    archives.store("scan/gal", "scan/gala-2", "scan/gala.", "scan/gala.late", "shop/galas");
+  }
+
+  @Test
+  void shouldTakeOnlyTheSubjectsDocumentsInTheGivenFolders() {
+    archives.archiveDocuments("gala");
+
+    assertThat(house.engine.view().indexes().residentDocuments(WORKSPACE, ""))
+        .extracting(StoredDocument::name)
+        .containsExactly(
+            "drawing/gala",
+            "scan/gal",
+            "scan/gala-2",
+            "scan/gala.",
+            "scan/gala.late",
+            "shop/galas");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "",
+        "s",
+        "sh",
+        "show",
+        "scan/",
+        "scan/g",
+        "scan/gala",
+        "scan/gala.",
+        "scan/gala..",
+        "scan/gala.P",
+        "scan/gala.P1.P",
+        "scan/gala.l",
+        "scan/galax",
+        "scan/.P",
+        "drawing/",
+        "other/",
+        "/"
+      })
+  void shouldListTheSameDocumentsForAPrefix(String prefix) {
+    archives.store("scan/gala..P1");
+    List<StoredDocument> before = archives.view().papers(WORKSPACE, prefix);
+
+    for (String subject : List.of("gala", "gal", "gala-2", "gala.", "gala.late")) {
+      archives.archiveDocuments(subject);
+
+      assertThat(archives.view().papers(WORKSPACE, prefix)).as(subject).isEqualTo(before);
+    }
+  }
+
+  @Test
+  void shouldFindEachDocumentByName() {
+    List<StoredDocument> all = archives.view().papers(WORKSPACE, "");
+
+    archives.archiveDocuments("gala");
+
+    assertThat(all)
+        .allSatisfy(
+            each -> assertThat(archives.view().paper(WORKSPACE, each.name())).isEqualTo(each));
+    assertThat(archives.view().paper(WORKSPACE, "scan/gala.P3")).isNull();
+    assertThat(archives.view().paper("other", "scan/gala")).isNull();
+  }
+
+  @Test
+  void shouldReadNoFileForAnotherFolder() {
+    archives.archiveDocuments("gala");
+
+    assertThat(archives.view().papers(WORKSPACE, "drawing/")).hasSize(1);
+    assertThat(archives.view().paper(WORKSPACE, "shop/gala")).isNull();
+
+    assertThat(archives.loaded).isEmpty();
+  }
+
+  @Test
+  void shouldRestoreTheContentHash() {
+    long hash = house.engine.view().contentHash();
+
+    archives.unarchive(archives.archiveDocuments("gala"));
+
+    assertThat(house.engine.view().contentHash()).isEqualTo(hash);
+  }
+
+  @Test
+  void shouldKeepTheHighestRevisionInASnapshot() {
+    archives.store("show/gala");
+    long revision = house.engine.view().paperRevision();
+
+    archives.archiveDocuments("gala");
+
+    assertThat(house.restored().engine.view().paperRevision()).isEqualTo(revision);
+  }
+
+  @Test
+  void shouldNameTheArchiveThatAChangeNeeds() {
+    archives.archiveDocuments("gala");
+
+    for (Command command :
+        List.of(
+            ArchiveFixture.storing("scan/gala.P3"),
+            ArchiveFixture.storing("drawing/gala"),
+            new RemovePaper(WORKSPACE, "show/gala", ANY),
+            new RenamePaper(WORKSPACE, "show/gala", ANY, "show/new"),
+            new RenamePaper(WORKSPACE, "scan/gal", ANY, "show/gala"))) {
+      assertThat(house.refused(command, Rejection.ARCHIVED)).isEqualTo(NAME);
+    }
+  }
+
+  @Test
+  void shouldChangeTheDocumentsOfAnotherSubject() {
+    archives.archiveDocuments("gala");
+
+    assertThat(house.done(ArchiveFixture.storing("scan/gala.late")))
+        .isInstanceOf(PaperStored.class);
+  }
+
+  @Test
+  void shouldRefuseDocumentsThatChangedSinceTheirHashWasTaken() {
+    Drop command =
+        archives.current(new ArchiveDocuments(WORKSPACE, "gala", ArchiveFixture.FOLDERS, 0));
+    archives.store("scan/gala.P3");
+
+    assertThat(house.refused(command, Rejection.NOT_ARCHIVABLE)).isEqualTo(NAME);
+  }
+
+  @Test
+  void shouldRefuseASubjectWithoutDocuments() {
+    assertNotArchivable("nobody", "scan/");
+  }
+
+  @Test
+  void shouldRefuseAPartOfASubject() {
+    assertNotArchivable("gala.P2", "scan/");
+  }
+
+  @Test
+  void shouldRefuseAMalformedFolder() {
+    assertNotArchivable("ala", "scan/g");
+  }
+
+  private void assertNotArchivable(String subject, String folder) {
+    Drop command = new ArchiveDocuments(WORKSPACE, subject, List.of(folder), 0);
+    assertThat(house.engine.archiveContent(command)).isNull();
+    house.refused(command, Rejection.NOT_ARCHIVABLE);
+  }
+}

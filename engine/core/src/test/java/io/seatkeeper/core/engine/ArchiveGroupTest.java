@@ -1,0 +1,266 @@
+package io.seatkeeper.core.engine;
+
+import static io.seatkeeper.core.engine.EngineFixture.WORKSPACE;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.core.command.ArchiveCommand.ArchiveDocuments;
+import io.seatkeeper.core.command.ArchiveCommand.ArchiveGroup;
+import io.seatkeeper.core.command.ArchiveCommand.Drop;
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.CreateEvent;
+import io.seatkeeper.core.command.Command.DeleteEvent;
+import io.seatkeeper.core.command.Command.FreezeGroup;
+import io.seatkeeper.core.command.Command.RemoveChartVersion;
+import io.seatkeeper.core.command.Command.ScheduleSale;
+import io.seatkeeper.core.command.Command.SetSaleState;
+import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.EventSettings;
+import io.seatkeeper.core.command.RoomCommand.SetRoom;
+import io.seatkeeper.core.command.SaleSchedule;
+import io.seatkeeper.core.command.SaleState;
+import io.seatkeeper.core.command.Selection;
+import io.seatkeeper.core.command.VersionedFeature;
+import io.seatkeeper.core.outcome.Outcome.Archived;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.Archive;
+import io.seatkeeper.core.state.Corruption;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.ShardView;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** When a group can be archived, and what the engine refuses while it is. */
+final class ArchiveGroupTest {
+  private static final String NAME = "group/season";
+
+  private final ArchiveFixture archives = new ArchiveFixture();
+  private final EngineFixture house = archives.house;
+  private final int first = archives.orders.priced("season.first");
+  private final int second = archives.orders.priced("season.second");
+
+  private Drop current() {
+    return archives.current(new ArchiveGroup("season", 0));
+  }
+
+  /** There is no content, so no hash would be accepted. */
+  private void assertNotArchivable(String group) {
+    ArchiveGroup command = new ArchiveGroup(group, 0);
+    assertThat(house.engine.archiveContent(command)).isNull();
+    assertThat(house.refused(command, Rejection.NOT_ARCHIVABLE)).isEqualTo(command.archive());
+  }
+
+  private void assertNeedsArchive(Command command) {
+    assertThat(house.refused(command, Rejection.ARCHIVED)).isEqualTo(NAME);
+  }
+
+  @Test
+  void shouldTakeEventsAndOrdersOutOfMemory() {
+    archives.sell(first, "o1", 0);
+    int other = house.event("other");
+
+    archives.archiveGroup("season");
+
+    ShardView view = house.engine.view();
+    assertThat(view.residentEvents()).extracting(EventView::event).containsExactly(other);
+    assertThat(view.eventCount()).isEqualTo(1);
+    assertThat(view.orderCount()).isZero();
+    assertThat(view.indexes().usage().eventObjects())
+        .isEqualTo(EngineFixture.house().objectCount());
+    assertThat(view.archived()).isEqualTo(new ShardView.Archived(1, 2, 1));
+  }
+
+  @Test
+  void shouldPublishNoChange() {
+    assertThat(house.apply(current()).changes()).isEmpty();
+  }
+
+  @Test
+  void shouldHandOverTheContentOnce() {
+    house.done(current());
+
+    assertThat(house.engine.takeArchived()).isNotNull();
+    assertThat(house.engine.takeArchived()).isNull();
+  }
+
+  @Test
+  void shouldChangeNothingWhenRetried() {
+    Drop command = current();
+    archives.archiveGroup("season");
+    long hash = house.engine.view().contentHash();
+
+    assertThat(house.done(command)).isEqualTo(new Archived(NAME));
+
+    assertThat(house.engine.view().contentHash()).isEqualTo(hash);
+    assertThat(house.engine.takeArchived()).isNull();
+  }
+
+  @Test
+  void shouldRefuseAGroupThatChangedSinceItsHashWasTaken() {
+    Drop command = current();
+    archives.sell(second, "o1", 0);
+
+    house.refused(command, Rejection.NOT_ARCHIVABLE);
+  }
+
+  @Test
+  void shouldRefuseAGroupThatIsArchivedWithAnotherHash() {
+    archives.archiveGroup("season");
+
+    assertNotArchivable("season");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"nobody", "season.first", "", "acme/season"})
+  void shouldRefuseAGroupWithoutEvents(String group) {
+    assertNotArchivable(group);
+  }
+
+  @Test
+  void shouldRefuseAGroupWithAHeldSeat() {
+    house.done(house.hold(1, second, 0));
+
+    assertNotArchivable("season");
+  }
+
+  @Test
+  void shouldRefuseAGroupWithHeldPlacesInAnArea() {
+    house.done(house.holdArea(1, second, 2));
+
+    assertNotArchivable("season");
+  }
+
+  @Test
+  void shouldRefuseAGroupWithAnOpenOrder() {
+    archives.orders.openTwoSeats(first, "o1", 1, 0, 1);
+
+    assertNotArchivable("season");
+  }
+
+  @Test
+  void shouldRefuseAGroupWithAnUncapturedPayment() {
+    archives.orders.openTwoSeats(first, "o1", 1, 0, 1);
+    house.done(OrderFixture.confirm(first, "o1"));
+
+    assertNotArchivable("season");
+  }
+
+  @Test
+  void shouldRefuseAGroupWithARefundDue() {
+    archives.sell(first, "o1", 0);
+    house.done(OrderFixture.cancel(first, "o1"));
+
+    assertNotArchivable("season");
+  }
+
+  @Test
+  void shouldRefuseAGroupWithADeletedEvent() {
+    house.done(new DeleteEvent(second));
+
+    assertNotArchivable("season");
+  }
+
+  @Test
+  void shouldRefuseAGroupThatIsMoving() {
+    house.done(new FreezeGroup("season", 2, "there"));
+
+    assertNotArchivable("season");
+  }
+
+  @Test
+  void shouldRefuseAGroupWithAFencedEvent() {
+    house.done(EngineFixture.bookFree("o1", "bea", Selection.of(first, 0)));
+    Corruption.loseOrder(requireNonNull(house.engine.state().event(first)), 0);
+    house.apply(EngineFixture.release(first, 0));
+
+    assertThat(house.view(first).fenced()).isTrue();
+    assertNotArchivable("season");
+  }
+
+  @Test
+  void shouldRefuseAGroupWhoseSaleWillOpen() {
+    int draft = archives.orders.draft("season.third");
+    house.done(new ScheduleSale(draft, new SaleSchedule(2_000_000, List.of())));
+
+    assertNotArchivable("season");
+  }
+
+  @Test
+  void shouldNameTheArchiveThatACommandNeeds() {
+    archives.sell(first, "o1", 0);
+    archives.archiveGroup("season");
+
+    assertNeedsArchive(house.hold(1, second, 1));
+    assertNeedsArchive(OrderFixture.cancel(first, "o1"));
+    assertNeedsArchive(new SetSaleState(first, SaleState.PAUSED));
+    assertNeedsArchive(new SetRoom(first, RoomFixture.PLAN));
+    assertNeedsArchive(new DeleteEvent(second));
+  }
+
+  @Test
+  void shouldNotCreateAnEventInAnArchivedGroup() {
+    archives.archiveGroup("season");
+
+    assertNeedsArchive(
+        new CreateEvent(WORKSPACE, "season.third", "A show", "hall", 0, EventSettings.DEFAULT));
+  }
+
+  @Test
+  void shouldNotMoveAnArchivedGroupAway() {
+    archives.archiveGroup("season");
+
+    assertNeedsArchive(new FreezeGroup("season", 2, "there"));
+  }
+
+  @Test
+  void shouldNotActivateAGroupWithTheNameOfAnArchivedOne() {
+    archives.archiveGroup("season");
+
+    house.refused(arrivalOfSeason(), Rejection.GROUP_THERE_ALREADY);
+  }
+
+  @Test
+  void shouldNotActivateAGroupWithTheNumberOfAnArchivedEvent() {
+    ArchiveFixture target = new ArchiveFixture();
+    target.house.event("other");
+    target.archiveGroup("other");
+
+    target.house.refused(arrivalOfSeason(), Rejection.EVENT_NUMBER_TAKEN);
+  }
+
+  private static Command arrivalOfSeason() {
+    MoveFixture source = new MoveFixture();
+    source.here.event("season.first");
+    source.freeze(2);
+    return MoveFixture.whole(2, source.export(2));
+  }
+
+  @Test
+  void shouldSkipTheNumberOfAnArchivedEventThatMovedHere() {
+    ArchiveFixture target = new ArchiveFixture();
+    target.house.done(arrivalOfSeason());
+    target.archiveGroup("season");
+
+    assertThat(target.house.event("other")).isEqualTo(2);
+  }
+
+  @Test
+  void shouldRefuseTheCommandsBeforeVersion19() {
+    EngineFixture old = new EngineFixture();
+    old.done(new SwitchBehaviour(VersionedFeature.ARCHIVE.since() - 1));
+    old.event("season.first");
+    Archive archive = archives.archiveGroup("season");
+
+    assertThat(old.engine.archiveContent(new ArchiveGroup("season", 0))).isNull();
+    for (Command command :
+        List.of(
+            new ArchiveGroup("season", 0),
+            new ArchiveDocuments(WORKSPACE, "gala", ArchiveFixture.FOLDERS, 0),
+            archives.third(archive, 0),
+            new RemoveChartVersion(WORKSPACE, "hall", 1))) {
+      old.refused(command, Rejection.BEHAVIOUR_TOO_OLD);
+    }
+  }
+}

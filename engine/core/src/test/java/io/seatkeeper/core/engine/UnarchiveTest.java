@@ -1,0 +1,224 @@
+package io.seatkeeper.core.engine;
+
+import static io.seatkeeper.core.engine.EngineFixture.WORKSPACE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.core.codec.ArchiveCodec;
+import io.seatkeeper.core.command.ArchiveCommand.UnarchiveChunk;
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.CreateEvent;
+import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.EventSettings;
+import io.seatkeeper.core.command.OrderCode;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.log.ChangeJournal.Cursor;
+import io.seatkeeper.core.outcome.Outcome;
+import io.seatkeeper.core.outcome.Outcome.GroupChunkStored;
+import io.seatkeeper.core.outcome.Outcome.Unarchived;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.Archive;
+import io.seatkeeper.core.state.EventRevenueView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.ShardView.Indexes;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** An archive's file brings its content back, and everything continues where it stopped. */
+final class UnarchiveTest {
+  private static final OrderCode TWICE = new OrderCode("friends", 2, 10, 0, List.of());
+
+  private final ArchiveFixture archives = new ArchiveFixture();
+  private final EngineFixture house = archives.house;
+  private final int event = archives.orders.priced("gala");
+
+  private void roundTrip() {
+    archives.unarchive(archives.archiveGroup("gala"));
+  }
+
+  @Test
+  void shouldRestoreTheContentHash() {
+    archives.sell(event, "o1", 0, TWICE, "basket");
+    archives.sellAndRefund(event, "o2", 1);
+    house.done(EngineFixture.bookFree("guests", "bea", EngineFixture.area(event, 3)));
+    house.done(EngineFixture.status("reserved", event, 2));
+    long hash = house.engine.view().contentHash();
+
+    roundTrip();
+
+    assertThat(house.engine.view().contentHash()).isEqualTo(hash);
+    assertThat(house.engine.view().archived()).isEqualTo(new ShardView.Archived(0, 0, 0));
+  }
+
+  @Test
+  void shouldContinueReceiptNumbers() {
+    archives.sell(event, "o1", 0);
+    archives.sellAndRefund(event, "o2", 1);
+    roundTrip();
+
+    archives.sell(event, "o3", 1);
+
+    assertThat(archives.orders.order(event, "o3").receipt()).isEqualTo(3);
+  }
+
+  @Test
+  void shouldContinueToCountUsesOfAPromoCode() {
+    archives.sell(event, "o1", 0, TWICE, "");
+    roundTrip();
+
+    archives.sell(event, "o2", 1, TWICE, "");
+
+    house.refused(archives.open(event, "o3", 2, TWICE, ""), Rejection.CODE_USED_UP);
+  }
+
+  @Test
+  void shouldContinueToCountMoney() {
+    ArchiveFixture never = new ArchiveFixture();
+    never.orders.priced("gala");
+    for (ArchiveFixture shard : List.of(never, archives)) {
+      shard.sell(event, "o1", 0);
+      shard.sellAndRefund(event, "o2", 1);
+    }
+    roundTrip();
+
+    never.sell(event, "o3", 2);
+    archives.sell(event, "o3", 2);
+
+    assertThat(house.engine.view().money(event))
+        .isEqualTo(never.view().money(event))
+        .isNotEqualTo(EventRevenueView.NONE);
+  }
+
+  @Test
+  void shouldKeepEventsAndOrdersOutOfTheJournals() {
+    archives.sell(event, "o1", 0);
+    Indexes indexes = house.engine.view().indexes();
+    Cursor events = indexes.changedEvents(null).next();
+    Cursor orders = indexes.changedOrders(null).next();
+
+    roundTrip();
+
+    assertThat(indexes.changedEvents(events).keys()).isEmpty();
+    assertThat(indexes.changedOrders(orders).keys()).isEmpty();
+  }
+
+  @Test
+  void shouldExceedTheLimitOfDocuments() {
+    archives.store("show/gala");
+    Archive archive = archives.archiveDocuments("gala");
+    Bytes longest = Bytes.copyOf(new byte[Limits.PAPER_BYTES]);
+    for (int paper = 0; paper < Limits.ALL_DOCUMENT_BYTES / Limits.PAPER_BYTES; paper++) {
+      house.applyUnchecked(new StorePaper(WORKSPACE, "picture/" + paper, 0, longest));
+    }
+
+    Outcome outcome =
+        house
+            .applyUnchecked(ArchiveCodec.chunks(archive, archives.file(archive)).getFirst())
+            .outcome();
+
+    assertThat(outcome).isEqualTo(new Unarchived(archive.name()));
+    assertThat(house.engine.view().indexes().usage().documentBytes())
+        .isGreaterThan(Limits.ALL_DOCUMENT_BYTES);
+  }
+
+  @Test
+  void shouldExceedTheLimitOfEvents() {
+    Archive archive = archives.archiveGroup("gala");
+    for (int other = 0; other < Limits.EVENTS; other++) {
+      // Without keys: so many of the fixture's would collide in the idempotency cache.
+      Command create =
+          new CreateEvent(WORKSPACE, "e" + other, "A show", "hall", 0, EventSettings.DEFAULT);
+      house.engine.apply(0, house.now, 0, Request.unkeyed(create));
+    }
+
+    house.applyUnchecked(ArchiveCodec.chunks(archive, archives.file(archive)).getFirst());
+
+    assertThat(house.engine.view().eventCount()).isEqualTo(Limits.EVENTS + 1);
+  }
+
+  @Test
+  void shouldChangeNothingWhenRetried() {
+    Archive archive = archives.archiveGroup("gala");
+    archives.unarchive(archive);
+    archives.sell(event, "o1", 0);
+    long hash = house.engine.view().contentHash();
+
+    archives.unarchive(archive);
+
+    assertThat(house.engine.view().contentHash()).isEqualTo(hash);
+  }
+
+  @Test
+  void shouldRefuseTheFileOfAnEarlierArchive() {
+    Archive earlier = archives.archiveGroup("gala");
+    byte[] file = archives.file(earlier);
+    archives.unarchive(earlier);
+    archives.sell(event, "o1", 0);
+    Archive current = archives.archiveGroup("gala");
+
+    house.refused(ArchiveCodec.chunks(earlier, file).getFirst(), Rejection.ARCHIVED);
+    house.refused(ArchiveCodec.chunks(current, file).getFirst(), Rejection.ARCHIVE_UNREADABLE);
+  }
+
+  @Test
+  void shouldLoadNothingBeforeTheLastChunk() {
+    Archive archive = archives.archiveGroup("gala");
+
+    assertThat(house.done(archives.third(archive, 0)))
+        .isEqualTo(new GroupChunkStored(archive.name(), 0));
+    house.done(archives.third(archive, 1));
+    assertThat(house.engine.view().eventCount()).isZero();
+
+    assertThat(house.done(archives.third(archive, 2))).isEqualTo(new Unarchived(archive.name()));
+  }
+
+  @Test
+  void shouldContinueAnUploadAfterARepeatedChunk() {
+    Archive archive = archives.archiveGroup("gala");
+    house.done(archives.third(archive, 0));
+    house.done(archives.third(archive, 1));
+
+    house.done(archives.third(archive, 0));
+
+    assertThat(house.done(archives.third(archive, 2))).isInstanceOf(Unarchived.class);
+  }
+
+  @Test
+  void shouldContinueAnUploadAfterASnapshot() {
+    Archive archive = archives.archiveGroup("gala");
+    house.done(archives.third(archive, 0));
+    house.done(archives.third(archive, 1));
+
+    assertThat(house.restored().done(archives.third(archive, 2))).isInstanceOf(Unarchived.class);
+  }
+
+  @Test
+  void shouldRefuseAChunkOutOfOrder() {
+    Archive archive = archives.archiveGroup("gala");
+    house.done(archives.third(archive, 0));
+
+    house.refused(archives.third(archive, 2), Rejection.GROUP_CHUNK_UNEXPECTED);
+  }
+
+  @Test
+  void shouldRefuseAnEmptyChunk() {
+    Archive archive = archives.archiveGroup("gala");
+    Bytes none = Bytes.copyOf(new byte[0]);
+
+    house.refused(
+        new UnarchiveChunk(archive.name(), archive.contentHash(), 7, 0, 1, none),
+        Rejection.MALFORMED_COMMAND);
+  }
+
+  @Test
+  void shouldRestartAnUploadThatExpired() {
+    Archive archive = archives.archiveGroup("gala");
+    house.done(archives.third(archive, 0));
+    house.pass(Limits.UPLOAD_MILLIS + 1);
+
+    house.done(archives.third(archive, 0));
+    house.done(archives.third(archive, 1));
+
+    assertThat(house.done(archives.third(archive, 2))).isInstanceOf(Unarchived.class);
+  }
+}
