@@ -182,6 +182,8 @@ final class IdempotencyInvariant {
       case Outcome.GroupChunkStored done -> view.outcomeOf(key) != null;
       case Outcome.GroupActivated done -> view.outcomeOf(key) != null;
       case Outcome.GroupForgotten done -> view.outcomeOf(key) != null;
+      case Outcome.Archived done -> view.outcomeOf(key) != null;
+      case Outcome.Unarchived done -> view.outcomeOf(key) != null;
       default -> true;
     };
   }

@@ -253,10 +253,9 @@ public final class InvariantChecker {
   }
 
   private void compareEvents(ShardView view, Set<HeldObjectRef> areas) {
+    int count = view.eventCount() + view.archived().events();
     expect(
-        view.eventCount() == events.size() + leaving.size(),
-        "events that nobody spoke of: there are ",
-        view.eventCount());
+        count == events.size() + leaving.size(), "events that nobody spoke of: there are ", count);
     for (ShadowEventState shadowEventState : events.values()) {
       EventView event = view.event(shadowEventState.event);
       if (event == null) {

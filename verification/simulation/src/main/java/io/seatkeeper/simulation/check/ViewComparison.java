@@ -13,6 +13,7 @@ import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.EventView.AreaShareView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.core.state.WaitingRoomView;
 import io.seatkeeper.core.state.WorkspaceView;
 import java.util.ArrayList;
@@ -141,6 +142,7 @@ public final class ViewComparison {
         "events with rooms",
         numbers(expected.eventsWithRooms()),
         numbers(actual.eventsWithRooms()));
+    same("events in memory", numbers(expected.residentEvents()), numbers(actual.residentEvents()));
     same("placements", expected.placements(), actual.placements());
   }
 
@@ -152,6 +154,7 @@ public final class ViewComparison {
     same("behaviourVersion", expected.behaviourVersion(), actual.behaviourVersion());
     same("eventCount", expected.eventCount(), actual.eventCount());
     same("orderCount", expected.orderCount(), actual.orderCount());
+    same("archived", expected.archived(), actual.archived());
     same("requestCount", expected.requestCount(), actual.requestCount());
     same("firmRequestCount", expected.firmRequestCount(), actual.firmRequestCount());
   }
@@ -160,13 +163,34 @@ public final class ViewComparison {
     same("workspaces", expected.workspaces(), actual.workspaces());
     for (WorkspaceView workspace : expected.workspaces()) {
       String name = workspace.workspace();
-      same("papers", expected.papers(name, ""), actual.papers(name, ""));
+      compareDocuments(name);
       List<ChartName> charts = names(expected.charts(name));
       same("charts", charts, names(actual.charts(name)));
       for (ChartView chart : expected.charts(name)) {
         ChartView found = actual.chart(name, chart.chart());
         same("chart", names(List.of(chart)), found == null ? null : names(List.of(found)));
+        same(
+            "chart versions",
+            names(expected.chartVersions(name, chart.chart())),
+            names(actual.chartVersions(name, chart.chart())));
       }
+    }
+  }
+
+  /** All documents; and one of them by name and by a prefix, another at each position. */
+  private void compareDocuments(String workspace) {
+    List<StoredDocument> all = expected.papers(workspace, "");
+    same("papers", all, actual.papers(workspace, ""));
+    if (!all.isEmpty()) {
+      StoredDocument document = all.get((int) (expected.position() % all.size()));
+      String name = document.name();
+      same("paper", document, actual.paper(workspace, name));
+      String prefix =
+          name.substring(0, (int) (expected.position() / all.size() % (name.length() + 1)));
+      same(
+          "papers of " + prefix,
+          expected.papers(workspace, prefix),
+          actual.papers(workspace, prefix));
     }
   }
 
@@ -240,6 +264,7 @@ public final class ViewComparison {
     same("event", event, "choosing", expected.choosing(event), actual.choosing(event));
     same("event", event, "version", wanted.version(), found.version());
     same("event", event, "deletion", wanted.deletion(), found.deletion());
+    same("event", event, "archived", wanted.archived(), found.archived());
     same("event", event, "fenced", wanted.fenced(), found.fenced());
     same("event", event, "created", wanted.createdWallMillis(), found.createdWallMillis());
     same("event", event, "objects", wanted.venue().objectCount(), found.venue().objectCount());

@@ -1,5 +1,6 @@
 package io.seatkeeper.simulation.cluster;
 
+import io.seatkeeper.core.command.ArchiveCommand;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.BookObjects;
 import io.seatkeeper.core.command.Command.CatalogueCommand;
@@ -238,6 +239,8 @@ final class ClientClusterView implements GeneratorContext, GeneratorClock {
           case Command.ForgetEvent forget -> groupOf(forget.event());
           case Command.UpdateObjects update -> groupOf(update.event());
           case Command.ChangeChart change -> groupOf(change.event());
+          case ArchiveCommand archive when archive.archive().startsWith("group/") ->
+              archive.archive().substring("group/".length());
           default -> null;
         };
     if (group == null || (!(command instanceof CreateEvent) && random.chance(6))) {

@@ -3,6 +3,7 @@ package io.seatkeeper.simulation.cluster;
 import io.seatkeeper.core.engine.SeatEngine;
 import io.seatkeeper.core.engine.StateDivergedException;
 import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.state.Archive;
 import io.seatkeeper.core.state.CachedOutcome;
 import io.seatkeeper.core.state.EventStateSnapshot;
 import io.seatkeeper.core.state.EventView;
@@ -44,6 +45,9 @@ final class HashCoverage {
   }
 
   private static @Nullable Altered alter(ShardStateSnapshot image, SeededRandom random) {
+    if (!image.archives().isEmpty() && random.chance(40)) {
+      return archive(image, random);
+    }
     return switch (random.between(1, 9)) {
       case 1, 2 -> deadline(image, random);
       case 3 -> buyer(image, random);
@@ -53,6 +57,17 @@ final class HashCoverage {
       case 7 -> key(image, random);
       default -> owner(image, random);
     };
+  }
+
+  private static Altered archive(ShardStateSnapshot image, SeededRandom random) {
+    List<Archive> archives = new ArrayList<>(image.archives());
+    int at = random.position(archives.size());
+    Archive before = archives.get(at);
+    archives.set(at, AlteredArchive.of(before, random));
+    return new Altered(
+        "that " + before + " became " + archives.get(at),
+        with(
+            image, image.workspaces(), image.events(), image.orders(), image.requests(), archives));
   }
 
   private static @Nullable Altered deadline(ShardStateSnapshot image, SeededRandom random) {
@@ -96,7 +111,7 @@ final class HashCoverage {
     }
     return new Altered(
         time ? "when an answer was given" : "whether an answer may be forgotten early",
-        with(image, image.workspaces(), image.events(), image.orders(), others));
+        with(image, image.workspaces(), image.events(), image.orders(), others, image.archives()));
   }
 
   private static @Nullable Altered payment(ShardStateSnapshot image, SeededRandom random) {
@@ -200,7 +215,7 @@ final class HashCoverage {
       List<WorkspaceView> workspaces,
       List<EventStateSnapshot> events,
       List<OrderView> orders) {
-    return with(image, workspaces, events, orders, image.requests());
+    return with(image, workspaces, events, orders, image.requests(), image.archives());
   }
 
   private static ShardStateSnapshot with(
@@ -208,7 +223,8 @@ final class HashCoverage {
       List<WorkspaceView> workspaces,
       List<EventStateSnapshot> events,
       List<OrderView> orders,
-      IdempotencyCacheSnapshot requests) {
+      IdempotencyCacheSnapshot requests,
+      List<Archive> archives) {
     return new ShardStateSnapshot(
         image.index(),
         image.position(),
@@ -233,6 +249,6 @@ final class HashCoverage {
         image.groupUploads(),
         image.tokens(),
         requests,
-        image.archives());
+        archives);
   }
 }

@@ -6,10 +6,13 @@ import io.seatkeeper.core.command.Command.ActivateGroupChunk;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Outcome.GroupActivated;
+import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.simulation.check.InvariantChecker;
 import io.seatkeeper.simulation.check.ViewComparison;
 import io.seatkeeper.simulation.model.NaiveShard;
+import io.seatkeeper.simulation.modelcheck.ArchiveFiles;
 import io.seatkeeper.simulation.modelcheck.ModelComparisonRun;
 import io.seatkeeper.simulation.modelcheck.OutcomeComparison;
 import io.seatkeeper.simulation.modelcheck.RecentIdentifiers;
@@ -29,6 +32,10 @@ final class ReplicaAgreementCheck {
   static final int EVERYTHING = 100;
 
   final String shard;
+
+  /** Shared, since a replica fetches the files that it lacks from the others. */
+  final ArchiveFiles files = new ArchiveFiles();
+
   private final SimulationTrace trace;
   private final @Nullable NaiveShard model;
   private final InvariantChecker invariants = new InvariantChecker();
@@ -38,6 +45,7 @@ final class ReplicaAgreementCheck {
   private int[] steps = new int[1024];
   private @Nullable SimulatedEntry entry;
   private long logMillis;
+  private ShardView.Archived archived = new ShardView.Archived(0, 0, 0);
 
   /**
    * A witness of a shard in which nothing has happened.
@@ -107,6 +115,9 @@ final class ReplicaAgreementCheck {
 
   /** A replica has come back with a snapshot. */
   void restored(SimulatedReplica replica) {
+    if (replica.view().archived().archives() > 0) {
+      trace.count(SimulationEvent.RESTART_WITH_ARCHIVES);
+    }
     compareHash(replica, (int) replica.view().position());
     if (replica.engine().computeStateHash() != replica.view().stateHash()) {
       trace.fail(List.of("I6: a restored replica has another hash from scratch"));
@@ -142,7 +153,9 @@ final class ReplicaAgreementCheck {
     try {
       boolean everything = trace.everything || position % EVERYTHING == 0;
       check(request, answer, view, faults);
-      compareWithModel(step, answer, view, everything, faults);
+      // No change tells of archives, so everything is compared when they come or go.
+      boolean transferred = countArchives(view, answer);
+      compareWithModel(step, answer, replica, everything || transferred, faults);
       if (everything) {
         checkEverything(replica, faults);
       }
@@ -152,6 +165,22 @@ final class ReplicaAgreementCheck {
     if (!faults.isEmpty()) {
       trace.fail(faults);
     }
+  }
+
+  /** Whether the latest command added or removed an archive. */
+  private boolean countArchives(ShardView view, ApplyResult answer) {
+    if (answer.outcome() instanceof Refused refused && refused.rejection() == Rejection.ARCHIVED) {
+      trace.count(SimulationEvent.ARCHIVE_NEEDED);
+    }
+    ShardView.Archived before = archived;
+    archived = view.archived();
+    if (archived.orders() != before.orders()) {
+      trace.count(
+          archived.orders() > before.orders()
+              ? SimulationEvent.ORDERS_ARCHIVED
+              : SimulationEvent.ORDERS_UNARCHIVED);
+    }
+    return !archived.equals(before);
   }
 
   private void check(Request request, ApplyResult answer, ShardView view, List<String> faults) {
@@ -175,12 +204,14 @@ final class ReplicaAgreementCheck {
   private void compareWithModel(
       SimulationStep step,
       ApplyResult answer,
-      ShardView view,
+      SimulatedReplica replica,
       boolean everything,
       List<String> faults) {
     if (model == null) {
       return;
     }
+    ShardView view = replica.view();
+    model.consult(replica.archives());
     ApplyResult expected =
         model.apply(step.index(), step.logMillis(), step.wallMillis(), step.request());
     OutcomeComparison.compare(expected, answer, faults);

@@ -23,7 +23,11 @@ final class SimulatedClients implements SimulatedResponseChannel {
   private static final int LONGEST_DELAY_ROUNDS = 60;
 
   private static final Set<Rejection> TRY_AGAIN =
-      Set.of(Rejection.GROUP_FROZEN, Rejection.GROUP_MOVED, Rejection.REQUEST_LOG_FULL);
+      Set.of(
+          Rejection.GROUP_FROZEN,
+          Rejection.GROUP_MOVED,
+          Rejection.REQUEST_LOG_FULL,
+          Rejection.ARCHIVED);
 
   private final SeededRandom random;
   private final FaultRates faultRates;

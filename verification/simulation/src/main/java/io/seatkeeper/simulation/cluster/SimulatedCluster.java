@@ -81,6 +81,9 @@ public final class SimulatedCluster {
             clientClusterView,
             clientClusterView,
             random.between(objectsOfEvent, objectsOfEvent + 10));
+    if (!options.archives()) {
+      people.leaveOutArchives();
+    }
     this.simulatedClients =
         new SimulatedClients(random, faultRates, trace, clientClusterView, people);
     this.mover = new SimulatedGroupMover(random, trace, clientClusterView, simulatedClients);
@@ -94,10 +97,20 @@ public final class SimulatedCluster {
    * @param steps commands that are applied, at least
    * @param replicas machines, each with a replica of every shard
    * @param objects places in the events there are at first, at least
+   * @param archives whether anything is archived
    */
-  public record Options(int steps, int replicas, int objects) {
+  public record Options(int steps, int replicas, int objects, boolean archives) {
     /** What issue and documentation speak of. */
     public static final Options USUAL = new Options(5000, 3, 200);
+
+    public Options(int steps, int replicas, int objects) {
+      this(steps, replicas, objects, true);
+    }
+
+    /** For a seed that found a fault before archives existed, and must keep its steps. */
+    public Options withoutArchives() {
+      return new Options(steps, replicas, objects, false);
+    }
   }
 
   /**

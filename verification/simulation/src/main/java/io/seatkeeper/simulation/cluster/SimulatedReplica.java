@@ -6,6 +6,7 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.engine.SeatEngine;
 import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.simulation.model.ArchiveOracle;
 import io.seatkeeper.simulation.modelcheck.EngineUnderTest;
 import io.seatkeeper.simulation.modelcheck.SystemUnderTest;
 import java.util.List;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class SimulatedReplica {
   final String name;
   private final ReplicaAgreementCheck agreementCheck;
-  private @Nullable EngineUnderTest test = new EngineUnderTest();
+  private @Nullable EngineUnderTest test;
   private int applied;
   private @Nullable Supplier<SystemUnderTest> snapshot;
   private int snapshotApplied;
@@ -24,6 +25,11 @@ final class SimulatedReplica {
   SimulatedReplica(String name, ReplicaAgreementCheck agreementCheck) {
     this.name = name;
     this.agreementCheck = agreementCheck;
+    this.test = emptyEngine();
+  }
+
+  private EngineUnderTest emptyEngine() {
+    return new EngineUnderTest(new SeatEngine(), agreementCheck.files);
   }
 
   boolean isAlive() {
@@ -37,6 +43,10 @@ final class SimulatedReplica {
 
   ShardView view() {
     return requireNonNull(test).view();
+  }
+
+  ArchiveOracle archives() {
+    return requireNonNull(test).archives();
   }
 
   SeatEngine engine() {
@@ -81,7 +91,7 @@ final class SimulatedReplica {
   /** Begins again with an empty disk. */
   void restartFromNothing() {
     snapshot = null;
-    test = new EngineUnderTest();
+    test = emptyEngine();
     applied = 0;
   }
 
@@ -107,7 +117,7 @@ final class SimulatedReplica {
       applied = entries;
       agreementCheck.restored(this);
     } catch (RuntimeException e) {
-      test = new EngineUnderTest();
+      test = emptyEngine();
       applied = 0;
       agreementCheck.fail(name + " from its snapshot", e);
     }

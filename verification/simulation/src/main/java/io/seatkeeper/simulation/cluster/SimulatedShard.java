@@ -101,7 +101,7 @@ final class SimulatedShard {
     int size = Math.min(waiting.size(), random.between(1, faultRates.batch()));
     List<Request> requests = new ArrayList<>();
     for (Request request : waitingRequests.subList(0, size)) {
-      requests.add(withRealHash(request));
+      requests.add(withRealHash(replicas.get(leads.number).archives().fillIn(request)));
     }
     List<@Nullable InFlightRequest> flights = new ArrayList<>(waiting.subList(0, size));
     waiting.subList(0, size).clear();

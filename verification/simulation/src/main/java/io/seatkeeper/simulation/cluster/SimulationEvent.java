@@ -32,6 +32,14 @@ public enum SimulationEvent {
   MOVE,
   /** A move was given up. */
   MOVE_ABANDONED,
+  /** A group with orders was archived. */
+  ORDERS_ARCHIVED,
+  /** Such a group returned to memory. */
+  ORDERS_UNARCHIVED,
+  /** A command was refused because it needs an archive's content. */
+  ARCHIVE_NEEDED,
+  /** A replica restored a snapshot that has archives. */
+  RESTART_WITH_ARCHIVES,
   /** A machine came back with a newer build. */
   UPGRADE
 }

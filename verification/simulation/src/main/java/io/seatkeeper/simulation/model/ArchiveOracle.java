@@ -2,6 +2,7 @@ package io.seatkeeper.simulation.model;
 
 import io.seatkeeper.core.command.ArchiveCommand;
 import io.seatkeeper.core.command.ArchiveCommand.Drop;
+import io.seatkeeper.core.command.Request;
 import java.util.Arrays;
 
 /**
@@ -39,6 +40,13 @@ public interface ArchiveOracle {
 
   /** The command with real values for its placeholders. */
   ArchiveCommand fillIn(ArchiveCommand command);
+
+  /** The same for any request. */
+  default Request fillIn(Request request) {
+    return request.command() instanceof ArchiveCommand command
+        ? new Request(fillIn(command), request.key(), request.by())
+        : request;
+  }
 
   /** Whether the command that the engine has just applied stated the hash of its content. */
   boolean hasCurrentHash(Drop command);

@@ -99,6 +99,7 @@ final class RestoreRules {
             || (before != null && before.state() == OrderState.OPEN),
         Rejection.ORDER_CORRECTED,
         order.reference());
+    events(order).forEach(event -> shard.archiveRules.checkGroup(event.group()));
     ModelRejection.when(events(order).isEmpty(), Rejection.EVENT_UNKNOWN, order.event());
     ModelRejection.when(!keepsReceipts(before, order), Rejection.MALFORMED_COMMAND, "receipt");
     changed.add(order);

@@ -34,9 +34,9 @@ final class SelectionRules {
 
   private record ObjectOfEvent(int event, int object) {}
 
-  /** The object's label; its index when there is no such object. */
+  /** The object's label; its index when there is no such object in memory. */
   private static String label(@Nullable NaiveEvent event, int index) {
-    return event != null && event.has(index)
+    return event != null && !event.archived() && event.has(index)
         ? event.objects.get(index).drawn.label()
         : String.valueOf(index);
   }

@@ -1,13 +1,16 @@
 package io.seatkeeper.simulation.modelcheck;
 
+import io.seatkeeper.core.codec.ArchiveDecoder;
 import io.seatkeeper.core.codec.Snapshot;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.engine.SeatEngine;
 import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.snapshot.SnapshotCodec;
+import io.seatkeeper.core.state.ArchiveContent;
 import io.seatkeeper.core.state.InvariantBrokenException;
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.simulation.model.ArchiveOracle;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -15,11 +18,11 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** The real engine as a {@link SystemUnderTest}. */
-public record EngineUnderTest(SeatEngine engine) implements SystemUnderTest {
+/** The real engine as a {@link SystemUnderTest}. It reads its archives from encoded files. */
+public record EngineUnderTest(SeatEngine engine, ArchiveFiles files) implements SystemUnderTest {
   /** An engine with nothing in it. */
   public EngineUnderTest() {
-    this(new SeatEngine());
+    this(new SeatEngine(), new ArchiveFiles());
   }
 
   @Override
@@ -30,12 +33,21 @@ public record EngineUnderTest(SeatEngine engine) implements SystemUnderTest {
       throw new InvariantBrokenException(
           "%s was foretold and %s came of %s".formatted(taken, applied.outcome(), request));
     }
+    ArchiveContent archived = engine.takeArchived();
+    if (archived != null) {
+      files.write(archived);
+    }
     return applied;
   }
 
   @Override
   public ShardView view() {
-    return engine.view();
+    return engine.view(new ArchiveDecoder(files));
+  }
+
+  @Override
+  public ArchiveOracle archives() {
+    return new EngineArchiveOracle(engine, files);
   }
 
   @Override
@@ -52,7 +64,7 @@ public record EngineUnderTest(SeatEngine engine) implements SystemUnderTest {
         snapshot.frames(frames::add);
         Iterator<byte[]> source = frames.iterator();
         return new EngineUnderTest(
-            SnapshotCodec.restore(() -> source.hasNext() ? source.next() : null));
+            SnapshotCodec.restore(() -> source.hasNext() ? source.next() : null), files);
       } catch (IOException e) {
         throw new UncheckedIOException("memory failed", e);
       }

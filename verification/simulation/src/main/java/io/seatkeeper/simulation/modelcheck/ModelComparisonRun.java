@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A run ends at its first failure.
  */
 public final class ModelComparisonRun {
+  /** One seed in so many has no archives, which take steps away from selling. */
+  private static final int ONLY_SELLING = 3;
+
   private final SystemUnderTest systemUnderTest;
   private final NaiveShard model;
   private final InvariantChecker invariants = new InvariantChecker();
@@ -34,12 +37,16 @@ public final class ModelComparisonRun {
   public ModelComparisonRun(SystemUnderTest systemUnderTest, NaiveShard model) {
     this.systemUnderTest = systemUnderTest;
     this.model = model;
+    model.consult(systemUnderTest.archives());
     this.hashOfNothing = systemUnderTest.view().stateHash();
   }
 
   /** Runs a seed's world for a number of commands; null when all is well. */
   public @Nullable ModelCheckFailure run(long seed, int commands) {
     WorkloadGenerator world = new WorkloadGenerator(seed, model);
+    if (seed % ONLY_SELLING == 2) {
+      world.leaveOutArchives();
+    }
     for (int command = 0; command < commands; command++) {
       ModelCheckFailure failure = take(world.next());
       if (failure != null) {
@@ -74,10 +81,10 @@ public final class ModelComparisonRun {
   }
 
   private void check(SimulationStep step, List<String> faults) {
-    ApplyResult expected =
-        model.apply(step.index(), step.logMillis(), step.wallMillis(), step.request());
     ApplyResult actual =
         systemUnderTest.apply(step.index(), step.logMillis(), step.wallMillis(), step.request());
+    ApplyResult expected =
+        model.apply(step.index(), step.logMillis(), step.wallMillis(), step.request());
     answers.add(actual);
     hashes.add(systemUnderTest.view().stateHash());
     OutcomeComparison.compare(expected, actual, faults);
@@ -94,10 +101,11 @@ public final class ModelComparisonRun {
     return e + (trace.length == 0 ? "" : " at " + trace[0]);
   }
 
-  /** The step, with the hash of its position when it wishes for a checkpoint. */
+  /** The step, with the hash of its position when it wishes for a checkpoint, or of its archive. */
   private SimulationStep withRealHash(SimulationStep step) {
     if (!(step.request().command() instanceof Checkpoint wish) || wish.position() > 0) {
-      return step;
+      Request filled = systemUnderTest.archives().fillIn(step.request());
+      return new SimulationStep(step.index(), step.logMillis(), step.wallMillis(), filled);
     }
     int back = (int) Math.min(-wish.position(), hashes.size());
     int position = hashes.size() - back;

@@ -4,6 +4,7 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.engine.SeatEngine;
 import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.simulation.model.ArchiveOracle;
 import java.util.function.Supplier;
 
 /** The engine under test, or a wrapper around it. */
@@ -13,6 +14,11 @@ public interface SystemUnderTest {
 
   /** See {@link SeatEngine#view}. */
   ShardView view();
+
+  /** The hashes and files of its archives. */
+  default ArchiveOracle archives() {
+    return ArchiveOracle.PLACEHOLDERS;
+  }
 
   /** See {@link SeatEngine#computeStateHash}. */
   long computeStateHash();

@@ -33,8 +33,10 @@ public final class WorkloadGenerator {
   private final OrderCommandGenerator orderCommandGenerator;
   private final ShardPlacementCommandGenerator placements;
   private final RestoreCommandGenerator restores;
+  private final ArchiveCommandGenerator archives;
   private final Deque<Command> waiting = new ArrayDeque<>();
   private final @Nullable SimulatedLogClock clock;
+  private boolean archiving = true;
 
   /** A world in its own shard, with a clock of its own: the same seed gives the same steps. */
   public WorkloadGenerator(long seed, NaiveShard shard) {
@@ -65,6 +67,7 @@ public final class WorkloadGenerator {
         new WaitingRoomCommandGenerator(random, context, clock, saleCommandGenerator);
     this.placements = new ShardPlacementCommandGenerator(random, context);
     this.restores = new RestoreCommandGenerator(random, context);
+    this.archives = new ArchiveCommandGenerator(random, context);
   }
 
   /**
@@ -85,6 +88,7 @@ public final class WorkloadGenerator {
         new WaitingRoomCommandGenerator(random, context, time, saleCommandGenerator);
     this.placements = new ShardPlacementCommandGenerator(random, context);
     this.restores = new RestoreCommandGenerator(random, context);
+    this.archives = new ArchiveCommandGenerator(random, context);
   }
 
   /**
@@ -94,6 +98,11 @@ public final class WorkloadGenerator {
    */
   public List<Command> opening(boolean newest) {
     return eventCommandGenerator.opening(newest);
+  }
+
+  /** Leaves archives out, which gives a seed the steps that it had before they existed. */
+  public void leaveOutArchives() {
+    archiving = false;
   }
 
   /** The next step of a world with a clock of its own; the one before must have been applied. */
@@ -109,6 +118,9 @@ public final class WorkloadGenerator {
   /** What somebody asks for next. */
   public Request nextRequest() {
     boolean opening = context.events().isEmpty();
+    if (archiving && !opening && waiting.isEmpty()) {
+      waiting.addAll(archives.next());
+    }
     if (!waiting.isEmpty() && (opening || random.chance(60))) {
       Command command = waiting.removeFirst();
       return opening ? Request.unkeyed(command) : generator.fresh(command);

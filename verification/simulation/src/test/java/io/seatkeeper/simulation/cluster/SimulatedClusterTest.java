@@ -60,7 +60,7 @@ class SimulatedClusterTest {
   /** The announced time comes with a request that updates nothing: the opening is not its doing. */
   @Test
   void shouldNotTakeAnOpeningForAnUpdate() {
-    assertThat(SimulatedCluster.run(new Options(5000, 3, 200), 448).faults()).isEmpty();
+    assertThat(SimulatedCluster.run(Options.USUAL.withoutArchives(), 448).faults()).isEmpty();
   }
 
   /**
@@ -69,7 +69,7 @@ class SimulatedClusterTest {
    */
   @Test
   void shouldNotTakeAnExtensionOnTwoShardsForAForgottenAnswer() {
-    assertThat(SimulatedCluster.run(new Options(5000, 3, 200), 1542).faults()).isEmpty();
+    assertThat(SimulatedCluster.run(Options.USUAL.withoutArchives(), 1542).faults()).isEmpty();
   }
 
   @Test

@@ -21,7 +21,7 @@ class WorldSmokeTest {
   /** A group returns with the tombstone of a token in its waiting room, which then adds time. */
   @Test
   void shouldFollowAnEndedTokenThroughTwoMoves() {
-    Result result = SimulatedCluster.run(Options.USUAL, 82);
+    Result result = SimulatedCluster.run(Options.USUAL.withoutArchives(), 82);
 
     assertThat(result.faults()).isEmpty();
     assertThat(result.happened().get(SimulationEvent.MOVE)).isGreaterThanOrEqualTo(2);
@@ -30,12 +30,12 @@ class WorldSmokeTest {
   /** EndToken runs under one key on both shards, and then a group moves between them. */
   @Test
   void shouldKeepTheOutcomeOfAKeyThatRanOnBothShards() {
-    assertThat(SimulatedCluster.run(Options.USUAL, 326).faults()).isEmpty();
+    assertThat(SimulatedCluster.run(Options.USUAL.withoutArchives(), 326).faults()).isEmpty();
   }
 
   /** A move is aborted while its target still has the frozen copy from the move before. */
   @Test
   void shouldKeepAStaleCopyFrozen() {
-    assertThat(SimulatedCluster.run(Options.USUAL, 1814).faults()).isEmpty();
+    assertThat(SimulatedCluster.run(Options.USUAL.withoutArchives(), 1814).faults()).isEmpty();
   }
 }

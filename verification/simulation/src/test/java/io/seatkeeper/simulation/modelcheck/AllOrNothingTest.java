@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.core.command.Command.Checkpoint;
 import io.seatkeeper.core.command.Command.Tick;
 import io.seatkeeper.core.command.Request;
-import io.seatkeeper.core.engine.SeatEngine;
 import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
@@ -32,8 +31,8 @@ class AllOrNothingTest {
     for (long seed = 1; seed <= SEEDS; seed++) {
       NaiveShard model = new NaiveShard();
       WorkloadGenerator world = new WorkloadGenerator(seed, model);
-      SeatEngine asked = new SeatEngine();
-      SeatEngine ticked = new SeatEngine();
+      EngineUnderTest asked = new EngineUnderTest();
+      EngineUnderTest ticked = new EngineUnderTest();
       for (int command = 0; command < COMMANDS; command++) {
         SimulationStep step = world.next();
         model.apply(step.index(), step.logMillis(), step.wallMillis(), step.request());
@@ -58,9 +57,10 @@ class AllOrNothingTest {
     assertThat(repeated).isGreaterThan(100);
   }
 
-  private static ApplyResult apply(SeatEngine engine, SimulationStep step, Request request) {
+  private static ApplyResult apply(EngineUnderTest engine, SimulationStep step, Request request) {
     Request asTaken = isWishedCheckpoint(request) ? Request.unkeyed(new Tick()) : request;
-    return engine.apply(step.index(), step.logMillis(), step.wallMillis(), asTaken);
+    return engine.apply(
+        step.index(), step.logMillis(), step.wallMillis(), engine.archives().fillIn(asTaken));
   }
 
   /** The world wishes for a checkpoint by a position that is not above zero. */

@@ -51,6 +51,8 @@ final class OneGroupWorld {
 
   private List<SimulationStep> run(long seed, int commands) {
     WorkloadGenerator world = new WorkloadGenerator(seed, model);
+    // An archived group cannot move. The cluster simulation covers that.
+    world.leaveOutArchives();
     List<SimulationStep> steps = new ArrayList<>();
     Request begin = Request.unkeyed(new SwitchBehaviour(VersionedFeature.MOVING.since()));
     steps.add(new SimulationStep(0, 0, 0, begin));

@@ -3,6 +3,7 @@ package io.seatkeeper.simulation.modelcheck;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.simulation.model.ArchiveOracle;
 import java.util.function.Supplier;
 
 /** The engine, with one method spoiled by a subclass. */
@@ -17,6 +18,11 @@ class Saboteur implements SystemUnderTest {
   @Override
   public ShardView view() {
     return honest.view();
+  }
+
+  @Override
+  public ArchiveOracle archives() {
+    return honest.archives();
   }
 
   @Override

@@ -40,6 +40,7 @@ class WorkloadGeneratorTest {
   private static int mostObjects;
   private static int mostEventsOfOneGroup;
   private static int timesFallen;
+  private static int stepsWithArchivedOrders;
 
   @BeforeAll
   static void runWorlds() {
@@ -74,6 +75,7 @@ class WorkloadGeneratorTest {
     mostObjects = Math.max(mostObjects, objects);
     int ofOneGroup = (int) events.stream().filter(event -> event.group().equals("season")).count();
     mostEventsOfOneGroup = Math.max(mostEventsOfOneGroup, ofOneGroup);
+    stepsWithArchivedOrders += shard.archived().orders() > 0 ? 1 : 0;
     events.forEach(event -> VENUES.add(event.venue()));
   }
 
@@ -113,7 +115,6 @@ class WorkloadGeneratorTest {
             Rejection.GROUP_FROZEN,
             Rejection.GROUP_MOVED,
             Rejection.GROUP_NOT_FROZEN,
-            Rejection.GROUP_CHUNK_UNEXPECTED,
             Rejection.GROUP_UNREADABLE,
             Rejection.EVENT_NUMBER_TAKEN,
             Rejection.CHART_DIFFERS,
@@ -133,7 +134,6 @@ class WorkloadGeneratorTest {
         List.of(
             Outcome.GroupFrozen.class,
             Outcome.GroupUnfrozen.class,
-            Outcome.GroupChunkStored.class,
             Outcome.GroupActivated.class,
             Outcome.GroupForgotten.class));
     assertThat(fresh).as(WorkloadGeneratorTest::neverAccepted).containsAll(ofOneShard);
@@ -189,13 +189,32 @@ class WorkloadGeneratorTest {
 
   @Test
   void shouldSellMoreThanItRefusesForLackOfSense() {
-    long sold =
-        ANSWERS.stream()
-            .filter(answer -> answer.outcome() instanceof Outcome.Done && !answer.repeated())
-            .filter(answer -> !answer.changes().isEmpty())
-            .count();
+    long sold = 0;
+    for (long seed = 1; seed <= SEEDS; seed++) {
+      NaiveShard shard = new NaiveShard();
+      WorkloadGenerator world = new WorkloadGenerator(seed, shard);
+      world.leaveOutArchives();
+      for (int command = 0; command < COMMANDS; command++) {
+        SimulationStep step = world.next();
+        ApplyResult answer =
+            shard.apply(step.index(), step.logMillis(), step.wallMillis(), step.request());
+        sold += sells(answer) ? 1 : 0;
+      }
+    }
 
     assertThat(sold).isGreaterThan(SEEDS * COMMANDS / 4);
+  }
+
+  @Test
+  void shouldGoOnSellingBetweenArchives() {
+    assertThat(ANSWERS.stream().filter(WorkloadGeneratorTest::sells).count())
+        .isGreaterThan(SEEDS * COMMANDS / 5);
+  }
+
+  private static boolean sells(ApplyResult answer) {
+    return answer.outcome() instanceof Outcome.Done
+        && !answer.repeated()
+        && !answer.changes().isEmpty();
   }
 
   @Test
@@ -224,6 +243,11 @@ class WorkloadGeneratorTest {
   void shouldStayWithinThreeHundredObjectsAndPutSeveralEventsInOneGroup() {
     assertThat(mostObjects).isBetween(150, 300);
     assertThat(mostEventsOfOneGroup).isGreaterThan(1);
+  }
+
+  @Test
+  void shouldOftenHaveArchivedOrders() {
+    assertThat(stepsWithArchivedOrders).isGreaterThan(SEEDS * COMMANDS / 20);
   }
 
   @Test
