@@ -12,6 +12,7 @@ import io.seatkeeper.testsupport.Repository;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -91,16 +92,19 @@ class PublicNamesTest {
     List<String> names =
         new ArrayList<>(
             found(ROOT.resolve("docs/operators/monitoring.md"), "(?m)^\\| `(seatkeeper_\\w+)`"));
-    leaves(Command.class).forEach(name -> names.add("command=" + name));
-    leaves(ShardException.class).forEach(name -> names.add("outcome=" + name));
+    concreteTypes(Command.class).forEach(name -> names.add("command=" + name));
+    concreteTypes(ShardException.class).forEach(name -> names.add("outcome=" + name));
 
     assertKept("metrics", names);
   }
 
-  private static Stream<String> leaves(Class<?> type) {
+  private static Stream<String> concreteTypes(Class<?> type) {
+    Stream<String> own =
+        Modifier.isAbstract(type.getModifiers()) ? Stream.of() : Stream.of(type.getSimpleName());
     return type.isSealed()
-        ? Stream.of(type.getPermittedSubclasses()).flatMap(PublicNamesTest::leaves)
-        : Stream.of(type.getSimpleName());
+        ? Stream.concat(
+            own, Stream.of(type.getPermittedSubclasses()).flatMap(PublicNamesTest::concreteTypes))
+        : own;
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command.StorePaper;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.engine.Limits;
+import io.seatkeeper.server.http.TestArchives;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
@@ -20,6 +21,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -93,6 +95,21 @@ class FullDocumentStoreTest {
         server.secretKey(),
         "RIFF    WEBPVP8 ".getBytes(UTF_8),
         Map.of("Content-Type", "image/webp"));
+  }
+
+  @Test
+  void shouldArchiveEarlyWhenFull() {
+    String start = server.time().instant().truncatedTo(ChronoUnit.MINUTES).toString();
+    sound(server.put(shop.path("/show"), JsonObject.of("startsAt", start).encode()));
+    sound(scan(0));
+    server.advance(Duration.ofDays(3));
+    assertThat(TestArchives.isArchived(server, "gala")).isFalse();
+    fillTo(Limits.ALL_DOCUMENT_BYTES);
+
+    server.advance(Duration.ofHours(1));
+
+    assertThat(TestArchives.isArchived(server, "gala")).isTrue();
+    assertThat(Limits.ALL_DOCUMENT_BYTES - usedBytes()).isGreaterThan(100L * Scan.BYTES);
   }
 
   @Test
