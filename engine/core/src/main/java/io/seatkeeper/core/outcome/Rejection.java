@@ -360,7 +360,9 @@ public enum Rejection {
       Kind.UNAVAILABLE,
       "The archive %s must be loaded before it can change. Retry shortly with the same key."),
   NOT_ARCHIVABLE(
-      151, Kind.CONFLICT, "%s cannot be archived, because it is in use or has just changed."),
+      151,
+      Kind.CONFLICT,
+      "%s cannot be archived, because it is in use or has just changed. Try again later."),
   ARCHIVE_UNREADABLE(
       152,
       Kind.INVALID,
@@ -368,7 +370,7 @@ public enum Rejection {
   CHART_VERSION_IN_USE(
       153,
       Kind.CONFLICT,
-      "Chart %s cannot be removed, because it is the newest version or an event uses it.");
+      "Chart %s is the newest version, or an event uses it. Remove only older, unused versions.");
 
   private final int number;
   private final Kind kind;
