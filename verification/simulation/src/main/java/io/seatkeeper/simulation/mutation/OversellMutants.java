@@ -142,7 +142,8 @@ final class OversellMutants {
             List.of(
                 new Edit(
                     "engine/OrderHandler.java",
-                    "transfers.turn(order, OrderState.REFUND_DUE, payment.payment(), \"\");",
+                    "transfers.turn(charging(payment, order), OrderState.REFUND_DUE,"
+                        + " payment.payment(), \"\");",
                     ""))));
   }
 }
