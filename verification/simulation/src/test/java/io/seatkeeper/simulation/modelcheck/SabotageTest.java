@@ -19,7 +19,9 @@ import io.seatkeeper.core.outcome.Outcome.ObjectsBooked;
 import io.seatkeeper.core.outcome.Outcome.PaymentRecorded;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.simulation.modelcheck.ParallelSeedRunner.FailedSeed;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,7 +53,9 @@ class SabotageTest {
                 boolean taken =
                     answer.outcome() instanceof Refused refused
                         && refused.rejection() == Rejection.OBJECT_NOT_FREE;
-                if (taken && request.command() instanceof BookObjects book) {
+                if (taken
+                    && request.command() instanceof BookObjects book
+                    && startsWithSoldSeat(book, view())) {
                   Request release = Request.unkeyed(new ReleaseObjects(0, "", book.selections()));
                   super.apply(index, logMillis, wallMillis, release);
                   return super.apply(index, logMillis, wallMillis, request);
@@ -59,6 +63,13 @@ class SabotageTest {
                 return answer;
               }
             });
+  }
+
+  /** A run ends at its first fault, so taking a seat that is only held would waste the seed. */
+  private static boolean startsWithSoldSeat(BookObjects book, ShardView view) {
+    Selection first = book.selections().getFirst();
+    EventView event = view.event(first.event());
+    return event != null && first.size() > 0 && !event.order(first.object(0)).isEmpty();
   }
 
   @Test
