@@ -291,7 +291,7 @@ public final class SeatEngine {
     return archives.content(command);
   }
 
-  /** What the latest request archived; null for nothing, and when it was taken already. */
+  /** The content that was archived last; null if there is none, or it was taken already. */
   public @Nullable ArchiveContent takeArchived() {
     return archives.takeDropped();
   }
