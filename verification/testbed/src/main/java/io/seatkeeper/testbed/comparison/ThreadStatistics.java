@@ -13,7 +13,7 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /** Linux statistics for the threads of a set of processes at one moment. Empty on other systems. */
-final class ThreadStatistics {
+public final class ThreadStatistics {
   private static final String WAITS = "voluntary_ctxt_switches:";
 
   private final Map<Path, Figures> threads = new HashMap<>();
@@ -24,7 +24,8 @@ final class ThreadStatistics {
    */
   private record Figures(long compilingNanos, long switches) {}
 
-  ThreadStatistics(List<Long> pids) {
+  /** Reads them now. */
+  public ThreadStatistics(List<Long> pids) {
     for (long pid : pids) {
       try (Stream<Path> all = Files.list(Path.of("/proc", String.valueOf(pid), "task"))) {
         all.forEach(this::read);
@@ -50,7 +51,8 @@ final class ThreadStatistics {
     }
   }
 
-  Duration compilingSince(ThreadStatistics before) {
+  /** The processor time of the JIT compilers. */
+  public Duration compilingSince(ThreadStatistics before) {
     return Duration.ofNanos(since(before, Figures::compilingNanos));
   }
 
