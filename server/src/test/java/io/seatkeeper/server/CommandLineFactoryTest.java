@@ -37,6 +37,7 @@ class CommandLineFactoryTest {
         "cluster --help",
         "bench --help",
         "bench failover --help",
+        "bench years --help",
         "admin upgrade --help",
         "admin behaviour --help",
         "--version"
@@ -79,6 +80,8 @@ class CommandLineFactoryTest {
         "bench --url http://localhost:1 --event e --key sk_test_x --connections 1",
         "bench failover --nodes 2",
         "bench failover --runs 0",
+        "bench years --scenario zoo",
+        "bench years --rounds 15",
         "admin upgrade",
         "admin upgrade --data absent",
         "admin upgrade --data absent --build absent.jar",

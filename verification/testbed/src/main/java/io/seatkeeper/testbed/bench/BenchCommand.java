@@ -5,6 +5,7 @@ import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.server.cli.NumberBounds;
 import io.seatkeeper.testbed.load.HoldBench;
 import io.seatkeeper.testbed.load.OnSaleException;
+import io.seatkeeper.testbed.years.YearsBenchCommand;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -33,7 +34,8 @@ import picocli.CommandLine.Spec;
       ClusterSizeBenchCommand.class,
       OverloadBenchCommand.class,
       ComparisonBenchCommand.class,
-      WatchersBenchCommand.class
+      WatchersBenchCommand.class,
+      YearsBenchCommand.class
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {"0:measured", "2:invalid usage, or a request was rejected"})

@@ -1,0 +1,261 @@
+package io.seatkeeper.testbed.years;
+
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.Caller;
+import io.seatkeeper.core.command.ChannelAccess;
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.HoldObjects;
+import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
+import io.seatkeeper.core.command.OrderCommand.OpenOrder;
+import io.seatkeeper.core.command.OrderCommand.RecordPayment;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.core.command.Selection;
+import io.seatkeeper.core.command.TokenLease;
+import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.node.Node;
+import io.seatkeeper.replication.personaldata.PersonalDataChange;
+import io.seatkeeper.replication.personaldata.PersonalDataLog;
+import io.seatkeeper.server.auth.OrderKeys;
+import io.seatkeeper.server.auth.OrderKeys.Naming;
+import io.seatkeeper.server.http.ServerConfig;
+import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.ticketing.personaldata.Buyer;
+import io.seatkeeper.server.ticketing.ticket.Scan;
+import io.seatkeeper.server.ticketing.ticket.ScanChunk;
+import io.seatkeeper.server.ticketing.ticket.TicketCode;
+import io.seatkeeper.testbed.years.HistoryPlan.PlannedEvent;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Function;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
+
+/**
+ * The part of a history that is too large for HTTP: orders, buyers and scans. It submits the
+ * commands that the API would, straight to the logs.
+ */
+final class AudienceCommands {
+  private static final String WORKSPACE = ServerConfig.WORKSPACE;
+
+  /** Well below the capacity of a log's queue. */
+  private static final int IN_FLIGHT = 4_000;
+
+  private static final int SHEETS_A_PHONE = 16;
+  private static final long HOLD_MILLIS = Duration.ofMinutes(5).toMillis();
+  private static final Duration DEFAULT_RETENTION = Duration.ofDays(30);
+  private static final List<String> NAMES =
+      List.of("Ada Gruber", "Björn Okafor", "Céline Huber", "Dario Wagner", "Elif Pichler");
+
+  private final Shard shard;
+  private final PersonalDataLog people;
+  private final HistoryPlan plan;
+  private final OrderKeys orderKeys;
+  private final SplittableRandom random = new SplittableRandom(1);
+
+  /** The rounds that are sold and not scanned yet, oldest first. */
+  private final Queue<List<Purchase>> awaitingEntry = new ArrayDeque<>();
+
+  /**
+   * @param position counts the event's orders from 0
+   */
+  private record Purchase(
+      PlannedEvent event, int position, Selection seats, long token, String reference) {}
+
+  private record NamedPurchase(Purchase purchase, RequestKey key, String idempotencyId) {}
+
+  AudienceCommands(Node node, HistoryPlan plan) {
+    this.shard = node.shard();
+    this.people = node.people();
+    this.plan = plan;
+    this.orderKeys =
+        new OrderKeys(shard.read(ShardView::workspaces).getFirst().tokenSecret().toArray());
+  }
+
+  /** The email address of an order's buyer. No address contains another. */
+  static String address(PlannedEvent event, int position) {
+    return String.format(Locale.ROOT, "guest.%05d.%04d@example.org", event.number(), position);
+  }
+
+  /** Sells a round's events. */
+  void buy(int round) throws IOException, InterruptedException, ExecutionException {
+    List<NamedPurchase> purchases = new ArrayList<>();
+    Set<String> references = new HashSet<>();
+    for (PlannedEvent event : plan.events(round)) {
+      addPurchases(event, references, purchases);
+    }
+    // Step by step, because a log does not keep the order of commands that are queued together.
+    for (List<NamedPurchase> batch : batches(purchases)) {
+      submit(batch, each -> shard.submit(new Request(hold(each.purchase()), newKey())));
+      submit(batch, each -> shard.submit(new Request(open(each), each.key())));
+      submit(batch, each -> shard.submit(Request.unkeyed(confirm(each.purchase()))));
+      submit(batch, each -> shard.submit(new Request(pay(each.purchase()), newKey())));
+      submit(batch, each -> people.change(List.of(buyer(each.purchase()))));
+    }
+    awaitingEntry.add(purchases.stream().map(NamedPurchase::purchase).toList());
+  }
+
+  /** Scans every ticket of the oldest round that has no scans yet. */
+  void enter() throws IOException, InterruptedException, ExecutionException {
+    List<Command> sheets = new ArrayList<>();
+    awaitingEntry.remove().stream()
+        .gather(Gatherers.windowFixed(plan.rate().orders()))
+        .forEach(ofEvent -> addScanSheets(ofEvent, sheets));
+    for (List<Command> batch : batches(sheets)) {
+      submit(batch, sheet -> shard.submit(Request.unkeyed(sheet)));
+    }
+  }
+
+  private void addPurchases(PlannedEvent event, Set<String> references, List<NamedPurchase> all) {
+    BusinessRate rate = plan.rate();
+    // One selection of all sold seats, since a view must not outlive the read.
+    Selection sold =
+        shard.read(
+            view -> {
+              EventView stored = Objects.requireNonNull(view.eventByKey(event.key()));
+              return Selection.of(
+                  stored.event(),
+                  IntStream.range(0, rate.tickets())
+                      .map(seat -> stored.venue().indexOf(OrganiserRequests.seatLabel(seat)))
+                      .toArray());
+            });
+    for (int position = 0; position < rate.orders(); position++) {
+      RequestKey key;
+      Naming naming;
+      do {
+        key = newKey();
+        naming = orderKeys.naming(event.group(), key, 0);
+      } while (!references.add(naming.reference()));
+      int[] seats =
+          IntStream.range(rate.firstSeat(position), rate.firstSeat(position + 1))
+              .map(sold::object)
+              .toArray();
+      Purchase purchase =
+          new Purchase(
+              event,
+              position,
+              Selection.of(sold.event(), seats),
+              random.nextLong(1, Long.MAX_VALUE),
+              naming.reference());
+      all.add(new NamedPurchase(purchase, key, naming.idempotencyId()));
+    }
+  }
+
+  private Command hold(Purchase purchase) {
+    String buyer = TokenLease.UNNAMED + HexFormat.of().toHexDigits(purchase.token());
+    return new HoldObjects(
+        new TokenLease(purchase.token(), WORKSPACE, shard.logMillis() + HOLD_MILLIS, buyer),
+        List.of(purchase.seats()),
+        ChannelAccess.GENERAL);
+  }
+
+  private Command open(NamedPurchase named) {
+    Purchase purchase = named.purchase();
+    return new OpenOrder(
+        purchase.seats().event(),
+        purchase.reference(),
+        purchase.token(),
+        List.of(),
+        shard.logMillis() + HOLD_MILLIS,
+        named.idempotencyId(),
+        Caller.ORGANISER);
+  }
+
+  private static Command confirm(Purchase purchase) {
+    return new ConfirmOrder(purchase.seats().event(), purchase.reference(), payment(purchase));
+  }
+
+  private static Command pay(Purchase purchase) {
+    return new RecordPayment(
+        purchase.seats().event(), purchase.reference(), payment(purchase), true);
+  }
+
+  private static String payment(Purchase purchase) {
+    return "payment_" + HexFormat.of().toHexDigits(purchase.token());
+  }
+
+  /** Named as {@code PersonalDataStore} would; the benchmark's search checks that. */
+  private static PersonalDataChange buyer(Purchase purchase) {
+    PlannedEvent event = purchase.event();
+    Buyer buyer =
+        new Buyer(
+            event.key(),
+            purchase.reference(),
+            NAMES.get(purchase.position() % NAMES.size()),
+            address(event, purchase.position()),
+            "de",
+            true,
+            List.of(),
+            false,
+            null);
+    return PersonalDataChange.store(
+        WORKSPACE,
+        "order",
+        purchase.reference() + "/" + event.group(),
+        0,
+        event.starts().plus(DEFAULT_RETENTION).toEpochMilli(),
+        Json.type(Buyer.class).toJsonBytes(buyer));
+  }
+
+  /** Named as {@code ScanStore} would; the benchmark's check-in figures check that. */
+  private static void addScanSheets(List<Purchase> ofEvent, List<Command> sheets) {
+    PlannedEvent event = ofEvent.getFirst().event();
+    long seconds = event.starts().getEpochSecond();
+    List<Scan> scans = new ArrayList<>();
+    for (Purchase purchase : ofEvent) {
+      long order = TicketCode.orderNumber(purchase.reference());
+      for (int at = 0; at < purchase.seats().size(); at++) {
+        scans.add(
+            new Scan(purchase.seats().object(at), 0, order, seconds, Scan.Step.IN, false, false));
+      }
+    }
+    int number = 0;
+    for (List<Scan> sheet : scans.stream().gather(Gatherers.windowFixed(ScanChunk.MOST)).toList()) {
+      String name =
+          String.format(
+              Locale.ROOT,
+              "scan/%s.P%012x.%04d",
+              event.key(),
+              number / SHEETS_A_PHONE,
+              number % SHEETS_A_PHONE);
+      sheets.add(
+          new StorePaper(WORKSPACE, name, 0, Bytes.copyOf(new ScanChunk("Main", sheet).write())));
+      number++;
+    }
+  }
+
+  private RequestKey newKey() {
+    return new RequestKey(
+        random.nextLong(), random.nextLong(), random.nextLong(), random.nextLong());
+  }
+
+  private static <T> List<List<T>> batches(List<T> items) {
+    return items.stream().gather(Gatherers.windowFixed(IN_FLIGHT)).toList();
+  }
+
+  private static <T> void submit(List<T> batch, Function<T, CompletableFuture<Reply>> submission)
+      throws IOException, InterruptedException, ExecutionException {
+    for (CompletableFuture<Reply> reply : batch.stream().map(submission).toList()) {
+      if (reply.get().outcome() instanceof Refused refused) {
+        throw new IOException("A command was rejected: " + refused.explanation());
+      }
+    }
+  }
+}

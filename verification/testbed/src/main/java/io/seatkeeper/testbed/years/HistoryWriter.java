@@ -1,0 +1,151 @@
+package io.seatkeeper.testbed.years;
+
+import io.seatkeeper.core.command.Command.Tick;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.SaleState;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.cluster.Replica;
+import io.seatkeeper.replication.node.Node;
+import io.seatkeeper.testbed.years.HistoryPlan.PlannedEvent;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/** Takes a running node through a history, round by round, without outrunning its own tasks. */
+final class HistoryWriter {
+  /** The node's 30 days, and an hour to be clear of the boundary. */
+  private static final Duration ARCHIVED_AFTER = Duration.ofDays(30).plusHours(1);
+
+  /** A group that has changed within a day is not archived. Idempotency keys last as long. */
+  private static final Duration QUIET = Duration.ofDays(1).plusHours(1);
+
+  private final Node node;
+  private final YearsClock clock;
+  private final YearsClient client;
+  private final HistoryPlan plan;
+  private final Consumer<String> progress;
+
+  HistoryWriter(
+      Node node,
+      YearsClock clock,
+      YearsClient client,
+      HistoryPlan plan,
+      Consumer<String> progress) {
+    this.node = node;
+    this.clock = clock;
+    this.client = client;
+    this.plan = plan;
+    this.progress = progress;
+  }
+
+  void write() throws IOException, InterruptedException, ExecutionException {
+    long began = System.nanoTime();
+    OrganiserRequests organiser = new OrganiserRequests(client, plan);
+    AudienceCommands audience = new AudienceCommands(node, plan);
+    organiser.openVenue();
+    for (int round = 0; round <= plan.soldRounds(); round++) {
+      clock.advanceTo(plan.soldAt(round));
+      clock.await("The personal data log did not open", () -> node.people().isOpen() ? 0 : 1);
+      int over = round - plan.rate().roundsAhead() - 1;
+      if (over >= 0) {
+        audience.enter();
+      }
+      if (round < plan.soldRounds()) {
+        organiser.putOnSale(round);
+        organiser.changeTills();
+        audience.buy(round);
+      }
+      if (over >= 0) {
+        awaitClosedSales(plan.events(over));
+      }
+      awaitArchive(Math.min(round + 1, plan.soldRounds()));
+      PageRequests.awaitReadModel(client);
+      if (over % 10 == 9) {
+        reportProgress(over + 1, Duration.ofNanos(System.nanoTime() - began));
+      }
+    }
+    settle();
+  }
+
+  /** Ends every history in the same condition: no work is pending, and no log is left to replay. */
+  private void settle() throws IOException, InterruptedException, ExecutionException {
+    clock.advanceTo(plan.soldAt(plan.soldRounds()).plus(QUIET));
+    awaitArchive(plan.soldRounds());
+    for (Shard shard : node.shards()) {
+      // An idle log expires nothing.
+      shard.submit(Request.unkeyed(new Tick())).get();
+    }
+    clock.advanceAndRunTasks(Duration.ofMinutes(1));
+    PageRequests.awaitReadModel(client);
+    for (var status : node.replicas()) {
+      takeSnapshot(node.replica(status.shard()));
+    }
+  }
+
+  private void takeSnapshot(Replica replica) throws IOException, InterruptedException {
+    Shard shard = replica.shard();
+    long index = shard.status().index();
+    replica.requestSnapshot();
+    clock.await(
+        "No snapshot was taken",
+        () -> {
+          // A snapshot begins after an entry, and only if no other is being written.
+          shard.submit(Request.unkeyed(new Tick())).join();
+          return shard.status().snapshotIndex() >= index ? 0 : 1;
+        });
+  }
+
+  /** Closing a sale changes its group, so a late one would postpone the archiving. */
+  private void awaitClosedSales(List<PlannedEvent> events)
+      throws IOException, InterruptedException {
+    clock.await(
+        "Past events are still on sale",
+        () ->
+            node.shard().read(view -> events.stream().filter(each -> isOpen(view, each)).count()));
+  }
+
+  private static boolean isOpen(ShardView view, PlannedEvent event) {
+    EventView stored = view.eventByKey(event.key());
+    return stored != null && stored.sale().state() != SaleState.CLOSED;
+  }
+
+  private void awaitArchive(int soldRounds) throws IOException, InterruptedException {
+    Instant now = clock.now();
+    long notDue =
+        IntStream.range(0, soldRounds)
+            // Spares listing the events of rounds that were due long ago.
+            .filter(round -> plan.overAt(round).plus(ARCHIVED_AFTER).isAfter(now))
+            .mapToLong(round -> notDue(round, now))
+            .sum();
+    clock.await(
+        "Events that are due for the archive are still in memory",
+        () -> node.shard().read(ShardView::eventCount) - notDue);
+  }
+
+  private long notDue(int round, Instant now) {
+    boolean changedRecently = plan.overAt(round).plus(QUIET).isAfter(now);
+    return plan.events(round).stream()
+        .filter(
+            each -> changedRecently || each.groupStartsUntil().plus(ARCHIVED_AFTER).isAfter(now))
+        .count();
+  }
+
+  private void reportProgress(int pastRounds, Duration elapsed) {
+    progress.accept(
+        String.format(
+            Locale.ROOT,
+            "  %d of %d rounds in %d s; %,d events and %,d orders in memory",
+            pastRounds,
+            plan.pastRounds(),
+            elapsed.toSeconds(),
+            node.shard().read(ShardView::eventCount),
+            node.shard().read(ShardView::orderCount)));
+  }
+}

@@ -1,0 +1,220 @@
+package io.seatkeeper.testbed.years;
+
+import io.seatkeeper.testbed.cluster.ShutdownCleanup;
+import io.seatkeeper.testbed.comparison.ProcessorTime;
+import io.seatkeeper.testbed.comparison.ThreadStatistics;
+import io.seatkeeper.testbed.load.Median;
+import io.seatkeeper.testbed.years.PageRequests.PageRequest;
+import io.seatkeeper.testbed.years.YearsReport.Cost;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Writes a history and a tenth of it, then measures the two nodes in turns, so that a change in the
+ * machine's speed affects both.
+ */
+final class YearsBench {
+  private static final int MIN_CALLS = 16;
+
+  /** Also bounds the events that are created for the measurement. */
+  private static final int MAX_CALLS = 400;
+
+  private static final double UNCLEAR = 1.25;
+  private static final int EXTRA_SERIES = 3;
+  private static final Duration MINUTE = Duration.ofMinutes(1);
+  private static final double MB = 1 << 20;
+  private static final double NANOS_PER_MILLI = 1e6;
+
+  private final Options options;
+  private final ShutdownCleanup cleanup;
+  private final Consumer<String> progress;
+
+  /**
+   * @param restarts of each node
+   * @param idle how long idle CPU is measured
+   * @param perRequest how long each request is repeated on both nodes, including the warm-up
+   */
+  record Options(int restarts, Duration idle, Duration perRequest) {}
+
+  private record History(
+      HistoryPlan plan, Path folder, Duration offset, double heapMb, double diskMb) {}
+
+  private record RunningNode(YearsNodeProcess process, YearsClient client, double startMillis) {}
+
+  /** Latencies of one request on one node. */
+  private static final class Timings {
+    private final PageRequest request;
+    private final List<Double> millis = new ArrayList<>();
+    private int characters;
+
+    Timings(PageRequest request) {
+      this.request = request;
+    }
+
+    void addOne() throws IOException, InterruptedException {
+      request.preparation().send();
+      long began = System.nanoTime();
+      characters = request.call().send().length();
+      millis.add((System.nanoTime() - began) / NANOS_PER_MILLI);
+    }
+
+    /** The first half of the calls is the warm-up. */
+    double median() {
+      return Median.of(millis.subList(millis.size() / 2, millis.size()));
+    }
+  }
+
+  YearsBench(Options options, ShutdownCleanup cleanup, Consumer<String> progress) {
+    this.options = options;
+    this.cleanup = cleanup;
+    this.progress = progress;
+  }
+
+  /**
+   * @param folder an empty one for the two nodes
+   * @throws IOException if a node fails, or does not show its history
+   */
+  YearsReport measure(HistoryPlan plan, Path folder) throws IOException, InterruptedException {
+    History tenth = write(plan.tenth(), folder.resolve("tenth"));
+    History whole = write(plan, folder.resolve("whole"));
+    progress.accept("Measuring ...");
+    List<Cost> costs = new ArrayList<>();
+    costs.add(restartTime(tenth, whole));
+    RunningNode small = start(tenth);
+    RunningNode large = start(whole);
+    try (YearsNodeProcess _ = small.process();
+        YearsNodeProcess _ = large.process()) {
+      // A task's first run after a start is not idling.
+      small.process().advance(MINUTE);
+      large.process().advance(MINUTE);
+      costs.add(heap("live heap after a restart", small, large));
+      costs.add(idleCpu(small.process(), large.process()));
+      PageRequests ofTenth = new PageRequests(small.client(), tenth.plan());
+      PageRequests ofWhole = new PageRequests(large.client(), whole.plan());
+      costs.addAll(latencies(ofTenth.all(), ofWhole.all()));
+      ofTenth.verifyHistory();
+      ofWhole.verifyHistory();
+      costs.add(heap("live heap after the requests", small, large));
+    }
+    List<Cost> others =
+        List.of(
+            new Cost("live heap before a restart", "MB", tenth.heapMb(), whole.heapMb(), ""),
+            new Cost("data directory", "MB", tenth.diskMb(), whole.diskMb(), ""));
+    return new YearsReport(plan, costs, others);
+  }
+
+  private History write(HistoryPlan plan, Path folder) throws IOException, InterruptedException {
+    progress.accept("Writing " + plan.pastRounds() + " rounds of the " + plan.name() + " ...");
+    Duration offset;
+    long heapBytes;
+    try (YearsNodeProcess node = cleanup.add(YearsNodeProcess.start(folder, Duration.ZERO))) {
+      node.awaitReady();
+      offset = node.write(plan, progress);
+      heapBytes = node.liveHeapBytes();
+    }
+    try (Stream<Path> files = Files.walk(folder.resolve("data"))) {
+      long diskBytes = files.mapToLong(file -> file.toFile().length()).sum();
+      return new History(plan, folder, offset, heapBytes / MB, diskBytes / MB);
+    }
+  }
+
+  private RunningNode start(History history) throws IOException, InterruptedException {
+    long began = System.nanoTime();
+    YearsNodeProcess node = cleanup.add(YearsNodeProcess.start(history.folder(), history.offset()));
+    YearsClient client = node.awaitReady();
+    PageRequests.awaitReadModel(client);
+    return new RunningNode(node, client, (System.nanoTime() - began) / NANOS_PER_MILLI);
+  }
+
+  private Cost restartTime(History tenth, History whole) throws IOException, InterruptedException {
+    List<Double> ofTenth = new ArrayList<>();
+    List<Double> ofWhole = new ArrayList<>();
+    for (int restart = 0; restart < options.restarts(); restart++) {
+      ofTenth.add(restartMillis(tenth));
+      ofWhole.add(restartMillis(whole));
+    }
+    return new Cost("restart", "ms", Median.of(ofTenth), Median.of(ofWhole), "");
+  }
+
+  private double restartMillis(History history) throws IOException, InterruptedException {
+    RunningNode node = start(history);
+    node.process().close();
+    return node.startMillis();
+  }
+
+  private static Cost heap(String name, RunningNode small, RunningNode large)
+      throws IOException, InterruptedException {
+    return new Cost(
+        name, "MB", small.process().liveHeapBytes() / MB, large.process().liveHeapBytes() / MB, "");
+  }
+
+  /** Both at once. Time advances by a minute, so that the tasks of every minute are included. */
+  private Cost idleCpu(YearsNodeProcess small, YearsNodeProcess large)
+      throws IOException, InterruptedException {
+    CpuMeter ofTenth = CpuMeter.start(small.pid());
+    CpuMeter ofWhole = CpuMeter.start(large.pid());
+    small.advance(MINUTE);
+    large.advance(MINUTE);
+    Thread.sleep(options.idle());
+    return new Cost("idle CPU", "%", ofTenth.percent(), ofWhole.percent(), "");
+  }
+
+  /** A process's share of a core, without its JIT compilers. */
+  private record CpuMeter(long pid, ProcessorTime total, ThreadStatistics threads, long began) {
+    static CpuMeter start(long pid) {
+      ProcessorTime total = new ProcessorTime(List.of(pid));
+      total.begin();
+      return new CpuMeter(pid, total, new ThreadStatistics(List.of(pid)), System.nanoTime());
+    }
+
+    double percent() {
+      Duration compiling = new ThreadStatistics(List.of(pid)).compilingSince(threads);
+      return 100.0 * total.sinceBegin().minus(compiling).toNanos() / (System.nanoTime() - began);
+    }
+  }
+
+  private List<Cost> latencies(List<PageRequest> ofTenth, List<PageRequest> ofWhole)
+      throws IOException, InterruptedException {
+    List<Cost> costs = new ArrayList<>();
+    for (int at = 0; at < ofTenth.size(); at++) {
+      costs.add(latency(new Timings(ofTenth.get(at)), new Timings(ofWhole.get(at))));
+    }
+    return costs;
+  }
+
+  private void callInTurns(Timings tenth, Timings whole) throws IOException, InterruptedException {
+    long end = System.nanoTime() + options.perRequest().toNanos();
+    for (int call = 0; call < MIN_CALLS || (call < MAX_CALLS && System.nanoTime() < end); call++) {
+      // Neither is always the one that follows the other.
+      (call % 2 == 0 ? tenth : whole).addOne();
+      (call % 2 == 0 ? whole : tenth).addOne();
+    }
+  }
+
+  private Cost latency(Timings tenth, Timings whole) throws IOException, InterruptedException {
+    callInTurns(tenth, whole);
+    // A difference in either direction may be noise. More calls decide, and their result stands.
+    if (Math.max(whole.median() / tenth.median(), tenth.median() / whole.median()) > UNCLEAR) {
+      for (int series = 0; series < EXTRA_SERIES; series++) {
+        callInTurns(tenth, whole);
+      }
+    }
+    String note =
+        String.format(
+            Locale.ROOT,
+            "%d calls; first %.0f / %.0f ms; %,d / %,d characters",
+            tenth.millis.size(),
+            tenth.millis.getFirst(),
+            whole.millis.getFirst(),
+            tenth.characters,
+            whole.characters);
+    return new Cost(tenth.request.name(), "ms", tenth.median(), whole.median(), note);
+  }
+}

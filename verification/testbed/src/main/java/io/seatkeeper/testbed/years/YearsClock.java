@@ -1,0 +1,76 @@
+package io.seatkeeper.testbed.years;
+
+import io.seatkeeper.replication.time.AdjustableTime;
+import io.seatkeeper.replication.time.Scheduler;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.function.LongSupplier;
+
+/** Advances a node's injected time, and waits for the work that this causes. */
+record YearsClock(AdjustableTime time, Scheduler scheduler) {
+  private static final Duration POLL = Duration.ofMillis(10);
+  private static final Duration NUDGE_AFTER = Duration.ofMillis(500);
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+  Instant now() {
+    return time.instant();
+  }
+
+  /** How far the node's time is ahead of the machine's. */
+  Duration offset() {
+    return Duration.ofNanos(time.nanos() - System.nanoTime());
+  }
+
+  void advanceTo(Instant target) {
+    Duration left = Duration.between(now(), target);
+    if (left.isPositive()) {
+      time.advance(left);
+    }
+  }
+
+  /** Returns when the periodic tasks that became due have run. */
+  void advanceAndRunTasks(Duration duration) throws IOException, InterruptedException {
+    time.advance(duration);
+    long nanos = time.nanos();
+    long began = System.nanoTime();
+    while (!scheduler.hasCaughtUpTo(nanos)) {
+      if (System.nanoTime() - began > PATIENCE.toNanos()) {
+        throw new IOException("A periodic task ran for more than " + PATIENCE.toSeconds() + " s.");
+      }
+      Thread.sleep(POLL);
+    }
+  }
+
+  /**
+   * Waits until a backlog is gone. Whenever it stops shrinking, time advances by a minute, so that
+   * the responsible task runs again.
+   *
+   * @throws IOException if it has stopped shrinking for good
+   */
+  void await(String failure, LongSupplier backlog) throws IOException, InterruptedException {
+    long smallest = Long.MAX_VALUE;
+    long shrank = 0;
+    long nudged = 0;
+    for (long left = backlog.getAsLong(); left > 0; left = backlog.getAsLong()) {
+      long now = System.nanoTime();
+      if (left < smallest) {
+        smallest = left;
+        shrank = now;
+        nudged = now;
+      } else if (now - shrank > PATIENCE.toNanos()) {
+        throw new IOException(
+            failure
+                + " after "
+                + PATIENCE.toSeconds()
+                + " s without progress ("
+                + left
+                + " left).");
+      } else if (now - nudged > NUDGE_AFTER.toNanos()) {
+        time.advance(Duration.ofMinutes(1));
+        nudged = now;
+      }
+      Thread.sleep(POLL);
+    }
+  }
+}
