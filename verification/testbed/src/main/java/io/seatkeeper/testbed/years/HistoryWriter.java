@@ -20,8 +20,8 @@ import java.util.stream.IntStream;
 
 /** Takes a running node through a history, round by round, without outrunning its own tasks. */
 final class HistoryWriter {
-  /** The node's 30 days, and an hour to be clear of the boundary. */
-  private static final Duration ARCHIVED_AFTER = Duration.ofDays(30).plusHours(1);
+  /** From an event's start: the node counts 30 days from its end. */
+  private static final Duration ARCHIVED_AFTER = Duration.ofDays(31);
 
   /** A group that has changed within a day is not archived. Idempotency keys last as long. */
   private static final Duration QUIET = Duration.ofDays(1).plusHours(1);
@@ -60,13 +60,14 @@ final class HistoryWriter {
       if (round < plan.soldRounds()) {
         organiser.putOnSale(round);
         organiser.changeTills();
+        // As late as possible, so that it indexes the last round while this one is prepared.
+        PageRequests.awaitReadModel(client);
         audience.buy(round);
       }
       if (over >= 0) {
         awaitClosedSales(plan.events(over));
       }
       awaitArchive(Math.min(round + 1, plan.soldRounds()));
-      PageRequests.awaitReadModel(client);
       if (over % 10 == 9) {
         reportProgress(over + 1, Duration.ofNanos(System.nanoTime() - began));
       }
