@@ -3,7 +3,6 @@ package io.seatkeeper.testbed.years;
 import io.seatkeeper.core.command.Command.Tick;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.SaleState;
-import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.cluster.Replica;
@@ -14,8 +13,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Takes a running node through a history, round by round, without outrunning its own tasks. */
@@ -68,11 +69,12 @@ final class HistoryWriter {
         awaitClosedSales(plan.events(over));
       }
       awaitArchive(Math.min(round + 1, plan.soldRounds()));
-      if (over % 10 == 9) {
+      if (over % 10 == 9 && round < plan.soldRounds()) {
         reportProgress(over + 1, Duration.ofNanos(System.nanoTime() - began));
       }
     }
     settle();
+    reportProgress(plan.pastRounds(), Duration.ofNanos(System.nanoTime() - began));
   }
 
   /** Ends every history in the same condition: no work is pending, and no log is left to replay. */
@@ -106,15 +108,14 @@ final class HistoryWriter {
   /** Closing a sale changes its group, so a late one would postpone the archiving. */
   private void awaitClosedSales(List<PlannedEvent> events)
       throws IOException, InterruptedException {
-    clock.await(
-        "Past events are still on sale",
-        () ->
-            node.shard().read(view -> events.stream().filter(each -> isOpen(view, each)).count()));
+    Set<String> keys = events.stream().map(PlannedEvent::key).collect(Collectors.toSet());
+    clock.await("Past events are still on sale", () -> node.shard().read(view -> open(view, keys)));
   }
 
-  private static boolean isOpen(ShardView view, PlannedEvent event) {
-    EventView stored = view.eventByKey(event.key());
-    return stored != null && stored.sale().state() != SaleState.CLOSED;
+  private static long open(ShardView view, Set<String> keys) {
+    return view.residentEvents().stream()
+        .filter(event -> keys.contains(event.key()) && event.sale().state() != SaleState.CLOSED)
+        .count();
   }
 
   private void awaitArchive(int soldRounds) throws IOException, InterruptedException {
