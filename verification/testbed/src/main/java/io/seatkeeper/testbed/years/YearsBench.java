@@ -7,6 +7,8 @@ import io.seatkeeper.testbed.load.Median;
 import io.seatkeeper.testbed.years.PageRequests.PageRequest;
 import io.seatkeeper.testbed.years.YearsReport.Cost;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.OperatingSystemMXBean;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -107,7 +109,9 @@ final class YearsBench {
         List.of(
             new Cost("live heap before a restart", "MB", tenth.heapMb(), whole.heapMb(), ""),
             new Cost("data directory", "MB", tenth.diskMb(), whole.diskMb(), ""));
-    return new YearsReport(plan, costs, others);
+    OperatingSystemMXBean machine = ManagementFactory.getOperatingSystemMXBean();
+    return new YearsReport(
+        plan, costs, others, machine.getSystemLoadAverage() / machine.getAvailableProcessors());
   }
 
   private History write(HistoryPlan plan, Path folder) throws IOException, InterruptedException {

@@ -10,9 +10,13 @@ import java.util.Locale;
  *
  * @param costs those that the target applies to
  * @param others those that are only shown
+ * @param loadPerCore the machine's load average after the requests, divided by its cores
  */
-record YearsReport(HistoryPlan plan, List<Cost> costs, List<Cost> others) {
+record YearsReport(HistoryPlan plan, List<Cost> costs, List<Cost> others, double loadPerCore) {
   static final double MAX_RATIO = 1.5;
+
+  /** The two nodes and their JIT compilers alone stay below this. */
+  private static final double BUSY_LOAD = 2;
 
   private static final String COUNT = "%-30s %,12d %,12d";
 
@@ -47,6 +51,14 @@ record YearsReport(HistoryPlan plan, List<Cost> costs, List<Cost> others) {
     lines.add("Without a target:");
     others.forEach(cost -> lines.add(line(cost, "")));
     lines.add("Restarts begin at a fresh snapshot. Latencies are medians after a warm-up.");
+    if (loadPerCore > BUSY_LOAD) {
+      lines.add(
+          String.format(
+              Locale.ROOT,
+              "The machine was busy (load %.1f per core). Waiting for a core adds to both times,"
+                  + " and can hide growth.",
+              loadPerCore));
+    }
     lines.add(
         ok()
             ? String.format(

@@ -38,9 +38,9 @@ class YearsBenchTest {
     Cost within = new Cost("a hold", "ms", 0.02, 0.03, "");
     Cost beyond = new Cost("a hold", "ms", 0.02, 0.031, "");
 
-    assertThat(new YearsReport(tiny, List.of(within), List.of(beyond)).ok()).isTrue();
-    YearsReport missed = new YearsReport(tiny, List.of(within, beyond), List.of());
+    assertThat(new YearsReport(tiny, List.of(within), List.of(beyond), 0).ok()).isTrue();
+    YearsReport missed = new YearsReport(tiny, List.of(within, beyond), List.of(), 3);
     assertThat(missed.ok()).isFalse();
-    assertThat(missed.text()).contains("1.55 GROWS", "1 of 2 costs grow");
+    assertThat(missed.text()).contains("1.55 GROWS", "1 of 2 costs grow", "The machine was busy");
   }
 }
