@@ -45,7 +45,7 @@ final class OrganiserRequests {
     return new JsonObject()
         .put("startsAt", event.starts().toString())
         .put("saleEndsAt", event.starts().toString())
-        .put("timeZone", "UTC")
+        .put("timeZone", "Europe/Vienna")
         .put("listed", true)
         .put("place", new JsonObject().put("name", "Lantern Hall").put("town", "Graz"))
         .put("text", "A few lines about the cast, the director and the running time. ".repeat(10));

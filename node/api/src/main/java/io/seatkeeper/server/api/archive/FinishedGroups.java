@@ -78,9 +78,8 @@ final class FinishedGroups {
     if (end.equals(Instant.MAX)) {
       return event.closed ? lastChange.apply(event) : end;
     }
-    // Sales are closed only in memory.
-    Instant saleEnd = show.saleEndsAt() == null ? end : Instant.parse(show.saleEndsAt());
-    return event.closed || end.isAfter(saleEnd) ? end : saleEnd;
+    // Sales are closed only in memory, and after a long downtime this task may run first.
+    return event.closed || show.saleEndsAt() == null ? end : Instant.MAX;
   }
 
   /** Without a readable audit log, the time counts from now. */

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 public final class SaleScheduleBuilder {
   /** The last instant with a year of four digits. */
   private static final Instant LATEST = Instant.parse("9999-12-31T23:59:59.999Z");
+
+  /** The JDK copies this set on every call. */
+  private static final Set<String> TIME_ZONES = Set.copyOf(ZoneId.getAvailableZoneIds());
 
   private SaleScheduleBuilder() {}
 
@@ -103,7 +107,7 @@ public final class SaleScheduleBuilder {
     if (name == null || name.isEmpty() || name.equals(SaleBodies.UTC)) {
       return "";
     }
-    if (!ZoneId.getAvailableZoneIds().contains(name)) {
+    if (!TIME_ZONES.contains(name)) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
               "The time zone must be an IANA name, such as Europe/Zurich. Omit it for UTC.")

@@ -93,6 +93,18 @@ class ArchiveTaskTest {
   }
 
   @Test
+  void shouldCloseASaleThatEndedDuringALongDowntime() {
+    TestShop shop = show("gala", JsonObject.of("startsAt", in(2), "saleEndsAt", in(1)));
+
+    server.advance(Duration.ofDays(40));
+
+    server.advanceUntil(
+        "the sale is closed",
+        Duration.ofSeconds(1),
+        () -> "closed".equals(server.get(shop.path("/sale")).json("state")));
+  }
+
+  @Test
   void shouldWaitADayAfterTheLastChange() {
     TestShop shop = show("gala", 0);
     server.advance(Duration.ofDays(40));
