@@ -113,9 +113,13 @@ final class ArchiveNodeTest {
     try (Node node = open(root)) {
       ArchivedShow.done(node, new SetSaleState(show.event(), SaleState.CLOSED));
       assertThat(node.shard().archive(ArchivedShow.GROUP)).isTrue();
+      long replacedIndex = node.shard().status().index();
       advance(node, Duration.ofDays(1));
       advance(node, Duration.ofDays(1));
-      assertThat(first).as("named by the newest snapshot").exists();
+      // A tick of the node's own can begin the snapshot that the scrubber has asked for.
+      assertThat(Files.exists(first) || node.shard().status().snapshotIndex() >= replacedIndex)
+          .as("the file is kept while the newest snapshot names it")
+          .isTrue();
 
       Nodes.await(
           "the first file is deleted",

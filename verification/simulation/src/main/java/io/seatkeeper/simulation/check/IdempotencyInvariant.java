@@ -18,6 +18,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +35,7 @@ final class IdempotencyInvariant {
    */
   private final Map<Identity, Answer> unsure = new LinkedHashMap<>();
 
+  private final Predicate<String> isFrozen;
   private boolean movedEver;
 
   /** Whether an answer given here must survive the arrival of a copy that is about no group. */
@@ -58,6 +60,13 @@ final class IdempotencyInvariant {
   record Answer(
       RequestKey key, Outcome outcome, long logMillis, @Nullable String group, boolean light) {}
 
+  /**
+   * @param isFrozen whether a group is frozen for a move
+   */
+  IdempotencyInvariant(Predicate<String> isFrozen) {
+    this.isFrozen = isFrozen;
+  }
+
   /** Takes note of an answer, and checks it against earlier ones. */
   void note(
       Request request,
@@ -66,8 +75,15 @@ final class IdempotencyInvariant {
       ShardView view,
       List<String> faults) {
     Iterator<Answer> oldest = answers.values().iterator();
-    while (oldest.hasNext() && oldest.next().logMillis() + windowMillis <= view.logMillis()) {
+    while (oldest.hasNext()) {
+      Answer answer = oldest.next();
+      if (answer.logMillis() + windowMillis > view.logMillis()) {
+        break;
+      }
       oldest.remove();
+      if (mayBeExported(answer)) {
+        markUnsure(answer);
+      }
     }
     windowMillis = view.requestWindowMillis();
     keepsOwn = VersionedFeature.TOKEN_RETRIES.isIn(view.behaviourVersion());
@@ -132,14 +148,23 @@ final class IdempotencyInvariant {
       if (answer.light()) {
         oldest.remove();
         left--;
-        if (mayBeFull) {
-          // It may as well be there still, leave with a group, and meet its key elsewhere.
-          unsure.put(
-              Identity.of(answer.key()),
-              new Answer(answer.key(), answer.outcome(), answer.logMillis(), null, true));
+        if (mayBeFull || mayBeExported(answer)) {
+          markUnsure(answer);
         }
       }
     }
+  }
+
+  /** A frozen group's export keeps the answers that its shard forgets afterwards. */
+  private boolean mayBeExported(Answer answer) {
+    return answer.group() != null && isFrozen.test(answer.group());
+  }
+
+  /** It may still leave with a group, and meet its key elsewhere. */
+  private void markUnsure(Answer answer) {
+    unsure.put(
+        Identity.of(answer.key()),
+        new Answer(answer.key(), answer.outcome(), answer.logMillis(), null, answer.light()));
   }
 
   private static void compare(Answer answer, ShardView view, List<String> faults) {

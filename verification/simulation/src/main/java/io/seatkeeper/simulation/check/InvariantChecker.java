@@ -55,11 +55,12 @@ public final class InvariantChecker {
   private final TokenHoldingsInvariant invariant = new TokenHoldingsInvariant();
   private final DeadlineInvariant deadlineInvariant = new DeadlineInvariant();
   private final AcknowledgedBookings acknowledgedBookings = new AcknowledgedBookings();
-  private final IdempotencyInvariant answers = new IdempotencyInvariant();
   private final PurchaseLimitInvariant purchases = new PurchaseLimitInvariant();
   private final PaymentInvariant money = new PaymentInvariant();
   private final FrozenGroupTracker frozenGroupTracker =
       new FrozenGroupTracker(deadlineInvariant, invariant, purchases);
+  private final IdempotencyInvariant answers =
+      new IdempotencyInvariant(group -> frozenGroupTracker.groups().contains(group));
   private List<String> faults = new ArrayList<>();
   private long position;
   private long logMillis;

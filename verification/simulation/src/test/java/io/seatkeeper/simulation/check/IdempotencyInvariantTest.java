@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.Command.ConfigureShard;
 import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.Tick;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.engine.SeatEngine;
@@ -18,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class IdempotencyInvariantTest {
   private static final RequestKey KEY = new RequestKey(9, 8, 7, 6);
 
-  private final IdempotencyInvariant invariant = new IdempotencyInvariant();
+  private final IdempotencyInvariant invariant = new IdempotencyInvariant("frozen"::equals);
   private final List<String> faults = new ArrayList<>();
 
   @ParameterizedTest
@@ -35,5 +36,20 @@ class IdempotencyInvariantTest {
     assertThat(faults).as("where the outcome is kept").isEmpty();
     invariant.compare(new SeatEngine().view(), faults);
     assertThat(faults).as("where it is lost").hasSize(violations);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"frozen, 1", "active, 0"})
+  void shouldExpectAnOutcomeThatExpiredAfterItsGroupWasFrozen(String group, int leaving) {
+    SeatEngine engine = new SeatEngine();
+    engine.apply(1, 0, 0, Request.unkeyed(new SwitchBehaviour(SeatEngine.NEWEST_BEHAVIOUR)));
+    Request request = new Request(new ConfigureShard(100, 10_000), KEY);
+    invariant.note(request, engine.apply(2, 0, 0, request), group, engine.view(), faults);
+    Request tick = Request.unkeyed(new Tick());
+
+    invariant.note(tick, engine.apply(3, 20_000, 0, tick), "", engine.view(), faults);
+
+    assertThat(faults).isEmpty();
+    assertThat(invariant.take(group, 0)).hasSize(leaving);
   }
 }

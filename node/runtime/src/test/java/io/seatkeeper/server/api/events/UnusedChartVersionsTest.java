@@ -14,6 +14,7 @@ import io.seatkeeper.server.payment.TestProvider.TestCard;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -76,7 +77,7 @@ class UnusedChartVersionsTest {
 
     sound(server.delete(UNUSED));
 
-    assertThat(versions(server.router().having("gala"))).containsExactly(2);
+    assertThat(versions(Objects.requireNonNull(server.router().having("gala")))).containsExactly(2);
     assertThat(server.post("/v1/charts/house", TestVenue.DRAWING).number("version")).isEqualTo(3);
   }
 
