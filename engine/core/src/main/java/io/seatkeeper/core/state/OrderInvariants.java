@@ -50,10 +50,13 @@ public final class OrderInvariants {
     OrderTable.Receipts receipts = new OrderTable.Receipts();
     for (OrderView order : state.orders().all()) {
       codes.enter(order);
-      require(!receipts.isUsed(order), "receipts have numbers of their own");
-      receipts.enter(order);
-      boolean counted = order.receipt() == 0 || state.orders().receipts().isUsed(order);
-      require(counted || state.event(order.event()) == null, "receipts are counted");
+      // A purged event's receipt numbers are forgotten, so a restore cannot check against them.
+      if (state.event(order.event()) != null) {
+        require(!receipts.isUsed(order), "receipts have numbers of their own");
+        receipts.enter(order);
+        boolean counted = order.receipt() == 0 || state.orders().receipts().isUsed(order);
+        require(counted, "receipts are counted");
+      }
     }
     for (EventState event : state.events()) {
       require(
