@@ -32,7 +32,7 @@ class SourceRulesTest {
   /** Packages that have more files, with their number, which only falls. */
   private static final Map<String, Integer> LARGE_PACKAGES =
       Map.ofEntries(
-          Map.entry("core.codec", 39),
+          Map.entry("core.codec", 38),
           Map.entry("core.engine", 56),
           Map.entry("core.state", 86),
           Map.entry("replication", 29),

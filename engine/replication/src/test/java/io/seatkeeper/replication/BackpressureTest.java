@@ -9,6 +9,7 @@ import static org.assertj.core.api.InstanceOfAssertFactories.type;
 
 import io.seatkeeper.replication.NodeConfig.Batching;
 import io.seatkeeper.replication.node.Node;
+import io.seatkeeper.replication.thread.Threads;
 import io.seatkeeper.replication.time.AdjustableTime;
 import java.nio.file.Path;
 import java.time.Duration;

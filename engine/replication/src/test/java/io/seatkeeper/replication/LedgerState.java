@@ -10,7 +10,7 @@ import io.seatkeeper.core.command.Command.EndToken;
 import io.seatkeeper.core.command.Command.HoldObjects;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.Selection;
-import io.seatkeeper.core.engine.StateDivergedException;
+import io.seatkeeper.core.failure.StateDivergedException;
 import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.Change.ObjectChanged;

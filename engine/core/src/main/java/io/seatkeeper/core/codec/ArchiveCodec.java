@@ -1,6 +1,8 @@
 package io.seatkeeper.core.codec;
 
 import com.google.protobuf.Message;
+import io.seatkeeper.core.codec.format.UnknownFormatException;
+import io.seatkeeper.core.codec.format.UnreadableException;
 import io.seatkeeper.core.codec.wire.ArchiveBlockMessage;
 import io.seatkeeper.core.codec.wire.ArchiveFolderMessage;
 import io.seatkeeper.core.codec.wire.ArchiveIndexMessage;

@@ -1,5 +1,6 @@
 package io.seatkeeper.core.codec;
 
+import io.seatkeeper.core.codec.format.UnreadableException;
 import io.seatkeeper.core.state.Archive;
 import io.seatkeeper.core.state.ArchiveSource;
 import io.seatkeeper.core.state.ArchivedDocuments;

@@ -2,6 +2,7 @@ package io.seatkeeper.core.codec;
 
 import static io.seatkeeper.core.codec.ProtobufEnvelope.known;
 
+import io.seatkeeper.core.codec.format.UnreadableException;
 import io.seatkeeper.core.codec.wire.AddKeyMessage;
 import io.seatkeeper.core.codec.wire.KeyRoleWire;
 import io.seatkeeper.core.codec.wire.PaperMessage;
@@ -15,7 +16,7 @@ import io.seatkeeper.core.codec.wire.WorkspaceKeysPartMessage;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.KeyRole;
 import io.seatkeeper.core.state.StoredDocument;
-import io.seatkeeper.core.state.WorkspaceKey;
+import io.seatkeeper.core.workspace.WorkspaceKey;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -4,6 +4,8 @@ import static io.seatkeeper.core.codec.ProtobufEnvelope.known;
 import static io.seatkeeper.core.codec.ProtobufEnvelope.required;
 
 import com.google.protobuf.ByteString;
+import io.seatkeeper.core.codec.format.UnknownFormatException;
+import io.seatkeeper.core.codec.format.UnreadableException;
 import io.seatkeeper.core.codec.wire.BookObjectsMessage;
 import io.seatkeeper.core.codec.wire.ChangeChartMessage;
 import io.seatkeeper.core.codec.wire.ChangeObjectStatusMessage;

@@ -10,9 +10,9 @@ import io.seatkeeper.core.codec.wire.NewPlaceMessage;
 import io.seatkeeper.core.codec.wire.OrderCorrectionsMessage;
 import io.seatkeeper.core.command.OrderCommand.CorrectOrder;
 import io.seatkeeper.core.command.OrderCommand.NewPlace;
-import io.seatkeeper.core.state.OrderCorrectionHistory;
-import io.seatkeeper.core.state.OrderCorrectionHistory.Adjustment;
-import io.seatkeeper.core.state.OrderCorrectionHistory.FurtherPayment;
+import io.seatkeeper.core.order.OrderCorrectionHistory;
+import io.seatkeeper.core.order.OrderCorrectionHistory.Adjustment;
+import io.seatkeeper.core.order.OrderCorrectionHistory.FurtherPayment;
 import java.util.ArrayList;
 import java.util.List;
 

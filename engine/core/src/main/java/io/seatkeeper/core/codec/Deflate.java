@@ -1,5 +1,6 @@
 package io.seatkeeper.core.codec;
 
+import io.seatkeeper.core.codec.format.UnreadableException;
 import java.util.Arrays;
 import java.util.zip.DataFormatException;
 import java.util.zip.Deflater;

@@ -4,6 +4,7 @@ import static io.seatkeeper.core.codec.ProtobufEnvelope.known;
 import static io.seatkeeper.core.codec.ProtobufEnvelope.required;
 
 import io.seatkeeper.core.chart.Venue;
+import io.seatkeeper.core.codec.format.UnreadableException;
 import io.seatkeeper.core.codec.wire.AreaPartMessage;
 import io.seatkeeper.core.codec.wire.DeletionMessage;
 import io.seatkeeper.core.codec.wire.EventPartMessage;

@@ -1,5 +1,6 @@
 package io.seatkeeper.core.codec;
 
+import io.seatkeeper.core.codec.format.UnreadableException;
 import io.seatkeeper.core.codec.wire.TokenUseMessage;
 import io.seatkeeper.core.codec.wire.TokensPartMessage;
 import io.seatkeeper.core.state.HoldTokenTableSnapshot;

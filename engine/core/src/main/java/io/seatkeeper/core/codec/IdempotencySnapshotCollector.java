@@ -1,5 +1,6 @@
 package io.seatkeeper.core.codec;
 
+import io.seatkeeper.core.codec.format.UnreadableException;
 import io.seatkeeper.core.codec.wire.RequestsPartMessage;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.state.CachedOutcome;

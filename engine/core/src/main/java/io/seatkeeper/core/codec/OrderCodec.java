@@ -3,6 +3,8 @@ package io.seatkeeper.core.codec;
 import static io.seatkeeper.core.codec.ProtobufEnvelope.known;
 import static io.seatkeeper.core.codec.ProtobufEnvelope.text;
 
+import io.seatkeeper.core.codec.format.UnknownFormatException;
+import io.seatkeeper.core.codec.format.UnreadableException;
 import io.seatkeeper.core.codec.wire.OrderMessage;
 import io.seatkeeper.core.codec.wire.RestoreBookingsMessage;
 import io.seatkeeper.core.codec.wire.RestoredBookingMessage;

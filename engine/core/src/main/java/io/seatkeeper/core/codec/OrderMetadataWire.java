@@ -10,7 +10,7 @@ import io.seatkeeper.core.codec.wire.ShopNoteMessage;
 import io.seatkeeper.core.command.OrderCode;
 import io.seatkeeper.core.command.OrderCommand.ProlongOrder;
 import io.seatkeeper.core.command.OrderCommand.ShopNote;
-import io.seatkeeper.core.state.OrderAnnotations;
+import io.seatkeeper.core.order.OrderAnnotations;
 
 /**
  * Converts promo codes, payment extensions and other order metadata to and from protobuf messages.

@@ -2,6 +2,8 @@ package io.seatkeeper.core.codec;
 
 import static io.seatkeeper.core.codec.ProtobufEnvelope.known;
 
+import io.seatkeeper.core.codec.format.UnknownFormatException;
+import io.seatkeeper.core.codec.format.UnreadableException;
 import io.seatkeeper.core.codec.wire.ChangeChartMessage;
 import io.seatkeeper.core.codec.wire.ChartStoredMessage;
 import io.seatkeeper.core.codec.wire.EmptyMessage;

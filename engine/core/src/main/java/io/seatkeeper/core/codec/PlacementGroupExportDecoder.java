@@ -3,6 +3,8 @@ package io.seatkeeper.core.codec;
 import static io.seatkeeper.core.codec.ProtobufEnvelope.known;
 
 import io.seatkeeper.core.chart.Venue;
+import io.seatkeeper.core.codec.format.UnknownFormatException;
+import io.seatkeeper.core.codec.format.UnreadableException;
 import io.seatkeeper.core.codec.wire.ChartReferenceMessage;
 import io.seatkeeper.core.codec.wire.EventPartMessage;
 import io.seatkeeper.core.codec.wire.GroupExportMessage;

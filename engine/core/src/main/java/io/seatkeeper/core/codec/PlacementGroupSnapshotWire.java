@@ -3,6 +3,8 @@ package io.seatkeeper.core.codec;
 import static io.seatkeeper.core.codec.ProtobufEnvelope.known;
 
 import com.google.protobuf.ByteString;
+import io.seatkeeper.core.codec.format.UnknownFormatException;
+import io.seatkeeper.core.codec.format.UnreadableException;
 import io.seatkeeper.core.codec.wire.GroupPartMessage;
 import io.seatkeeper.core.codec.wire.GroupStateWire;
 import io.seatkeeper.core.codec.wire.GroupUploadPartMessage;

@@ -1,5 +1,6 @@
 package io.seatkeeper.core.codec;
 
+import io.seatkeeper.core.codec.format.UnreadableException;
 import java.util.List;
 
 /** Reads columns of numbers from protobuf messages. */

@@ -4,6 +4,8 @@ import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
+import io.seatkeeper.core.codec.format.UnknownFormatException;
+import io.seatkeeper.core.codec.format.UnreadableException;
 import java.io.IOException;
 import java.util.Objects;
 

@@ -4,6 +4,8 @@ import static io.seatkeeper.core.codec.ProtobufEnvelope.known;
 import static io.seatkeeper.core.codec.ProtobufEnvelope.required;
 import static io.seatkeeper.core.codec.ProtobufEnvelope.text;
 
+import io.seatkeeper.core.codec.format.UnknownFormatException;
+import io.seatkeeper.core.codec.format.UnreadableException;
 import io.seatkeeper.core.codec.wire.BuyerMessage;
 import io.seatkeeper.core.codec.wire.EventSaleMessage;
 import io.seatkeeper.core.codec.wire.EventSettingsMessage;

@@ -3,6 +3,7 @@ package io.seatkeeper.core.codec;
 import static io.seatkeeper.core.codec.ProtobufEnvelope.known;
 import static io.seatkeeper.core.codec.ProtobufEnvelope.text;
 
+import io.seatkeeper.core.codec.format.UnreadableException;
 import io.seatkeeper.core.codec.wire.ChangePlacesMessage;
 import io.seatkeeper.core.codec.wire.PlaceStepMessage;
 import io.seatkeeper.core.codec.wire.SelectionMessage;

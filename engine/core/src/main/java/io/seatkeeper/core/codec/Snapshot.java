@@ -1,5 +1,6 @@
 package io.seatkeeper.core.codec;
 
+import io.seatkeeper.core.codec.format.FrameSink;
 import io.seatkeeper.core.state.ShardStateSnapshot;
 import java.io.IOException;
 

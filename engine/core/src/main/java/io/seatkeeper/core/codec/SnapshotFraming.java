@@ -1,5 +1,9 @@
 package io.seatkeeper.core.codec;
 
+import io.seatkeeper.core.codec.format.FrameSink;
+import io.seatkeeper.core.codec.format.FrameSource;
+import io.seatkeeper.core.codec.format.UnknownFormatException;
+import io.seatkeeper.core.codec.format.UnreadableException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

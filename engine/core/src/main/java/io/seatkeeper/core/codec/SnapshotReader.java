@@ -4,6 +4,9 @@ import static io.seatkeeper.core.codec.ProtobufEnvelope.known;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.seatkeeper.core.codec.format.FrameSource;
+import io.seatkeeper.core.codec.format.UnknownFormatException;
+import io.seatkeeper.core.codec.format.UnreadableException;
 import io.seatkeeper.core.codec.wire.ChartPartMessage;
 import io.seatkeeper.core.codec.wire.CreateWorkspaceMessage;
 import io.seatkeeper.core.codec.wire.EventPartMessage;
@@ -24,7 +27,7 @@ import io.seatkeeper.core.state.ShardPlacementSnapshot;
 import io.seatkeeper.core.state.ShardStateSnapshot;
 import io.seatkeeper.core.state.StoredChart;
 import io.seatkeeper.core.state.StoredDocument;
-import io.seatkeeper.core.state.WorkspaceView;
+import io.seatkeeper.core.workspace.WorkspaceView;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,6 +1,7 @@
 package io.seatkeeper.core.codec;
 
 import io.seatkeeper.core.chart.Venue;
+import io.seatkeeper.core.codec.format.FrameSink;
 import io.seatkeeper.core.codec.wire.ChartPartMessage;
 import io.seatkeeper.core.codec.wire.OrdersPartMessage;
 import io.seatkeeper.core.codec.wire.PlacementsPartMessage;
@@ -25,7 +26,7 @@ import io.seatkeeper.core.state.ShardStateSnapshot;
 import io.seatkeeper.core.state.StoredChart;
 import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.core.state.TokenLifecycle;
-import io.seatkeeper.core.state.WorkspaceView;
+import io.seatkeeper.core.workspace.WorkspaceView;
 import java.io.IOException;
 import java.util.Iterator;
 import java.util.LinkedHashMap;

@@ -12,6 +12,7 @@ import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.chart.VenueBuilder;
 import io.seatkeeper.core.chart.VenueObject;
 import io.seatkeeper.core.chart.Zone;
+import io.seatkeeper.core.codec.format.UnreadableException;
 import io.seatkeeper.core.codec.wire.CategoryMessage;
 import io.seatkeeper.core.codec.wire.DecorationMessage;
 import io.seatkeeper.core.codec.wire.OutlineMessage;

@@ -5,10 +5,10 @@ import io.seatkeeper.core.command.OrderItem;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.command.Prices.Price;
 import io.seatkeeper.core.command.Prices.TicketType;
+import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventState;
-import io.seatkeeper.core.state.OrderLine;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

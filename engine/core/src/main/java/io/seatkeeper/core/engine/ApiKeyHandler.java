@@ -4,15 +4,15 @@ import io.seatkeeper.core.command.Command.AddKey;
 import io.seatkeeper.core.command.Command.KeyCommand;
 import io.seatkeeper.core.command.Command.RevokeKey;
 import io.seatkeeper.core.command.KeyRole;
-import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.KeyAdded;
 import io.seatkeeper.core.outcome.Outcome.KeyRevoked;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ShardState;
-import io.seatkeeper.core.state.WorkspaceKey;
-import io.seatkeeper.core.state.WorkspaceView;
+import io.seatkeeper.core.version.VersionedFeature;
+import io.seatkeeper.core.workspace.WorkspaceKey;
+import io.seatkeeper.core.workspace.WorkspaceView;
 import org.jspecify.annotations.Nullable;
 
 /** Adds and revokes the keys of workspaces. */

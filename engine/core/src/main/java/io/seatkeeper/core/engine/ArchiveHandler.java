@@ -1,15 +1,15 @@
 package io.seatkeeper.core.engine;
 
 import io.seatkeeper.core.codec.ArchiveCodec;
-import io.seatkeeper.core.codec.UnknownFormatException;
-import io.seatkeeper.core.codec.UnreadableException;
+import io.seatkeeper.core.codec.format.UnknownFormatException;
+import io.seatkeeper.core.codec.format.UnreadableException;
 import io.seatkeeper.core.command.ArchiveCommand;
 import io.seatkeeper.core.command.ArchiveCommand.ArchiveDocuments;
 import io.seatkeeper.core.command.ArchiveCommand.ArchiveGroup;
 import io.seatkeeper.core.command.ArchiveCommand.Drop;
 import io.seatkeeper.core.command.ArchiveCommand.UnarchiveChunk;
 import io.seatkeeper.core.command.Command.ActivateGroupChunk;
-import io.seatkeeper.core.command.VersionedFeature;
+import io.seatkeeper.core.failure.UpgradeNeededException;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.Archived;
 import io.seatkeeper.core.outcome.Outcome.GroupChunkStored;
@@ -22,6 +22,7 @@ import io.seatkeeper.core.state.ArchiveTransfer;
 import io.seatkeeper.core.state.ArchivedGroup;
 import io.seatkeeper.core.state.ChartVersion;
 import io.seatkeeper.core.state.ShardState;
+import io.seatkeeper.core.version.VersionedFeature;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;

@@ -2,7 +2,6 @@ package io.seatkeeper.core.engine;
 
 import io.seatkeeper.core.chart.IndexPreservingVenueRevision;
 import io.seatkeeper.core.command.Command.ChangeChart;
-import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.outcome.Change.EventFact;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.ChartChanged;
@@ -11,6 +10,7 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ChartVersion;
 import io.seatkeeper.core.state.EventState;
 import io.seatkeeper.core.state.ShardState;
+import io.seatkeeper.core.version.VersionedFeature;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;

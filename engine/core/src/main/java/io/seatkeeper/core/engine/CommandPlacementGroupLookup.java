@@ -4,11 +4,11 @@ import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.CreateEvent;
 import io.seatkeeper.core.command.Command.EndToken;
 import io.seatkeeper.core.command.Command.ExtendToken;
-import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.state.EventOrigin;
 import io.seatkeeper.core.state.EventState;
 import io.seatkeeper.core.state.ShardState;
 import io.seatkeeper.core.state.TokenTable;
+import io.seatkeeper.core.version.VersionedFeature;
 
 /** Determines a command's placement group, so that its cached outcome can move with the group. */
 final class CommandPlacementGroupLookup {

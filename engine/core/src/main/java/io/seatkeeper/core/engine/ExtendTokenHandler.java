@@ -2,7 +2,6 @@ package io.seatkeeper.core.engine;
 
 import io.seatkeeper.core.command.Command.ExtendToken;
 import io.seatkeeper.core.command.EventSettings;
-import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Outcome.TokenExtended;
@@ -11,6 +10,7 @@ import io.seatkeeper.core.state.EventState;
 import io.seatkeeper.core.state.ShardState;
 import io.seatkeeper.core.state.TokenLifecycle;
 import io.seatkeeper.core.state.TokenTable;
+import io.seatkeeper.core.version.VersionedFeature;
 import org.jspecify.annotations.Nullable;
 
 /**

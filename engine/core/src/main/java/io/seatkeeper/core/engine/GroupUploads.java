@@ -1,13 +1,13 @@
 package io.seatkeeper.core.engine;
 
 import io.seatkeeper.core.command.Command.ActivateGroupChunk;
-import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.GroupChunkStored;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.PlacementGroupMoveTable;
 import io.seatkeeper.core.state.ShardState;
+import io.seatkeeper.core.version.VersionedFeature;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -7,7 +7,8 @@ import io.seatkeeper.core.command.Command.ShardCommand;
 import io.seatkeeper.core.command.Command.StartReceiptSeries;
 import io.seatkeeper.core.command.Command.SwitchBehaviour;
 import io.seatkeeper.core.command.Command.Tick;
-import io.seatkeeper.core.command.VersionedFeature;
+import io.seatkeeper.core.failure.StateDivergedException;
+import io.seatkeeper.core.failure.UpgradeNeededException;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.BehaviourSwitched;
 import io.seatkeeper.core.outcome.Outcome.CheckpointPassed;
@@ -17,6 +18,7 @@ import io.seatkeeper.core.outcome.Outcome.ShardConfigured;
 import io.seatkeeper.core.outcome.Outcome.Ticked;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ShardState;
+import io.seatkeeper.core.version.VersionedFeature;
 import org.jspecify.annotations.Nullable;
 
 /**

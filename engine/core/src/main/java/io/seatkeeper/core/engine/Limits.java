@@ -1,6 +1,6 @@
 package io.seatkeeper.core.engine;
 
-import io.seatkeeper.core.command.VersionedFeature;
+import io.seatkeeper.core.version.VersionedFeature;
 
 /** The engine's size and count limits. */
 public final class Limits {

@@ -1,13 +1,13 @@
 package io.seatkeeper.core.engine;
 
-import io.seatkeeper.core.command.VersionedFeature;
+import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.outcome.Change.Reason;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.EventState;
-import io.seatkeeper.core.state.OrderLine;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardState;
 import io.seatkeeper.core.state.TokenTable;
+import io.seatkeeper.core.version.VersionedFeature;
 import java.util.List;
 import java.util.Objects;
 

@@ -6,7 +6,6 @@ import io.seatkeeper.core.command.Command.FreezeGroup;
 import io.seatkeeper.core.command.Command.GroupCommand;
 import io.seatkeeper.core.command.Command.UnfreezeGroup;
 import io.seatkeeper.core.command.GroupState;
-import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.outcome.Change.EventFact;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.GroupForgotten;
@@ -17,6 +16,7 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.PlacementGroupMoveRecord;
 import io.seatkeeper.core.state.PlacementGroupStateTransfer;
 import io.seatkeeper.core.state.ShardState;
+import io.seatkeeper.core.version.VersionedFeature;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,11 +1,11 @@
 package io.seatkeeper.core.engine;
 
 import io.seatkeeper.core.codec.OrderCodec;
-import io.seatkeeper.core.codec.UnreadableException;
+import io.seatkeeper.core.codec.format.UnreadableException;
 import io.seatkeeper.core.command.Command.RestoreBookings;
 import io.seatkeeper.core.command.Command.RestoredBooking;
 import io.seatkeeper.core.command.Command.RestoredOrder;
-import io.seatkeeper.core.command.VersionedFeature;
+import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.Refused;
@@ -15,9 +15,9 @@ import io.seatkeeper.core.state.EventState;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.InvariantBrokenException;
 import io.seatkeeper.core.state.OrderInvariants;
-import io.seatkeeper.core.state.OrderLine;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardState;
+import io.seatkeeper.core.version.VersionedFeature;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -5,7 +5,6 @@ import io.seatkeeper.core.command.Command.SetPrices;
 import io.seatkeeper.core.command.Command.SetSaleState;
 import io.seatkeeper.core.command.Command.StopSale;
 import io.seatkeeper.core.command.SaleState;
-import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.outcome.Change.EventFact;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.PricesSet;
@@ -17,6 +16,7 @@ import io.seatkeeper.core.state.EventSale;
 import io.seatkeeper.core.state.EventState;
 import io.seatkeeper.core.state.ShardState;
 import io.seatkeeper.core.state.WaitingRoomState;
+import io.seatkeeper.core.version.VersionedFeature;
 import org.jspecify.annotations.Nullable;
 
 /** Sets an event's ticket prices and when it is on sale. */

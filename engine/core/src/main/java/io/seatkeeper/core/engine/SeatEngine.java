@@ -34,7 +34,8 @@ import io.seatkeeper.core.command.OrderCommand;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.command.RoomCommand;
-import io.seatkeeper.core.command.VersionedFeature;
+import io.seatkeeper.core.failure.StateDivergedException;
+import io.seatkeeper.core.failure.UpgradeNeededException;
 import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.Refused;
@@ -49,6 +50,7 @@ import io.seatkeeper.core.state.PlacementGroupContent;
 import io.seatkeeper.core.state.ShardState;
 import io.seatkeeper.core.state.ShardStateSnapshot;
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.version.VersionedFeature;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,12 +1,12 @@
 package io.seatkeeper.core.engine;
 
 import io.seatkeeper.core.command.Selection;
-import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventState;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardState;
+import io.seatkeeper.core.version.VersionedFeature;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

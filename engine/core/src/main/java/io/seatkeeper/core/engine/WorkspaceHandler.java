@@ -6,7 +6,7 @@ import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Outcome.WorkspaceCreated;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.CatalogueState;
-import io.seatkeeper.core.state.WorkspaceView;
+import io.seatkeeper.core.workspace.WorkspaceView;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 

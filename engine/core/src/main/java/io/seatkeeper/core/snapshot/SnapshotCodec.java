@@ -1,13 +1,13 @@
 package io.seatkeeper.core.snapshot;
 
-import io.seatkeeper.core.codec.FrameSource;
 import io.seatkeeper.core.codec.Snapshot;
 import io.seatkeeper.core.codec.SnapshotFraming;
 import io.seatkeeper.core.codec.SnapshotReader;
-import io.seatkeeper.core.codec.UnknownFormatException;
-import io.seatkeeper.core.codec.UnreadableException;
+import io.seatkeeper.core.codec.format.FrameSource;
+import io.seatkeeper.core.codec.format.UnknownFormatException;
+import io.seatkeeper.core.codec.format.UnreadableException;
 import io.seatkeeper.core.engine.SeatEngine;
-import io.seatkeeper.core.engine.StateDivergedException;
+import io.seatkeeper.core.failure.StateDivergedException;
 import io.seatkeeper.core.state.DeletedEvent;
 import java.io.IOException;
 import java.lang.ref.Reference;

@@ -3,6 +3,7 @@ package io.seatkeeper.core.state;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.command.EventSettings;
 import io.seatkeeper.core.command.Prices;
+import io.seatkeeper.core.order.PromoCodeUsage;
 import io.seatkeeper.core.state.EventView.AllotmentView;
 import io.seatkeeper.core.state.EventView.AreaShareView;
 import java.util.List;

@@ -1,7 +1,9 @@
 package io.seatkeeper.core.state;
 
+import io.seatkeeper.core.order.OrderCorrectionHistory;
+import io.seatkeeper.core.order.OrderCorrectionHistory.FurtherPayment;
+import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.outcome.OrderState;
-import io.seatkeeper.core.state.OrderCorrectionHistory.FurtherPayment;
 import java.util.ArrayList;
 import java.util.List;
 

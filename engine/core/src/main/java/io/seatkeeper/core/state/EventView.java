@@ -3,6 +3,7 @@ package io.seatkeeper.core.state;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.command.EventSettings;
 import io.seatkeeper.core.command.Prices;
+import io.seatkeeper.core.order.PromoCodeUsage;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -2,6 +2,7 @@ package io.seatkeeper.core.state;
 
 import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.log.ChangeJournal;
+import io.seatkeeper.core.order.PromoCodeUsage;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.ShardView.OrderKey;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.seatkeeper.core.state;
 
 import io.seatkeeper.core.command.GroupState;
-import io.seatkeeper.core.command.VersionedFeature;
+import io.seatkeeper.core.version.VersionedFeature;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -4,6 +4,8 @@ import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.Archived;
+import io.seatkeeper.core.waitingroom.AdmittedVisitor;
+import io.seatkeeper.core.workspace.WorkspaceView;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

@@ -1,9 +1,10 @@
 package io.seatkeeper.core.state;
 
 import io.seatkeeper.core.command.EventSettings;
-import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.command.WaitingRoomSettings;
 import io.seatkeeper.core.log.ChangeJournal;
+import io.seatkeeper.core.version.VersionedFeature;
+import io.seatkeeper.core.waitingroom.QueueDraw;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -1,5 +1,6 @@
 package io.seatkeeper.core.state;
 
+import io.seatkeeper.core.workspace.WorkspaceView;
 import java.util.List;
 
 /**

@@ -11,7 +11,13 @@ import io.seatkeeper.core.command.Prices.TicketType;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.command.SaleSchedule.PresaleWindow;
 import io.seatkeeper.core.command.SaleState;
+import io.seatkeeper.core.order.OrderAnnotations;
+import io.seatkeeper.core.order.OrderCorrectionHistory;
+import io.seatkeeper.core.order.OrderLedger;
+import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.workspace.WorkspaceKey;
+import io.seatkeeper.core.workspace.WorkspaceView;
 import java.util.List;
 
 /**

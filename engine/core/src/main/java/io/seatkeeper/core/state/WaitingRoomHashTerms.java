@@ -2,6 +2,9 @@ package io.seatkeeper.core.state;
 
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.WaitingRoomSettings;
+import io.seatkeeper.core.waitingroom.AdmittedVisitor;
+import io.seatkeeper.core.waitingroom.JoinBatch;
+import io.seatkeeper.core.waitingroom.QueueDraw;
 
 /** The terms that a waiting room adds to the {@link StateHash}; one that was never used adds 0. */
 final class WaitingRoomHashTerms {

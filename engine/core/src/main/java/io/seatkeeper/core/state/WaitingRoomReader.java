@@ -2,6 +2,9 @@ package io.seatkeeper.core.state;
 
 import io.seatkeeper.core.command.AdmissionPolicy;
 import io.seatkeeper.core.command.WaitingRoomSettings;
+import io.seatkeeper.core.waitingroom.AdmittedVisitor;
+import io.seatkeeper.core.waitingroom.JoinBatch;
+import io.seatkeeper.core.waitingroom.QueueDraw;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -3,6 +3,7 @@ package io.seatkeeper.core.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.seatkeeper.core.codec.format.UnknownFormatException;
 import io.seatkeeper.core.codec.wire.ChangeMessage;
 import io.seatkeeper.core.outcome.Change;
 import java.util.HexFormat;

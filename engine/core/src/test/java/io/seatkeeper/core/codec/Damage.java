@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.UnknownFieldSet;
+import io.seatkeeper.core.codec.format.UnreadableException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -8,6 +8,7 @@ import com.google.protobuf.Message;
 import io.seatkeeper.core.Golden;
 import io.seatkeeper.core.codec.wire.RequestMessage;
 import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.version.MinimumCommandVersion;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

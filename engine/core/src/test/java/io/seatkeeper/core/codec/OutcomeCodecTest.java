@@ -3,6 +3,7 @@ package io.seatkeeper.core.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.seatkeeper.core.codec.format.UnknownFormatException;
 import io.seatkeeper.core.codec.wire.OutcomeMessage;
 import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.outcome.Outcome;

@@ -3,6 +3,8 @@ package io.seatkeeper.core.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.seatkeeper.core.codec.format.UnknownFormatException;
+import io.seatkeeper.core.codec.format.UnreadableException;
 import io.seatkeeper.core.codec.wire.SnapshotHeadMessage;
 import io.seatkeeper.core.codec.wire.SnapshotPartMessage;
 import io.seatkeeper.core.codec.wire.WorkspaceKeysPartMessage;

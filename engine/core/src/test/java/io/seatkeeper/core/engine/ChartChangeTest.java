@@ -22,7 +22,6 @@ import io.seatkeeper.core.command.Command.StoreChartChunk;
 import io.seatkeeper.core.command.Command.SwitchBehaviour;
 import io.seatkeeper.core.command.ObjectUpdate.ChannelCapacity;
 import io.seatkeeper.core.command.Selection;
-import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.outcome.Change.EventChanged;
 import io.seatkeeper.core.outcome.Change.EventFact;
 import io.seatkeeper.core.outcome.OrderState;
@@ -30,6 +29,7 @@ import io.seatkeeper.core.outcome.Outcome.ChartChanged;
 import io.seatkeeper.core.outcome.Outcome.ObjectsHeld;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.InventoryCounts;
+import io.seatkeeper.core.version.VersionedFeature;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -8,7 +8,7 @@ import io.seatkeeper.core.command.Command.SwitchBehaviour;
 import io.seatkeeper.core.command.OrderItem;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.command.Prices.Price;
-import io.seatkeeper.core.command.VersionedFeature;
+import io.seatkeeper.core.version.VersionedFeature;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

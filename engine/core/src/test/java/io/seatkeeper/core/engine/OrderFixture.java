@@ -22,10 +22,10 @@ import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.command.Prices.Price;
 import io.seatkeeper.core.command.Prices.TicketType;
 import io.seatkeeper.core.command.Selection;
-import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome.EventCreated;
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.version.VersionedFeature;
 import java.util.List;
 import java.util.Objects;
 

@@ -5,8 +5,8 @@ import static io.seatkeeper.core.engine.OrderFixture.confirmFree;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.Command.SwitchBehaviour;
-import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.version.VersionedFeature;
 import org.junit.jupiter.api.Test;
 
 /** Production takes seats off sale while buyers have them in their baskets. */

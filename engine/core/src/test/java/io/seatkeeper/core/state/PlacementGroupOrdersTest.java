@@ -2,6 +2,7 @@ package io.seatkeeper.core.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.core.order.OrderLedger;
 import io.seatkeeper.core.outcome.OrderState;
 import java.util.List;
 import org.junit.jupiter.api.Test;

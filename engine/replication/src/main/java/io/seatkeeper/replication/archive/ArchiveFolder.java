@@ -1,7 +1,7 @@
 package io.seatkeeper.replication.archive;
 
 import io.seatkeeper.core.codec.ArchiveIndex;
-import io.seatkeeper.core.codec.UnreadableException;
+import io.seatkeeper.core.codec.format.UnreadableException;
 import io.seatkeeper.core.state.Archive;
 import io.seatkeeper.replication.storage.DurableFiles;
 import java.io.IOException;

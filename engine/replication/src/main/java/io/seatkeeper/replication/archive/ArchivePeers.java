@@ -1,7 +1,7 @@
 package io.seatkeeper.replication.archive;
 
 import io.seatkeeper.core.codec.CommandCodec;
-import io.seatkeeper.core.codec.UnreadableException;
+import io.seatkeeper.core.codec.format.UnreadableException;
 import io.seatkeeper.core.command.ArchiveCommand.Drop;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.state.Archive;

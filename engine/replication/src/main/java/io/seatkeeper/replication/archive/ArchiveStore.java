@@ -4,7 +4,7 @@ import io.seatkeeper.core.codec.ArchiveCodec;
 import io.seatkeeper.core.codec.ArchiveDecoder;
 import io.seatkeeper.core.codec.ArchiveDecoder.Decoded;
 import io.seatkeeper.core.codec.ArchiveIndex;
-import io.seatkeeper.core.codec.UnreadableException;
+import io.seatkeeper.core.codec.format.UnreadableException;
 import io.seatkeeper.core.state.Archive;
 import io.seatkeeper.core.state.ArchiveContent;
 import io.seatkeeper.replication.ArchiveDamagedException;

@@ -1,7 +1,7 @@
 package io.seatkeeper.replication.audit;
 
 import io.seatkeeper.core.codec.ChangeCodec;
-import io.seatkeeper.core.codec.UnreadableException;
+import io.seatkeeper.core.codec.format.UnreadableException;
 import io.seatkeeper.core.outcome.Change;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

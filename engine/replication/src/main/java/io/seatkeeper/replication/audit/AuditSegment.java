@@ -2,7 +2,7 @@ package io.seatkeeper.replication.audit;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.seatkeeper.core.codec.UnreadableException;
+import io.seatkeeper.core.codec.format.UnreadableException;
 import io.seatkeeper.replication.AuditDamagedException;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,7 +1,7 @@
 package io.seatkeeper.replication.batch;
 
 import io.seatkeeper.core.codec.OutcomeCodec;
-import io.seatkeeper.core.codec.UnreadableException;
+import io.seatkeeper.core.codec.format.UnreadableException;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.replication.CausalToken;
 import io.seatkeeper.replication.CausalTokenException;

@@ -1,6 +1,6 @@
 package io.seatkeeper.replication.batch;
 
-import io.seatkeeper.replication.Threads;
+import io.seatkeeper.replication.thread.Threads;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;

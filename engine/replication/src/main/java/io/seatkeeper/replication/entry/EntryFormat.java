@@ -1,7 +1,7 @@
 package io.seatkeeper.replication.entry;
 
-import io.seatkeeper.core.codec.UnknownFormatException;
-import io.seatkeeper.core.codec.UnreadableException;
+import io.seatkeeper.core.codec.format.UnknownFormatException;
+import io.seatkeeper.core.codec.format.UnreadableException;
 import java.nio.ByteBuffer;
 import java.util.List;
 

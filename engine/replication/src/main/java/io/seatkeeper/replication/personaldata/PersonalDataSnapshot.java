@@ -1,7 +1,7 @@
 package io.seatkeeper.replication.personaldata;
 
-import io.seatkeeper.core.codec.UnknownFormatException;
-import io.seatkeeper.core.codec.UnreadableException;
+import io.seatkeeper.core.codec.format.UnknownFormatException;
+import io.seatkeeper.core.codec.format.UnreadableException;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.engine.SeatEngine;
 import io.seatkeeper.replication.personaldata.PersonalDataState.Progress;

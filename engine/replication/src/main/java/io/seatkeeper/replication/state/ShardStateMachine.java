@@ -1,8 +1,8 @@
 package io.seatkeeper.replication.state;
 
-import io.seatkeeper.core.codec.UnknownFormatException;
-import io.seatkeeper.core.engine.StateDivergedException;
-import io.seatkeeper.core.engine.UpgradeNeededException;
+import io.seatkeeper.core.codec.format.UnknownFormatException;
+import io.seatkeeper.core.failure.StateDivergedException;
+import io.seatkeeper.core.failure.UpgradeNeededException;
 import io.seatkeeper.replication.NodeHealth;
 import io.seatkeeper.replication.snapshot.SnapshotId;
 import io.seatkeeper.replication.snapshot.SnapshotStore;

@@ -7,7 +7,7 @@ import io.seatkeeper.core.command.Command.CopyChartChunk;
 import io.seatkeeper.core.command.Command.CreateWorkspace;
 import io.seatkeeper.core.state.ChartView;
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.core.state.WorkspaceView;
+import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.replication.Shard;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.seatkeeper.server.charts;
 
 import io.seatkeeper.core.chart.Outline;
-import io.seatkeeper.core.command.VersionedFeature;
+import io.seatkeeper.core.version.VersionedFeature;
 import java.util.List;
 
 /**

@@ -1,10 +1,10 @@
 package io.seatkeeper.server.metrics;
 
-import io.seatkeeper.core.state.AdmittedVisitor;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.TokenView;
 import io.seatkeeper.core.state.WaitingRoomView;
+import io.seatkeeper.core.waitingroom.AdmittedVisitor;
 import io.seatkeeper.server.json.ApiDoc;
 
 /** A waiting room's statistics, from its replicated state. */

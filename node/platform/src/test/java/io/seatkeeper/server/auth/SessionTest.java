@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command.Mode;
-import io.seatkeeper.core.state.WorkspaceView;
+import io.seatkeeper.core.workspace.WorkspaceView;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.HexFormat;

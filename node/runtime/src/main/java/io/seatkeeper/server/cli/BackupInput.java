@@ -1,7 +1,7 @@
 package io.seatkeeper.server.cli;
 
-import io.seatkeeper.core.codec.UnreadableException;
-import io.seatkeeper.core.engine.StateDivergedException;
+import io.seatkeeper.core.codec.format.UnreadableException;
+import io.seatkeeper.core.failure.StateDivergedException;
 import io.seatkeeper.core.state.InvariantBrokenException;
 import io.seatkeeper.replication.AuditDamagedException;
 import io.seatkeeper.replication.backup.BackupDecryption;

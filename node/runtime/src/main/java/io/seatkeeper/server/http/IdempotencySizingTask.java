@@ -2,10 +2,10 @@ package io.seatkeeper.server.http;
 
 import io.seatkeeper.core.command.Command.ConfigureShard;
 import io.seatkeeper.core.command.Request;
-import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardReplicationStatus;
 import io.seatkeeper.replication.node.Node;

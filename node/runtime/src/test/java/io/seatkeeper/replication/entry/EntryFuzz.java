@@ -1,10 +1,10 @@
 package io.seatkeeper.replication.entry;
 
 import io.seatkeeper.core.codec.CommandCodec;
-import io.seatkeeper.core.codec.UnreadableException;
+import io.seatkeeper.core.codec.format.UnreadableException;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.engine.SeatEngine;
-import io.seatkeeper.core.engine.StateDivergedException;
+import io.seatkeeper.core.failure.StateDivergedException;
 import io.seatkeeper.server.fuzz.Engines;
 import io.seatkeeper.server.fuzz.GoldenBytes;
 import java.util.ArrayList;

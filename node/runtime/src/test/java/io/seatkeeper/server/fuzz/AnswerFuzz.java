@@ -1,7 +1,7 @@
 package io.seatkeeper.server.fuzz;
 
 import io.seatkeeper.core.codec.OutcomeCodec;
-import io.seatkeeper.core.codec.UnreadableException;
+import io.seatkeeper.core.codec.format.UnreadableException;
 import io.seatkeeper.core.outcome.Outcome;
 import java.util.List;
 

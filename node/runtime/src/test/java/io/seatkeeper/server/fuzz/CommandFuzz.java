@@ -1,7 +1,7 @@
 package io.seatkeeper.server.fuzz;
 
 import io.seatkeeper.core.codec.CommandCodec;
-import io.seatkeeper.core.codec.UnreadableException;
+import io.seatkeeper.core.codec.format.UnreadableException;
 import io.seatkeeper.core.command.Request;
 import java.util.List;
 

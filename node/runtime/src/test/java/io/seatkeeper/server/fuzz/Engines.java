@@ -10,7 +10,7 @@ import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.snapshot.SnapshotCodec;
 import io.seatkeeper.core.state.ShardStateSnapshot;
 import io.seatkeeper.core.state.StoredChart;
-import io.seatkeeper.core.state.WorkspaceView;
+import io.seatkeeper.core.workspace.WorkspaceView;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Iterator;

@@ -4,7 +4,7 @@ import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command.ActivateGroupChunk;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.engine.SeatEngine;
-import io.seatkeeper.core.engine.StateDivergedException;
+import io.seatkeeper.core.failure.StateDivergedException;
 import io.seatkeeper.core.outcome.ApplyResult;
 import java.nio.ByteBuffer;
 import java.util.Arrays;

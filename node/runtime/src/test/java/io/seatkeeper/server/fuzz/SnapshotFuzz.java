@@ -1,6 +1,6 @@
 package io.seatkeeper.server.fuzz;
 
-import io.seatkeeper.core.codec.UnreadableException;
+import io.seatkeeper.core.codec.format.UnreadableException;
 import io.seatkeeper.core.engine.SeatEngine;
 import io.seatkeeper.core.snapshot.SnapshotCodec;
 import java.io.IOException;

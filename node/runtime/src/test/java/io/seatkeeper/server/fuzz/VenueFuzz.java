@@ -1,8 +1,8 @@
 package io.seatkeeper.server.fuzz;
 
 import io.seatkeeper.core.chart.Venue;
-import io.seatkeeper.core.codec.UnreadableException;
 import io.seatkeeper.core.codec.VenueCodec;
+import io.seatkeeper.core.codec.format.UnreadableException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;

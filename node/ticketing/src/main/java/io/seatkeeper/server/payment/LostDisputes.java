@@ -2,10 +2,10 @@ package io.seatkeeper.server.payment;
 
 import io.seatkeeper.core.command.OrderCommand.CorrectOrder;
 import io.seatkeeper.core.command.OrderCommand.RecordRefund;
+import io.seatkeeper.core.order.OrderLedger.Refund;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.core.state.OrderLedger.Refund;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.payment.PaymentOrderAccess.Ordered;
 import io.seatkeeper.server.payment.PaymentOrderAccess.Step;

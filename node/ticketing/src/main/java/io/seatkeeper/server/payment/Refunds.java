@@ -1,11 +1,11 @@
 package io.seatkeeper.server.payment;
 
 import io.seatkeeper.core.command.OrderCommand.RecordRefund;
+import io.seatkeeper.core.order.OrderCorrectionHistory.FurtherPayment;
+import io.seatkeeper.core.order.OrderLedger;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.core.state.OrderCorrectionHistory.FurtherPayment;
-import io.seatkeeper.core.state.OrderLedger;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.payment.PaymentOrderAccess.Ordered;
 import io.seatkeeper.server.payment.Standing.Authorised;

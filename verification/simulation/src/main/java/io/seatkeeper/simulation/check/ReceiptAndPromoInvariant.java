@@ -1,9 +1,9 @@
 package io.seatkeeper.simulation.check;
 
+import io.seatkeeper.core.order.PromoCodeUsage;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.core.state.PromoCodeUsage;
 import io.seatkeeper.simulation.workload.RestoreCommandGenerator;
 import java.util.ArrayList;
 import java.util.Collections;

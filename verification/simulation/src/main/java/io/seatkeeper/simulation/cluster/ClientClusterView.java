@@ -30,7 +30,7 @@ import io.seatkeeper.core.state.PlacementGroupView;
 import io.seatkeeper.core.state.ShardPlacementView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.TokenView;
-import io.seatkeeper.core.state.WorkspaceView;
+import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.simulation.workload.GeneratorClock;
 import io.seatkeeper.simulation.workload.GeneratorContext;
 import io.seatkeeper.simulation.workload.SeededRandom;

@@ -1,7 +1,7 @@
 package io.seatkeeper.simulation.cluster;
 
 import io.seatkeeper.core.engine.SeatEngine;
-import io.seatkeeper.core.engine.StateDivergedException;
+import io.seatkeeper.core.failure.StateDivergedException;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.Archive;
 import io.seatkeeper.core.state.CachedOutcome;
@@ -13,7 +13,7 @@ import io.seatkeeper.core.state.InvariantBrokenException;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardStateSnapshot;
 import io.seatkeeper.core.state.WaitingRoomSnapshot;
-import io.seatkeeper.core.state.WorkspaceView;
+import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.simulation.workload.SeededRandom;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,8 +6,9 @@ import io.seatkeeper.core.command.Command.RevokeKey;
 import io.seatkeeper.core.command.KeyRole;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.core.state.WorkspaceKey;
-import io.seatkeeper.core.state.WorkspaceView;
+import io.seatkeeper.core.workspace.WorkspaceKey;
+import io.seatkeeper.core.workspace.WorkspaceView;
+import io.seatkeeper.simulation.rule.ModelRejection;
 import java.util.ArrayList;
 import java.util.List;
 

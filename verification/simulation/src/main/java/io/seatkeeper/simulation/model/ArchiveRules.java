@@ -7,6 +7,7 @@ import io.seatkeeper.core.command.ArchiveCommand.Drop;
 import io.seatkeeper.core.command.ArchiveCommand.UnarchiveChunk;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.simulation.rule.ModelRejection;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;

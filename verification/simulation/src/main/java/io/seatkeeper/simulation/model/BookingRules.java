@@ -9,6 +9,7 @@ import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.simulation.model.SelectionRules.Pick;
+import io.seatkeeper.simulation.rule.ModelRejection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

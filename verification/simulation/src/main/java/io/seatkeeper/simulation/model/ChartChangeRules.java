@@ -9,6 +9,7 @@ import io.seatkeeper.core.outcome.Change.EventFact;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ChartView;
+import io.seatkeeper.simulation.rule.ModelRejection;
 import java.util.List;
 import java.util.stream.IntStream;
 

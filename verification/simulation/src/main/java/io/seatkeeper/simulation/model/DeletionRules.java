@@ -11,6 +11,7 @@ import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.Deletion;
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.simulation.rule.ModelRejection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;

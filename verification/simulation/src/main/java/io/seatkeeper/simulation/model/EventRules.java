@@ -14,6 +14,7 @@ import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ChartView;
 import io.seatkeeper.core.state.EventSale;
+import io.seatkeeper.simulation.rule.ModelRejection;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

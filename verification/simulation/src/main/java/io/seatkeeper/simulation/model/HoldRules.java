@@ -13,6 +13,7 @@ import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.simulation.model.SelectionRules.Pick;
+import io.seatkeeper.simulation.rule.ModelRejection;
 import java.util.List;
 
 /** Model rules for holding named objects and best available seats. */

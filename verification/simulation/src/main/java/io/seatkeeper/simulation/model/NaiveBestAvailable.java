@@ -6,6 +6,7 @@ import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.command.Command.HoldBestAvailable;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.simulation.model.SelectionRules.Pick;
+import io.seatkeeper.simulation.rule.ModelRejection;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

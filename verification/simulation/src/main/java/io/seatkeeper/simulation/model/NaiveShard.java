@@ -39,6 +39,8 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ChartView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardPlacementView;
+import io.seatkeeper.simulation.rule.ArchiveOracle;
+import io.seatkeeper.simulation.rule.ModelRejection;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

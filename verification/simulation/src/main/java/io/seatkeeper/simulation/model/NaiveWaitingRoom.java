@@ -2,10 +2,10 @@ package io.seatkeeper.simulation.model;
 
 import io.seatkeeper.core.command.AdmissionPolicy;
 import io.seatkeeper.core.command.WaitingRoomSettings;
-import io.seatkeeper.core.state.AdmittedVisitor;
-import io.seatkeeper.core.state.JoinBatch;
-import io.seatkeeper.core.state.QueueDraw;
 import io.seatkeeper.core.state.WaitingRoomView;
+import io.seatkeeper.core.waitingroom.AdmittedVisitor;
+import io.seatkeeper.core.waitingroom.JoinBatch;
+import io.seatkeeper.core.waitingroom.QueueDraw;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

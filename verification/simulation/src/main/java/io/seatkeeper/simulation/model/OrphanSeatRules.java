@@ -3,6 +3,7 @@ package io.seatkeeper.simulation.model;
 import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.simulation.model.SelectionRules.Pick;
+import io.seatkeeper.simulation.rule.ModelRejection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

@@ -6,9 +6,10 @@ import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.outcome.Change.EventFact;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.core.state.JoinBatch;
-import io.seatkeeper.core.state.QueueDraw;
+import io.seatkeeper.core.waitingroom.JoinBatch;
+import io.seatkeeper.core.waitingroom.QueueDraw;
 import io.seatkeeper.core.waitingroom.QueueDrawHasher;
+import io.seatkeeper.simulation.rule.ModelRejection;
 
 /** Model rules for opening, closing and seeding the draws of a waiting room. */
 final class QueueDrawRules {

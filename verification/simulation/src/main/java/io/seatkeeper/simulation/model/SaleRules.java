@@ -17,6 +17,7 @@ import io.seatkeeper.core.outcome.Change.EventFact;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventSale;
+import io.seatkeeper.simulation.rule.ModelRejection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

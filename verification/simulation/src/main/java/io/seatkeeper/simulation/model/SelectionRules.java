@@ -6,6 +6,7 @@ import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.command.TokenLease;
 import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.simulation.rule.ModelRejection;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;

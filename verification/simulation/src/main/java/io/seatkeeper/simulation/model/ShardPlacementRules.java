@@ -8,6 +8,7 @@ import io.seatkeeper.core.command.Command.PlacementCommand;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ShardPlacementView;
+import io.seatkeeper.simulation.rule.ModelRejection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;

@@ -17,6 +17,7 @@ import io.seatkeeper.core.outcome.Change.Reason;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.simulation.model.SelectionRules.Pick;
+import io.seatkeeper.simulation.rule.ModelRejection;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -2,11 +2,12 @@ package io.seatkeeper.simulation.model;
 
 import io.seatkeeper.core.command.Command.ExtendToken;
 import io.seatkeeper.core.command.EventSettings;
+import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.core.state.OrderLine;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.TokenLifecycle;
+import io.seatkeeper.simulation.rule.ModelRejection;
 import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 

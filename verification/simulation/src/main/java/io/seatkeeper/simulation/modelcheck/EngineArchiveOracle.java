@@ -7,7 +7,7 @@ import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.engine.SeatEngine;
 import io.seatkeeper.core.state.Archive;
 import io.seatkeeper.core.state.ArchiveContent;
-import io.seatkeeper.simulation.model.ArchiveOracle;
+import io.seatkeeper.simulation.rule.ArchiveOracle;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 

@@ -10,7 +10,7 @@ import io.seatkeeper.core.snapshot.SnapshotCodec;
 import io.seatkeeper.core.state.ArchiveContent;
 import io.seatkeeper.core.state.InvariantBrokenException;
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.simulation.model.ArchiveOracle;
+import io.seatkeeper.simulation.rule.ArchiveOracle;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;

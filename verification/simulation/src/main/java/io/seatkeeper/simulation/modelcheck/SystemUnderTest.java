@@ -4,7 +4,7 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.engine.SeatEngine;
 import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.simulation.model.ArchiveOracle;
+import io.seatkeeper.simulation.rule.ArchiveOracle;
 import java.util.function.Supplier;
 
 /** The engine under test, or a wrapper around it. */

@@ -1,7 +1,7 @@
 package io.seatkeeper.simulation.workload;
 
-import static io.seatkeeper.simulation.model.ArchiveOracle.CURRENT_HASH;
-import static io.seatkeeper.simulation.model.ArchiveOracle.STALE_HASH;
+import static io.seatkeeper.simulation.rule.ArchiveOracle.CURRENT_HASH;
+import static io.seatkeeper.simulation.rule.ArchiveOracle.STALE_HASH;
 
 import io.seatkeeper.core.command.ArchiveCommand;
 import io.seatkeeper.core.command.ArchiveCommand.ArchiveDocuments;
@@ -30,7 +30,7 @@ import java.util.stream.IntStream;
 
 /**
  * Generates commands that archive groups and documents, bring them back, and remove chart versions.
- * Hashes and files are {@linkplain io.seatkeeper.simulation.model.ArchiveOracle placeholders}.
+ * Hashes and files are {@linkplain io.seatkeeper.simulation.rule.ArchiveOracle placeholders}.
  */
 final class ArchiveCommandGenerator {
   private static final List<String> WORKSPACES = List.of("alpha", "alpha", "alpha", "beta");

@@ -12,9 +12,9 @@ import io.seatkeeper.core.command.Command.ReleaseObjects;
 import io.seatkeeper.core.command.ObjectStatusStep;
 import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.command.TokenLease;
-import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.TokenView;
+import io.seatkeeper.core.version.VersionedFeature;
 import java.util.ArrayList;
 import java.util.List;
 

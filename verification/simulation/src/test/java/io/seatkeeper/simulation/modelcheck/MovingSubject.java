@@ -29,7 +29,7 @@ import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.HoldTokenTableSnapshot;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.TokenView;
-import io.seatkeeper.core.state.WorkspaceView;
+import io.seatkeeper.core.workspace.WorkspaceView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -3,13 +3,13 @@ package io.seatkeeper.simulation.modelcheck;
 import static java.util.Objects.requireNonNull;
 
 import io.seatkeeper.core.outcome.Outcome;
-import io.seatkeeper.core.state.AdmittedVisitor;
 import io.seatkeeper.core.state.Deletion;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.TokenView;
 import io.seatkeeper.core.state.WaitingRoomView;
+import io.seatkeeper.core.waitingroom.AdmittedVisitor;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.function.BiFunction;

@@ -3,7 +3,7 @@ package io.seatkeeper.simulation.modelcheck;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.simulation.model.ArchiveOracle;
+import io.seatkeeper.simulation.rule.ArchiveOracle;
 import java.util.function.Supplier;
 
 /** The engine, with one method spoiled by a subclass. */

@@ -10,8 +10,8 @@ import static io.seatkeeper.testbed.draw.QueueDrawResponseFields.text;
 
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.engine.Limits;
-import io.seatkeeper.core.state.JoinBatch;
 import io.seatkeeper.core.waitingroom.DrawSeedChain;
+import io.seatkeeper.core.waitingroom.JoinBatch;
 import io.seatkeeper.core.waitingroom.QueueDrawHasher;
 import io.seatkeeper.server.ticketing.waitingroom.DrandBeacon;
 import io.seatkeeper.server.ticketing.waitingroom.JoinBatchReceipt;

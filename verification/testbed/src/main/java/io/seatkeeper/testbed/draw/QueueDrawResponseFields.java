@@ -2,7 +2,7 @@ package io.seatkeeper.testbed.draw;
 
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.engine.Limits;
-import io.seatkeeper.core.state.JoinBatch;
+import io.seatkeeper.core.waitingroom.JoinBatch;
 import io.seatkeeper.core.waitingroom.QueueDrawHasher;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

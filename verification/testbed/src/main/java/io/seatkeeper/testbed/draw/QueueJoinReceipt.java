@@ -1,7 +1,7 @@
 package io.seatkeeper.testbed.draw;
 
 import io.seatkeeper.core.command.Bytes;
-import io.seatkeeper.core.state.JoinBatch;
+import io.seatkeeper.core.waitingroom.JoinBatch;
 import io.seatkeeper.core.waitingroom.QueueDrawHasher;
 import io.seatkeeper.server.ticketing.waitingroom.JoinBatchReceipt;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package io.seatkeeper.testbed.draw;
 
 import io.seatkeeper.core.command.Bytes;
-import io.seatkeeper.core.state.JoinBatch;
 import io.seatkeeper.core.waitingroom.DrawSeedChain;
+import io.seatkeeper.core.waitingroom.JoinBatch;
 import io.seatkeeper.core.waitingroom.QueueDrawHasher;
 
 /** Computes queue positions from hashed queue entries (slips). */

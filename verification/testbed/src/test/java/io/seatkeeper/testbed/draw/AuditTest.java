@@ -3,8 +3,8 @@ package io.seatkeeper.testbed.draw;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.core.state.JoinBatch;
 import io.seatkeeper.core.waitingroom.DrawSeedChain;
+import io.seatkeeper.core.waitingroom.JoinBatch;
 import io.seatkeeper.core.waitingroom.QueueDrawHasher;
 import io.seatkeeper.server.json.Base64Url;
 import io.seatkeeper.server.ticketing.waitingroom.TestBeacon;

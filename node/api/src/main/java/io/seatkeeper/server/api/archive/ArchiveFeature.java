@@ -1,8 +1,8 @@
 package io.seatkeeper.server.api.archive;
 
 import io.seatkeeper.core.command.ArchiveCommand.Drop;
-import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.ApiFeature;

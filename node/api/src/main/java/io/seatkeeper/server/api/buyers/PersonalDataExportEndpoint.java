@@ -2,7 +2,7 @@ package io.seatkeeper.server.api.buyers;
 
 import io.avaje.json.JsonWriter;
 import io.avaje.jsonb.JsonType;
-import io.seatkeeper.core.state.OrderCorrectionHistory.FurtherPayment;
+import io.seatkeeper.core.order.OrderCorrectionHistory.FurtherPayment;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.personaldata.PersonalDataRecord;
 import io.seatkeeper.server.api.buyers.PersonExportBodies.MadePayment;

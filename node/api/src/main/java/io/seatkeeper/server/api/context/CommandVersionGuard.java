@@ -1,6 +1,5 @@
 package io.seatkeeper.server.api.context;
 
-import io.seatkeeper.core.codec.MinimumCommandVersion;
 import io.seatkeeper.core.command.Caller;
 import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.command.Command;
@@ -10,11 +9,12 @@ import io.seatkeeper.core.command.Command.HoldBestAvailable;
 import io.seatkeeper.core.command.Command.HoldObjects;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
 import io.seatkeeper.core.command.Request;
-import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.engine.SeatEngine;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.version.MinimumCommandVersion;
+import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.problem.Problem;
 import java.util.Map;

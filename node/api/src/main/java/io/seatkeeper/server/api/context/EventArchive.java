@@ -5,7 +5,7 @@ import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.core.state.WorkspaceView;
+import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.replication.DeletedEvents;
 import io.seatkeeper.replication.DeletedEvents.Name;
 import io.seatkeeper.replication.Shard;

@@ -1,11 +1,11 @@
 package io.seatkeeper.server.api.context;
 
 import io.seatkeeper.core.command.ObjectUpdate;
-import io.seatkeeper.core.command.VersionedFeature;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.EventView.AreaShareView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.server.api.context.CommonResponses.UpdatedObject;
 import java.util.ArrayList;
 import java.util.List;

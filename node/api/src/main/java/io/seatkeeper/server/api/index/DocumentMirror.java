@@ -9,7 +9,7 @@ import io.seatkeeper.core.state.ArchivedDocuments;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.ShardView.DocumentKey;
 import io.seatkeeper.core.state.StoredDocument;
-import io.seatkeeper.core.state.WorkspaceView;
+import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.replication.ArchiveDamagedException;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.readmodel.Mirror;

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.mails;
 
-import io.seatkeeper.core.state.OrderLine;
+import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.api.orders.OrderService;
 import io.seatkeeper.server.api.receipts.ReceiptService;

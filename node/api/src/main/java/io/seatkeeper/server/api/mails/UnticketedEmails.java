@@ -1,7 +1,7 @@
 package io.seatkeeper.server.api.mails;
 
-import io.seatkeeper.core.state.OrderLedger;
-import io.seatkeeper.core.state.OrderLine;
+import io.seatkeeper.core.order.OrderLedger;
+import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.api.orders.OrderBodies.Line;
 import io.seatkeeper.server.api.orders.OrderBodies.Order;

@@ -3,9 +3,9 @@ package io.seatkeeper.server.api.orders;
 import static io.seatkeeper.server.api.orders.OrderOperations.tolerating;
 
 import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.core.order.OrderLedger;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.core.state.OrderLedger;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.server.api.orders.OrderService.Found;
 import io.seatkeeper.server.problem.Problem;

@@ -3,7 +3,7 @@ package io.seatkeeper.server.api.payments;
 import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.core.state.WorkspaceView;
+import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.metrics.MetricRegistry;

@@ -1,8 +1,8 @@
 package io.seatkeeper.server.api.payments;
 
+import io.seatkeeper.core.order.OrderCorrectionHistory.FurtherPayment;
+import io.seatkeeper.core.order.OrderLedger.Refund;
 import io.seatkeeper.core.outcome.OrderState;
-import io.seatkeeper.core.state.OrderCorrectionHistory.FurtherPayment;
-import io.seatkeeper.core.state.OrderLedger.Refund;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView.OrderKey;
 import io.seatkeeper.server.api.context.DocumentStore;

@@ -2,7 +2,7 @@ package io.seatkeeper.server.api.prices;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 
-import io.seatkeeper.core.state.PromoCodeUsage;
+import io.seatkeeper.core.order.PromoCodeUsage;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.context.EventDirectory;

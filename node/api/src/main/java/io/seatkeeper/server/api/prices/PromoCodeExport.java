@@ -1,8 +1,8 @@
 package io.seatkeeper.server.api.prices;
 
 import io.seatkeeper.core.command.Prices;
+import io.seatkeeper.core.order.PromoCodeUsage;
 import io.seatkeeper.core.state.EventView;
-import io.seatkeeper.core.state.PromoCodeUsage;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.export.TableExport;
 import io.seatkeeper.server.api.salesrules.EventPromoCodes;

@@ -1,7 +1,7 @@
 package io.seatkeeper.server.api.receipts;
 
 import io.seatkeeper.core.chart.Venue;
-import io.seatkeeper.core.state.OrderLine;
+import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.orders.OrderBodies.Line;

@@ -5,7 +5,7 @@ import io.seatkeeper.core.command.Command.SwitchBehaviour;
 import io.seatkeeper.core.engine.SeatEngine;
 import io.seatkeeper.core.state.InvariantBrokenException;
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.core.state.WorkspaceView;
+import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.replication.backup.BackupContents;
 import io.seatkeeper.replication.backup.BackupSource;
 import io.seatkeeper.replication.backup.RestorePoint;

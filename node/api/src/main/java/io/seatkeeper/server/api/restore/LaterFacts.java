@@ -6,7 +6,7 @@ import io.seatkeeper.core.state.Archive;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.StoredDocument;
-import io.seatkeeper.core.state.WorkspaceView;
+import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.server.api.context.DeletedEventDocuments;
 import io.seatkeeper.server.api.receipts.LaterReceipts;
 import io.seatkeeper.server.api.restore.BackupEvents.Located;

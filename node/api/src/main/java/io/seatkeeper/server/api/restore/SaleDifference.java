@@ -1,9 +1,9 @@
 package io.seatkeeper.server.api.restore;
 
+import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.EventView.AreaShareView;
-import io.seatkeeper.core.state.OrderLine;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.api.quarantine.LaterSale;
 import io.seatkeeper.server.api.quarantine.LaterSale.LaterPlace;

@@ -1,7 +1,7 @@
 package io.seatkeeper.server.api.settlements;
 
-import io.seatkeeper.core.state.OrderCorrectionHistory.FurtherPayment;
-import io.seatkeeper.core.state.OrderLedger.Refund;
+import io.seatkeeper.core.order.OrderCorrectionHistory.FurtherPayment;
+import io.seatkeeper.core.order.OrderLedger.Refund;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.api.orders.PaymentMethodName;
 import io.seatkeeper.server.api.payments.TillTransaction;

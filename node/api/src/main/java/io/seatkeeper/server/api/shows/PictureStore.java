@@ -6,7 +6,7 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.state.ArchivedDocuments;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.StoredDocument;
-import io.seatkeeper.core.state.WorkspaceView;
+import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.context.ApiContext;

@@ -3,7 +3,7 @@ package io.seatkeeper.server.api.texts;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.core.state.WorkspaceView;
+import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.context.DocumentStore;
 import io.seatkeeper.server.api.context.DocumentStore.Kept;

@@ -3,9 +3,9 @@ package io.seatkeeper.server.api.tickets;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.core.command.Prices.TicketType;
+import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.EventView.AreaShareView;
-import io.seatkeeper.core.state.OrderLine;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.server.api.tickets.CheckInBodies.FormerTicket;

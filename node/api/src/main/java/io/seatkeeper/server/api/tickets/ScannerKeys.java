@@ -2,8 +2,8 @@ package io.seatkeeper.server.api.tickets;
 
 import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.core.state.WorkspaceKey;
-import io.seatkeeper.core.state.WorkspaceView;
+import io.seatkeeper.core.workspace.WorkspaceKey;
+import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.context.CommandDispatcher;

@@ -1,10 +1,10 @@
 package io.seatkeeper.server.api.waitingroom;
 
 import io.seatkeeper.core.command.Bytes;
-import io.seatkeeper.core.state.AdmittedVisitor;
-import io.seatkeeper.core.state.JoinBatch;
-import io.seatkeeper.core.state.QueueDraw;
 import io.seatkeeper.core.state.WaitingRoomView;
+import io.seatkeeper.core.waitingroom.AdmittedVisitor;
+import io.seatkeeper.core.waitingroom.JoinBatch;
+import io.seatkeeper.core.waitingroom.QueueDraw;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.EventMetadata;

@@ -2,8 +2,8 @@ package io.seatkeeper.server.api.waitingroom;
 
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.outcome.Outcome.SlipsLogged;
-import io.seatkeeper.core.state.JoinBatch;
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.waitingroom.JoinBatch;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.context.EventDirectory;

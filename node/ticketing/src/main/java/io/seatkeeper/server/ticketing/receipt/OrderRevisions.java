@@ -1,7 +1,7 @@
 package io.seatkeeper.server.ticketing.receipt;
 
-import io.seatkeeper.core.state.OrderCorrectionHistory.Adjustment;
-import io.seatkeeper.core.state.OrderLine;
+import io.seatkeeper.core.order.OrderCorrectionHistory.Adjustment;
+import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.ticketing.receipt.OrderRevision.Taken;
 import java.util.ArrayDeque;

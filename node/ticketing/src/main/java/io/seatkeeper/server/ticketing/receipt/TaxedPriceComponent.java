@@ -1,6 +1,6 @@
 package io.seatkeeper.server.ticketing.receipt;
 
-import io.seatkeeper.core.state.OrderLine;
+import io.seatkeeper.core.order.OrderLine;
 import org.jspecify.annotations.Nullable;
 
 /**

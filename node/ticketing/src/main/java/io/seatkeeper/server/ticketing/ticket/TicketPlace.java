@@ -1,6 +1,6 @@
 package io.seatkeeper.server.ticketing.ticket;
 
-import io.seatkeeper.core.state.OrderLine;
+import io.seatkeeper.core.order.OrderLine;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

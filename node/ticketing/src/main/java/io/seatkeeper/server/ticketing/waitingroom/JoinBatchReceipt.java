@@ -3,7 +3,7 @@ package io.seatkeeper.server.ticketing.waitingroom;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.core.command.Bytes;
-import io.seatkeeper.core.state.JoinBatch;
+import io.seatkeeper.core.waitingroom.JoinBatch;
 import io.seatkeeper.server.auth.SigningKey;
 import io.seatkeeper.server.json.Base64Url;
 import java.security.PublicKey;

@@ -5,7 +5,7 @@ import io.seatkeeper.core.command.RoomCommand;
 import io.seatkeeper.core.command.RoomCommand.LogSlips;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.SlipsLogged;
-import io.seatkeeper.core.state.JoinBatch;
+import io.seatkeeper.core.waitingroom.JoinBatch;
 import io.seatkeeper.core.waitingroom.MerkleTree;
 import io.seatkeeper.core.waitingroom.QueueDrawHasher;
 import io.seatkeeper.replication.time.TimeSource;

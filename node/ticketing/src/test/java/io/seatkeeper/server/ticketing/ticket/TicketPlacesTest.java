@@ -2,7 +2,7 @@ package io.seatkeeper.server.ticketing.ticket;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.core.state.OrderLine;
+import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.server.ticketing.ticket.TicketPlaces.Areas;
 import io.seatkeeper.server.ticketing.ticket.TicketPlaces.Exchange;
 import io.seatkeeper.server.ticketing.ticket.TicketPlaces.Former;

@@ -1,4 +1,4 @@
-package io.seatkeeper.replication;
+package io.seatkeeper.replication.thread;
 
 import io.seatkeeper.replication.time.TimeSource;
 import java.time.Duration;

@@ -1,4 +1,4 @@
-package io.seatkeeper.core.state;
+package io.seatkeeper.core.waitingroom;
 
 import io.seatkeeper.core.command.Bytes;
 

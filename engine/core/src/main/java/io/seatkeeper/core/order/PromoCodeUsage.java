@@ -1,4 +1,4 @@
-package io.seatkeeper.core.state;
+package io.seatkeeper.core.order;
 
 /**
  * The usage of a promo code in an event.

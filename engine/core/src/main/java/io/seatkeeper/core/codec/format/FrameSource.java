@@ -1,4 +1,4 @@
-package io.seatkeeper.core.codec;
+package io.seatkeeper.core.codec.format;
 
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;

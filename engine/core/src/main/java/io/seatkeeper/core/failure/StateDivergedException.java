@@ -1,4 +1,4 @@
-package io.seatkeeper.core.engine;
+package io.seatkeeper.core.failure;
 
 /** Thrown when this replica's state can no longer be trusted and the replica must stop. */
 public class StateDivergedException extends RuntimeException {

@@ -1,4 +1,4 @@
-package io.seatkeeper.simulation.model;
+package io.seatkeeper.simulation.rule;
 
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
@@ -7,7 +7,7 @@ import io.seatkeeper.core.outcome.Rejection;
  * Aborts a command at the first violated rule; the model immediately converts it to the outcome.
  * This lets the rules read as a plain list, which is the purpose of a model.
  */
-final class ModelRejection extends RuntimeException {
+public final class ModelRejection extends RuntimeException {
   private static final long serialVersionUID = 1L;
   private final transient Refused refused;
 
@@ -17,14 +17,14 @@ final class ModelRejection extends RuntimeException {
   }
 
   /** Throws a refusal when {@code broken}. */
-  static void when(boolean broken, Rejection rejection, Object subject) {
+  public static void when(boolean broken, Rejection rejection, Object subject) {
     if (broken) {
       throw of(rejection, subject);
     }
   }
 
   /** The refusal, to be thrown. */
-  static ModelRejection of(Rejection rejection, Object subject) {
+  public static ModelRejection of(Rejection rejection, Object subject) {
     return new ModelRejection(new Refused(rejection, String.valueOf(subject)));
   }
 
@@ -34,7 +34,7 @@ final class ModelRejection extends RuntimeException {
     return refused.explanation();
   }
 
-  Refused refused() {
+  public Refused refused() {
     return refused;
   }
 }

@@ -1,4 +1,4 @@
-package io.seatkeeper.core.command;
+package io.seatkeeper.core.version;
 
 import java.util.stream.Stream;
 

@@ -1,4 +1,4 @@
-package io.seatkeeper.core.codec;
+package io.seatkeeper.core.codec.format;
 
 /**
  * Thrown for data written by a newer build: a format, kind or field that this build does not know.

@@ -1,4 +1,4 @@
-package io.seatkeeper.core.state;
+package io.seatkeeper.core.order;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +36,7 @@ public record OrderLedger(
   }
 
   /** What was returned of a payment. */
-  long returnedOf(String payment) {
+  public long returnedOf(String payment) {
     long returned = 0;
     for (Refund refund : refunds) {
       returned += refund.payment().equals(payment) ? refund.amount() : 0;
@@ -55,7 +55,7 @@ public record OrderLedger(
   }
 
   /** Without a refund that came back. */
-  OrderLedger without(String failed) {
+  public OrderLedger without(String failed) {
     List<Refund> left = refunds.stream().filter(each -> !each.refund().equals(failed)).toList();
     return new OrderLedger(secondPayments, left, corrections);
   }

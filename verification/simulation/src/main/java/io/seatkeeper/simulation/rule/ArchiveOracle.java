@@ -1,4 +1,4 @@
-package io.seatkeeper.simulation.model;
+package io.seatkeeper.simulation.rule;
 
 import io.seatkeeper.core.command.ArchiveCommand;
 import io.seatkeeper.core.command.ArchiveCommand.Drop;

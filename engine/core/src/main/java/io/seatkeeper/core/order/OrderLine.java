@@ -1,4 +1,4 @@
-package io.seatkeeper.core.state;
+package io.seatkeeper.core.order;
 
 /**
  * Tickets of an order that have the same price.

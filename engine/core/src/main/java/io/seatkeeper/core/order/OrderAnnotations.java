@@ -1,4 +1,4 @@
-package io.seatkeeper.core.state;
+package io.seatkeeper.core.order;
 
 import io.seatkeeper.core.command.OrderCommand.ShopNote;
 import java.util.ArrayList;
@@ -48,22 +48,22 @@ public record OrderAnnotations(
         code, codeEvent, saved, prolonged, receipt, receiptSeries, failedRefunds, said);
   }
 
-  OrderAnnotations withSaved(long now) {
+  public OrderAnnotations withSaved(long now) {
     return new OrderAnnotations(
         code, codeEvent, now, prolonged, receipt, receiptSeries, failedRefunds, note);
   }
 
-  OrderAnnotations withMoreTime() {
+  public OrderAnnotations withMoreTime() {
     return new OrderAnnotations(
         code, codeEvent, saved, true, receipt, receiptSeries, failedRefunds, note);
   }
 
-  OrderAnnotations withReceipt(int series, int number) {
+  public OrderAnnotations withReceipt(int series, int number) {
     return new OrderAnnotations(
         code, codeEvent, saved, prolonged, number, series, failedRefunds, note);
   }
 
-  OrderAnnotations withFailedRefund(String refund) {
+  public OrderAnnotations withFailedRefund(String refund) {
     List<String> more = new ArrayList<>(failedRefunds);
     more.add(refund);
     return new OrderAnnotations(

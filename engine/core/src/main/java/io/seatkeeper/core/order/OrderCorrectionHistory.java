@@ -1,4 +1,4 @@
-package io.seatkeeper.core.state;
+package io.seatkeeper.core.order;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +48,7 @@ public record OrderCorrectionHistory(
     return equals(NONE);
   }
 
-  OrderCorrectionHistory charging(long amount) {
+  public OrderCorrectionHistory charging(long amount) {
     return new OrderCorrectionHistory(
         count, firstEvent, amount, returned, adjustments, keptAtEnd, payments);
   }
@@ -89,7 +89,7 @@ public record OrderCorrectionHistory(
   }
 
   /** After the correction that gave the last places back. */
-  OrderCorrectionHistory atEnd(long kept) {
+  public OrderCorrectionHistory atEnd(long kept) {
     return new OrderCorrectionHistory(
         count + 1, firstEvent, charged, returned, adjustments, kept, payments);
   }
@@ -105,7 +105,7 @@ public record OrderCorrectionHistory(
   }
 
   /** What the adjustments in an event come to. */
-  long adjustedIn(int event) {
+  public long adjustedIn(int event) {
     return adjustments.stream()
         .filter(each -> each.event() == event)
         .mapToLong(Adjustment::amount)
@@ -113,7 +113,7 @@ public record OrderCorrectionHistory(
   }
 
   /** What was kept in an event of places that were given back while it had others. */
-  long keptIn(int event) {
+  public long keptIn(int event) {
     return adjustments.stream()
         .filter(each -> each.event() == event && each.amount() > 0)
         .mapToLong(Adjustment::amount)

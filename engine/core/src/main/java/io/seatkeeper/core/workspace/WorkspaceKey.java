@@ -1,4 +1,4 @@
-package io.seatkeeper.core.state;
+package io.seatkeeper.core.workspace;
 
 import io.seatkeeper.core.command.KeyRole;
 

@@ -1,4 +1,4 @@
-package io.seatkeeper.core.codec;
+package io.seatkeeper.core.version;
 
 import io.seatkeeper.core.command.ArchiveCommand;
 import io.seatkeeper.core.command.Caller;

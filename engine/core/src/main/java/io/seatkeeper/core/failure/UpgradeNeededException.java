@@ -1,4 +1,4 @@
-package io.seatkeeper.core.engine;
+package io.seatkeeper.core.failure;
 
 /** Thrown when the log or a state requires a newer build; this build must stop. */
 public final class UpgradeNeededException extends StateDivergedException {

@@ -1,0 +1,5 @@
+/** Which behaviour version a feature or a command needs. */
+@NullMarked
+package io.seatkeeper.core.version;
+
+import org.jspecify.annotations.NullMarked;
