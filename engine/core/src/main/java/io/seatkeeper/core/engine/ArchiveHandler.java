@@ -49,7 +49,7 @@ final class ArchiveHandler implements Handler<ArchiveCommand> {
     return archive == null ? null : new Refused(Rejection.ARCHIVED, archive.name());
   }
 
-  /** What a command would archive if it had the right hash; null for nothing. */
+  /** The content that a command would archive, ignoring its hash; null if there is none. */
   @Nullable ArchiveContent content(Drop command) {
     if (!VersionedFeature.ARCHIVE.isIn(state.behaviourVersion())
         || !isWellFormed(command)
@@ -68,7 +68,7 @@ final class ArchiveHandler implements Handler<ArchiveCommand> {
             && documents.folders().stream().allMatch(FOLDER.asMatchPredicate()));
   }
 
-  /** What the latest request archived, once; null for nothing. */
+  /** Removes and returns the content that was archived last; null if there is none. */
   @Nullable ArchiveContent takeDropped() {
     ArchiveContent taken = dropped;
     dropped = null;

@@ -1,6 +1,6 @@
 package io.seatkeeper.core.state;
 
-/** What stays in memory of archived data: enough to find it, and to verify its file. */
+/** The in-memory summary of an archive, used to find its content and to verify its file. */
 public sealed interface Archive permits ArchivedGroup, ArchivedDocuments {
   /** See {@link io.seatkeeper.core.command.ArchiveCommand}. */
   String name();

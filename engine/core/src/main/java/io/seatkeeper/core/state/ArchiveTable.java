@@ -22,7 +22,7 @@ public final class ArchiveTable {
   /** By workspace, then subject. */
   private final TreeMap<String, TreeMap<String, ArchivedDocuments>> documents = new TreeMap<>();
 
-  /** How many archives have each folder, so that a list of another folder visits none. */
+  /** The number of archives per folder, so that listing other folders skips the archives. */
   private final TreeMap<String, Integer> archivesByFolder = new TreeMap<>();
 
   private int size;

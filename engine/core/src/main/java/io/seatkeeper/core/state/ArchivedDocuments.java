@@ -28,7 +28,7 @@ public record ArchivedDocuments(
     return ArchiveCommand.nameOfDocuments(workspace, subject);
   }
 
-  /** How many of the documents a folder has. */
+  /** A folder and its number of documents. */
   public int documentsIn(String folder) {
     for (Folder each : folders) {
       if (each.name.equals(folder)) {

@@ -27,7 +27,7 @@ public record ArchivedGroup(
     baskets = List.copyOf(baskets);
   }
 
-  /** What lists and lookups need of an event. */
+  /** The fields of an event that lists and lookups need. */
   public record Event(
       int number, String workspace, String key, String name, String chart, int chartVersion) {
     public Event {

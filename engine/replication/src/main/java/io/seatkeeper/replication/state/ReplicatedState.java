@@ -51,7 +51,7 @@ public interface ReplicatedState {
     return null;
   }
 
-  /** What the latest request archived, once; null for nothing. */
+  /** Removes and returns the content that was archived last; null if there is none. */
   default @Nullable ArchiveContent takeArchived() {
     return null;
   }

@@ -1,4 +1,4 @@
-/** What all stored formats share: frames, and the errors of reading them. */
+/** Frames and decoding errors, shared by all stored formats. */
 @NullMarked
 package io.seatkeeper.core.codec.format;
 
