@@ -16,7 +16,7 @@ public record ArchivedDocuments(
     folders = List.copyOf(folders);
   }
 
-  /** A folder, and how many of the documents it has. */
+  /** A folder and its number of documents. */
   public record Folder(String name, int documents) {
     public Folder {
       name = name.intern();
@@ -28,7 +28,7 @@ public record ArchivedDocuments(
     return ArchiveCommand.nameOfDocuments(workspace, subject);
   }
 
-  /** A folder and its number of documents. */
+  /** The number of documents in a folder. */
   public int documentsIn(String folder) {
     for (Folder each : folders) {
       if (each.name.equals(folder)) {

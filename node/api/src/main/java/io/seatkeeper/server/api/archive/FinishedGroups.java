@@ -23,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Finds the placement groups whose events are all over. The engine checks that nothing in them is
@@ -71,15 +72,19 @@ final class FinishedGroups {
     return due;
   }
 
-  /** An event without a date ends with the last change of its closed sale. */
   private Instant end(Seen event, Function<Seen, Instant> lastChange) {
     Show show = shows.of(event.workspace, event.key).record();
+    return end(show, event.closed, () -> lastChange.apply(event));
+  }
+
+  /** An event without a date ends with the last change of its closed sale. */
+  static Instant end(Show show, boolean closed, Supplier<Instant> lastChange) {
     Instant end = EventSchedule.end(show);
     if (end.equals(Instant.MAX)) {
-      return event.closed ? lastChange.apply(event) : end;
+      return closed ? lastChange.get() : end;
     }
     // Sales are closed only in memory, and after a long downtime this task may run first.
-    return event.closed || show.saleEndsAt() == null ? end : Instant.MAX;
+    return closed || show.saleEndsAt() == null ? end : Instant.MAX;
   }
 
   /** Without a readable audit log, the time counts from now. */
