@@ -22,6 +22,7 @@ import java.util.List;
 record AuditBlock(
     long index, long logMillis, long wallMillis, long versionBefore, List<Change> changes) {
   private static final int FIXED_BYTES = 36;
+  private static final int VERSION_OFFSET = 24;
   private static final int LENGTH_BYTES = 4;
 
   /** The block's bytes, sealed after {@code previous}. */
@@ -52,6 +53,13 @@ record AuditBlock(
 
   /** A block ready to be written. */
   record Sealed(ByteBuffer bytes, HashChainLink link, long lastVersion) {}
+
+  /** Whether all changes of the blocks before this one are at or before a version or log index. */
+  static boolean startsAtOrBefore(ByteBuffer body, long version, long index) {
+    return body.remaining() >= FIXED_BYTES
+        && (body.getLong(body.position()) <= index
+            || body.getLong(body.position() + VERSION_OFFSET) <= version);
+  }
 
   /**
    * Reads what follows the length, without the link.

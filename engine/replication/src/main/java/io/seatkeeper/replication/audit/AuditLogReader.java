@@ -77,6 +77,9 @@ final class AuditLogReader implements AuditReader {
         return new AuditPage(records, seen);
       }
       AuditSegment.Walk walk = walk(head, segment, link);
+      if (walked == 0) {
+        walk.skipTo(query.from(), query.afterIndex());
+      }
       AuditBlock block;
       while ((block = walk.next()) != null) {
         for (Change change : block.changes()) {

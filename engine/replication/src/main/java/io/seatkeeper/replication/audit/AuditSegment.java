@@ -154,31 +154,59 @@ final class AuditSegment {
       return link;
     }
 
+    /**
+     * Skips to the last block that starts at or before a position, so that a reader of the newest
+     * changes does not hash and decode the whole segment. {@link #next} verifies that block, which
+     * proves that no later change was skipped.
+     */
+    void skipTo(long version, long index) {
+      int target = bytes.position();
+      for (int start = target; start < bytes.limit(); start = end(start) + HashChainLink.BYTES) {
+        if (!AuditBlock.startsAtOrBefore(body(start), version, index)) {
+          break;
+        }
+        target = start;
+      }
+      if (target != bytes.position()) {
+        link = HashChainLink.read(bytes.position(target - HashChainLink.BYTES));
+      }
+    }
+
     /** The next block, or null after the last one. */
     @Nullable AuditBlock next() {
       int start = bytes.position();
       if (!bytes.hasRemaining()) {
         return null;
       }
-      int length = bytes.remaining() < 4 ? -1 : bytes.getInt(start);
-      if (length < 0 || length > bytes.remaining() - 4 - HashChainLink.BYTES) {
-        throw damaged(start);
-      }
-      int end = start + 4 + length;
+      int end = end(start);
       HashChainLink expected = link.next(bytes.duplicate().limit(end));
       HashChainLink written = HashChainLink.read(bytes.duplicate().position(end));
       if (!written.equals(expected)) {
         throw damaged(start);
       }
-      AuditBlock block = read(start, end);
+      AuditBlock block = read(start);
       bytes.position(end + HashChainLink.BYTES);
       link = written;
       return block;
     }
 
-    private AuditBlock read(int start, int end) {
+    /** The offset of a block's link. */
+    private int end(int start) {
+      int remaining = bytes.limit() - start;
+      int length = remaining < 4 ? -1 : bytes.getInt(start);
+      if (length < 0 || length > remaining - 4 - HashChainLink.BYTES) {
+        throw damaged(start);
+      }
+      return start + 4 + length;
+    }
+
+    private ByteBuffer body(int start) {
+      return bytes.duplicate().limit(end(start)).position(start + 4);
+    }
+
+    private AuditBlock read(int start) {
       try {
-        return AuditBlock.read(bytes.duplicate().position(start + 4).limit(end));
+        return AuditBlock.read(body(start));
       } catch (UnreadableException e) {
         throw new AuditDamagedException(
             file + " cannot be read at byte " + start + ": " + e.getMessage() + ".");

@@ -218,6 +218,35 @@ class ShardAuditLogsTest {
   }
 
   @Test
+  void shouldNotVerifyTheBlocksBeforeAPosition() throws IOException {
+    try (ShardAuditLogs logs = open()) {
+      List<byte[]> parts = parts(segments().getLast());
+      parts.get(1)[100] ^= 1;
+      write(segments().getLast(), parts);
+
+      assertThat(versions(logs, query(Direction.OLDEST_FIRST, LAST_VERSION - 1, 10), 10))
+          .containsExactly(LAST_VERSION);
+    }
+  }
+
+  /** The offsets are those of the last bytes of a block's log index and of its version. */
+  @ParameterizedTest
+  @ValueSource(ints = {11, 35})
+  void shouldNotSkipChangesBecauseOfADamagedPosition(int offset) throws IOException {
+    try (ShardAuditLogs logs = open()) {
+      List<byte[]> parts = parts(segments().getLast());
+      for (byte[] block : parts.subList(parts.size() - 3, parts.size())) {
+        Arrays.fill(block, offset - 7, offset + 1, (byte) 0);
+      }
+      write(segments().getLast(), parts);
+      AuditQuery query = query(Direction.OLDEST_FIRST, LAST_VERSION - 3 * CHANGES_AN_ENTRY, 10);
+
+      assertThatExceptionOfType(AuditDamagedException.class)
+          .isThrownBy(() -> logs.reader(() -> 0).read(query));
+    }
+  }
+
+  @Test
   void shouldRefuseATruncatedSegment() throws IOException {
     for (Path file : segments()) {
       byte[] original = Files.readAllBytes(file);
