@@ -65,6 +65,23 @@ public final class ArchiveDecoder implements ArchiveSource {
   }
 
   @Override
+  public EventHeader header(ArchivedGroup group, int number, StoredChart chart) {
+    return storage.load(
+        group,
+        "header " + number,
+        file -> {
+          EventStateSnapshot event = index(group, file).event(file, number, chart.open().venue());
+          EventHeader header =
+              new EventHeader(
+                  event.settings(),
+                  event.sale(),
+                  event.version(),
+                  event.origin().createdWallMillis());
+          return new Decoded<>(header, EVENT_BYTES);
+        });
+  }
+
+  @Override
   public @Nullable OrderView order(ArchivedGroup group, String reference) {
     ArchiveIndex index = index(group);
     Integer block = index.orderBlockOf(reference);

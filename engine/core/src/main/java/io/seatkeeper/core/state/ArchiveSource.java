@@ -1,5 +1,6 @@
 package io.seatkeeper.core.state;
 
+import io.seatkeeper.core.command.EventSettings;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -10,6 +11,12 @@ import org.jspecify.annotations.Nullable;
 public interface ArchiveSource {
   /** An event of a group, without its orders. */
   EventView event(ArchivedGroup group, int number, StoredChart chart);
+
+  /** What a list shows of an event. A cache can hold many more of these than whole events. */
+  record EventHeader(
+      EventSettings settings, EventSale sale, long version, long createdWallMillis) {}
+
+  EventHeader header(ArchivedGroup group, int number, StoredChart chart);
 
   @Nullable OrderView order(ArchivedGroup group, String reference);
 

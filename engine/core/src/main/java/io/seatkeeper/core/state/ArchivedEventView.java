@@ -16,6 +16,7 @@ final class ArchivedEventView implements EventView {
   private final ArchivedGroup.Event summary;
   private final StoredChart chart;
   private final Supplier<ArchiveSource> source;
+  private ArchiveSource.@Nullable EventHeader header;
   private @Nullable EventView content;
   private @Nullable List<PromoCodeUsage> codesUsed;
 
@@ -35,6 +36,13 @@ final class ArchivedEventView implements EventView {
       content = source.get().event(group, summary.number(), chart);
     }
     return content;
+  }
+
+  private ArchiveSource.EventHeader header() {
+    if (header == null) {
+      header = source.get().header(group, summary.number(), chart);
+    }
+    return header;
   }
 
   @Override
@@ -89,12 +97,12 @@ final class ArchivedEventView implements EventView {
 
   @Override
   public EventSettings settings() {
-    return content().settings();
+    return header().settings();
   }
 
   @Override
   public EventSale sale() {
-    return content().sale();
+    return header().sale();
   }
 
   @Override
@@ -109,12 +117,12 @@ final class ArchivedEventView implements EventView {
 
   @Override
   public long version() {
-    return content().version();
+    return header().version();
   }
 
   @Override
   public long createdWallMillis() {
-    return content().createdWallMillis();
+    return header().createdWallMillis();
   }
 
   @Override

@@ -80,6 +80,18 @@ final class ArchiveViewTest {
   }
 
   @Test
+  void shouldLoadOnlyTheHeaderForWhatAListShows() {
+    assertUnchanged(
+        view -> {
+          EventView event = requireNonNull(view.event(second));
+          return List.of(
+              event.version(), event.createdWallMillis(), event.sale(), event.settings());
+        });
+
+    assertThat(archives.loaded).containsExactly("header " + second);
+  }
+
+  @Test
   void shouldShowEverythingOfAnEvent() {
     house.done(EngineFixture.bookFree("guests", "bea", EngineFixture.area(first, 3)));
     house.done(EngineFixture.status("reserved", first, 1));
