@@ -1,39 +1,54 @@
 package io.seatkeeper.server.auth;
 
+import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
-import java.util.Arrays;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import org.bouncycastle.crypto.signers.DSAKCalculator;
+import org.bouncycastle.util.Arrays;
 
 /**
- * Deterministic random bytes for signing one message, unpredictable without the secret. They are
- * the same each time, so a ticket shows the same QR code whenever it is opened.
+ * The ECDSA nonces for one message, unpredictable without the secret. They are the same each time,
+ * so a ticket shows the same QR code whenever it is opened.
  */
-final class DeterministicNonces extends SecureRandom {
-  private static final long serialVersionUID = 1;
+final class DeterministicNonces implements DSAKCalculator {
   private static final String ALGORITHM = "HmacSHA256";
+
+  /** 64 bits more than the curve's order, which makes the remainder's bias negligible. */
+  private static final int SEED_BYTES = 40;
 
   private final byte[] secret;
   private final byte[] message;
+  private final BigInteger order;
   private int blocks;
 
-  DeterministicNonces(byte[] secret, byte[] message) {
-    super(null, null);
+  DeterministicNonces(byte[] secret, byte[] message, BigInteger order) {
     this.secret = secret.clone();
     this.message = message.clone();
+    this.order = order;
   }
 
   @Override
-  public synchronized void nextBytes(byte[] bytes) {
-    int filled = 0;
-    while (filled < bytes.length) {
-      byte[] block = block();
-      int taken = Math.min(block.length, bytes.length - filled);
-      System.arraycopy(block, 0, bytes, filled, taken);
-      Arrays.fill(block, (byte) 0);
-      filled += taken;
-    }
+  public boolean isDeterministic() {
+    return true;
+  }
+
+  @Override
+  public void init(BigInteger n, SecureRandom random) {
+    throw new IllegalStateException("the nonces are not random");
+  }
+
+  @Override
+  public void init(BigInteger n, BigInteger privateKey, byte[] hash) {
+    blocks = 0;
+  }
+
+  /** The seed is little-endian, as in the JDK, which signed the tickets of earlier releases. */
+  @Override
+  public BigInteger nextK() {
+    byte[] seed = Arrays.copyOf(Arrays.concatenate(block(), block()), SEED_BYTES);
+    return new BigInteger(1, Arrays.reverse(seed)).mod(order);
   }
 
   private byte[] block() {

@@ -4,17 +4,19 @@ import java.math.BigInteger;
 import java.security.AlgorithmParameters;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
-import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.Signature;
 import java.security.spec.ECGenParameterSpec;
 import java.security.spec.ECParameterSpec;
 import java.security.spec.ECPoint;
-import java.security.spec.ECPrivateKeySpec;
 import java.security.spec.ECPublicKeySpec;
 import java.util.Arrays;
 import org.bouncycastle.crypto.ec.CustomNamedCurves;
+import org.bouncycastle.crypto.params.ECDomainParameters;
+import org.bouncycastle.crypto.params.ECPrivateKeyParameters;
+import org.bouncycastle.crypto.signers.ECDSASigner;
 import org.bouncycastle.math.ec.FixedPointCombMultiplier;
+import org.bouncycastle.util.BigIntegers;
 
 /**
  * A workspace's key pair for publicly verifiable signatures: ECDSA on the curve P-256.
@@ -26,16 +28,19 @@ public final class SigningKey {
   private static final String ALGORITHM = "SHA256withECDSAinP1363Format";
   private static final int SECRET_BYTES = 48;
   private static final ECParameterSpec CURVE = curve();
+  private static final ECDomainParameters DOMAIN =
+      new ECDomainParameters(CustomNamedCurves.getByName("secp256r1"));
+  private static final int SCALAR_BYTES = 32;
 
   private final byte[] secret;
-  private final PrivateKey privateKey;
+  private final ECPrivateKeyParameters privateKey;
   private final PublicKey publicKey;
 
   private SigningKey(byte[] secret, BigInteger number) {
     this.secret = secret;
+    this.privateKey = new ECPrivateKeyParameters(number, DOMAIN);
     try {
       KeyFactory keys = KeyFactory.getInstance("EC");
-      this.privateKey = keys.generatePrivate(new ECPrivateKeySpec(number, CURVE));
       this.publicKey = keys.generatePublic(new ECPublicKeySpec(publicPoint(number), CURVE));
     } catch (GeneralSecurityException e) {
       throw missing(e);
@@ -68,14 +73,14 @@ public final class SigningKey {
 
   /** Signs: r, then s, 32 bytes each. The same message gets the same signature. */
   public byte[] sign(byte[] message) {
-    try {
-      Signature signature = Signature.getInstance(ALGORITHM);
-      signature.initSign(privateKey, new DeterministicNonces(secret, message));
-      signature.update(message);
-      return signature.sign();
-    } catch (GeneralSecurityException e) {
-      throw missing(e);
-    }
+    // Bouncy Castle takes less than half the time of the JDK.
+    ECDSASigner signer = new ECDSASigner(new DeterministicNonces(secret, message, DOMAIN.getN()));
+    signer.init(true, privateKey);
+    BigInteger[] signature = signer.generateSignature(WorkspaceKeys.sha256().digest(message));
+    byte[] bytes = new byte[2 * SCALAR_BYTES];
+    BigIntegers.asUnsignedByteArray(signature[0], bytes, 0, SCALAR_BYTES);
+    BigIntegers.asUnsignedByteArray(signature[1], bytes, SCALAR_BYTES, SCALAR_BYTES);
+    return bytes;
   }
 
   /** Whether a signature was made with the private key of a public one. */
@@ -106,10 +111,7 @@ public final class SigningKey {
 
   /** The JDK cannot derive a public key from a private one. */
   private static ECPoint publicPoint(BigInteger number) {
-    var point =
-        new FixedPointCombMultiplier()
-            .multiply(CustomNamedCurves.getByName("secp256r1").getG(), number)
-            .normalize();
+    var point = new FixedPointCombMultiplier().multiply(DOMAIN.getG(), number).normalize();
     return new ECPoint(
         point.getAffineXCoord().toBigInteger(), point.getAffineYCoord().toBigInteger());
   }
