@@ -139,17 +139,17 @@ public final class TicketService {
     }
     Booking booking = find(event, reference, shown != null);
     int after = (int) exchange.query("after", 0, Integer.MAX_VALUE, 0);
-    return document(booking, exchange.buyersOrigin(), name, after, !single);
+    return document(booking, exchange.buyersOrigin(), name, after, !single, true);
   }
 
   /**
-   * All tickets of an order, for its buyer.
+   * All tickets of an order, for an email to its buyer. They have no SVG paths.
    *
    * @param origin where buyers reach the pages
    * @throws ProblemException when there is no such order
    */
   public Tickets of(EventMetadata event, String reference, String origin) {
-    return document(find(event, reference, false), origin, null, 0, true);
+    return document(find(event, reference, false), origin, null, 0, true, false);
   }
 
   /**
@@ -158,11 +158,17 @@ public final class TicketService {
    * @param name the only one that is asked for; null for all
    * @param after how many to leave out
    * @param whole whether the caller may see the whole order
+   * @param paths whether tickets have their QR codes as SVG paths
    */
   private Tickets document(
-      Booking booking, String origin, @Nullable String name, int after, boolean whole) {
+      Booking booking,
+      String origin,
+      @Nullable String name,
+      int after,
+      boolean whole,
+      boolean paths) {
     EventMetadata event = booking.event;
-    List<Ticket> tickets = new Maker(booking, origin).tickets(name, after);
+    List<Ticket> tickets = new Maker(booking, origin, paths).tickets(name, after);
     boolean more = name == null && booking.places.size() - MOST > after;
     State state =
         name != null && booking.state == State.VALID && !booking.hasTicket(name)
@@ -244,6 +250,7 @@ public final class TicketService {
   private final class Maker {
     private final Booking booking;
     private final String origin;
+    private final boolean paths;
     private final SigningKey signer;
     private final OrderKeys orderKeys;
     private final Map<Integer, Optional<TicketEventDetails>> events = new HashMap<>();
@@ -251,10 +258,11 @@ public final class TicketService {
     private final Map<Integer, Long> bookedAt;
     private final long now = time.millis();
 
-    Maker(Booking booking, String origin) {
+    Maker(Booking booking, String origin, boolean paths) {
       EventMetadata event = booking.event;
       this.booking = booking;
       this.origin = origin;
+      this.paths = paths;
       this.signer = keyOf(event.shard(), event.workspace());
       this.orderKeys = orders.keysOf(event);
       this.bookedAt =
@@ -330,7 +338,7 @@ public final class TicketService {
           event.ticketTypeName(place.ticketType()),
           about.mode() == Mode.TEST,
           code,
-          code == null ? null : TicketQrCode.of(code).path(),
+          code == null || !paths ? null : TicketQrCode.of(code).path(),
           link,
           origin + link);
     }

@@ -1,17 +1,14 @@
 package io.seatkeeper.server.ticketing.receipt;
 
-import io.seatkeeper.server.ticketing.ticket.PdfFonts;
-import io.seatkeeper.server.ticketing.ticket.PdfTextWriter;
-import io.seatkeeper.server.ticketing.ticket.PdfTextWriter.Style;
-import java.io.IOException;
+import io.seatkeeper.server.ticketing.pdf.PdfDocument;
+import io.seatkeeper.server.ticketing.pdf.PdfPage;
+import io.seatkeeper.server.ticketing.pdf.PdfTextWriter;
+import io.seatkeeper.server.ticketing.pdf.PdfTextWriter.Style;
 import java.util.List;
-import org.apache.pdfbox.pdmodel.PDDocument;
-import org.apache.pdfbox.pdmodel.PDPage;
-import org.apache.pdfbox.pdmodel.PDPageContentStream;
 import org.apache.pdfbox.pdmodel.common.PDRectangle;
 
 /** Fills PDF pages from the top, starting a new page when one is full. Lengths are in points. */
-final class PdfPageFlow implements AutoCloseable {
+final class PdfPageFlow {
   private static final float LEFT = 56;
   private static final float RIGHT = PDRectangle.A4.getWidth() - 56;
   private static final float TOP = PDRectangle.A4.getHeight() - 56;
@@ -23,36 +20,27 @@ final class PdfPageFlow implements AutoCloseable {
   private static final float PRICE = RIGHT - 80;
   private static final float NUMBER = 70;
 
-  private final PDDocument document;
-  private final PdfFonts fonts;
-  private PDPageContentStream page;
+  private final PdfDocument document;
+  private PdfPage page;
   private PdfTextWriter writer;
   private float y = TOP;
 
-  PdfPageFlow(PDDocument document, PdfFonts fonts) throws IOException {
+  PdfPageFlow(PdfDocument document) {
     this.document = document;
-    this.fonts = fonts;
-    this.page = sheet(document);
-    this.writer = new PdfTextWriter(page, fonts);
+    this.page = document.addPage(PDRectangle.A4);
+    this.writer = new PdfTextWriter(page);
   }
 
-  private static PDPageContentStream sheet(PDDocument document) throws IOException {
-    PDPage sheet = new PDPage(PDRectangle.A4);
-    document.addPage(sheet);
-    return new PDPageContentStream(document, sheet);
-  }
-
-  private void need(float height) throws IOException {
+  private void need(float height) {
     if (y - height < BOTTOM) {
-      page.close();
-      page = sheet(document);
-      writer = new PdfTextWriter(page, fonts);
+      page = document.addPage(PDRectangle.A4);
+      writer = new PdfTextWriter(page);
       y = TOP;
     }
   }
 
   /** Texts at the right edge, beside what comes next. */
-  void beside(List<String> lines, Style style) throws IOException {
+  void beside(List<String> lines, Style style) {
     float at = y;
     for (String line : lines) {
       at -= style.size() * 1.4f;
@@ -61,7 +49,7 @@ final class PdfPageFlow implements AutoCloseable {
   }
 
   /** A text with its own line breaks; nothing for an empty one. */
-  void text(String text, Style style, int mostLines) throws IOException {
+  void text(String text, Style style, int mostLines) {
     for (String line : text.lines().filter(each -> !each.isBlank()).limit(mostLines).toList()) {
       need(2 * style.size() * 1.4f);
       y = writer.wrap(line, LEFT, y, style, width(), 2) - style.size() * 0.15f;
@@ -77,18 +65,14 @@ final class PdfPageFlow implements AutoCloseable {
     y -= height;
   }
 
-  void rule() throws IOException {
+  void rule() {
     y -= 5;
-    page.setStrokingColor(0.7f);
-    page.setLineWidth(0.5f);
-    page.moveTo(LEFT, y);
-    page.lineTo(RIGHT, y);
-    page.stroke();
+    page.rule(LEFT, RIGHT, y, 0.7f, 0);
     y -= 3;
   }
 
   /** A name with up to three columns of figures. */
-  void row(String name, String rate, String price, String amount, Style style) throws IOException {
+  void row(String name, String rate, String price, String amount, Style style) {
     need(style.size() * 1.6f);
     y -= style.size() * 1.5f;
     writer.write(name, LEFT, y, style, RATE - NUMBER - LEFT);
@@ -98,15 +82,10 @@ final class PdfPageFlow implements AutoCloseable {
   }
 
   /** A sum at the right edge, with what it is. */
-  void sum(String name, String amount, Style style) throws IOException {
+  void sum(String name, String amount, Style style) {
     need(style.size() * 1.6f);
     y -= style.size() * 1.5f;
     writer.writeTo(name, PRICE - 10, y, style, PRICE - 10 - LEFT);
     writer.writeTo(amount, RIGHT, y, style, 90);
-  }
-
-  @Override
-  public void close() throws IOException {
-    page.close();
   }
 }

@@ -1,6 +1,8 @@
 package io.seatkeeper.server.ticketing.receipt;
 
 import io.seatkeeper.server.ticketing.page.ReceiptTexts;
+import io.seatkeeper.server.ticketing.pdf.PdfDocument;
+import io.seatkeeper.server.ticketing.pdf.PdfTextWriter.Style;
 import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.Receipt;
 import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.ReceiptLine;
 import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.ReceiptSeat;
@@ -8,11 +10,6 @@ import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.ReceiptSeller;
 import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.ReceiptTax;
 import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.Receipts;
 import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.Recipient;
-import io.seatkeeper.server.ticketing.ticket.PdfFonts;
-import io.seatkeeper.server.ticketing.ticket.PdfTextWriter.Style;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -20,8 +17,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.pdfbox.pdmodel.PDDocument;
-import org.apache.pdfbox.pdmodel.PDDocumentInformation;
 
 /** A receipt as an A4 PDF, on as many pages as its lines need. */
 public final class ReceiptPdf {
@@ -41,25 +36,16 @@ public final class ReceiptPdf {
 
   /** One of an order's receipts. */
   public byte[] print(Receipts order, Receipt receipt) {
-    try (PDDocument document = new PDDocument()) {
-      PDDocumentInformation about = new PDDocumentInformation();
-      about.setTitle(texts.title(receipt.corrects() != null) + " " + receipt.number());
-      about.setCreator("Seatkeeper");
-      document.setDocumentInformation(about);
-      try (PdfPageFlow flow = new PdfPageFlow(document, new PdfFonts(document))) {
-        head(flow, order, receipt);
-        lines(flow, order, receipt);
-        sums(flow, order, receipt);
-      }
-      ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-      document.save(bytes);
-      return bytes.toByteArray();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    PdfDocument document =
+        new PdfDocument(texts.title(receipt.corrects() != null) + " " + receipt.number());
+    PdfPageFlow flow = new PdfPageFlow(document);
+    head(flow, order, receipt);
+    lines(flow, order, receipt);
+    sums(flow, order, receipt);
+    return document.toBytes();
   }
 
-  private void head(PdfPageFlow flow, Receipts order, Receipt receipt) throws IOException {
+  private void head(PdfPageFlow flow, Receipts order, Receipt receipt) {
     ReceiptSeller seller = order.seller();
     flow.beside(
         List.of(
@@ -86,7 +72,7 @@ public final class ReceiptPdf {
     flow.space(14);
   }
 
-  private void lines(PdfPageFlow flow, Receipts order, Receipt receipt) throws IOException {
+  private void lines(PdfPageFlow flow, Receipts order, Receipt receipt) {
     int digits = order.currencyDigits();
     String taxName = taxName(order);
     flow.row(
@@ -131,7 +117,7 @@ public final class ReceiptPdf {
             + texts.starts(OffsetDateTime.parse(starts).toInstant(), ZoneId.of(line.timeZone()));
   }
 
-  private void sums(PdfPageFlow flow, Receipts order, Receipt receipt) throws IOException {
+  private void sums(PdfPageFlow flow, Receipts order, Receipt receipt) {
     int digits = order.currencyDigits();
     String total = texts.amount(receipt.total(), digits) + " " + order.currency();
     List<ReceiptTax> taxes = Objects.requireNonNullElse(receipt.taxes(), List.of());

@@ -3,12 +3,13 @@ package io.seatkeeper.server.ticketing.ticket;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.server.text.Letterhead;
 import io.seatkeeper.server.ticketing.page.TicketTexts;
-import io.seatkeeper.server.ticketing.ticket.PdfTextWriter.Style;
+import io.seatkeeper.server.ticketing.pdf.PdfDocument;
+import io.seatkeeper.server.ticketing.pdf.PdfImage;
+import io.seatkeeper.server.ticketing.pdf.PdfPage;
+import io.seatkeeper.server.ticketing.pdf.PdfTextWriter;
+import io.seatkeeper.server.ticketing.pdf.PdfTextWriter.Style;
 import io.seatkeeper.server.ticketing.ticket.TicketBodies.Ticket;
 import io.seatkeeper.server.ticketing.ticket.TicketBodies.TicketShow;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
@@ -16,23 +17,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.pdfbox.pdmodel.PDDocument;
-import org.apache.pdfbox.pdmodel.PDDocumentInformation;
-import org.apache.pdfbox.pdmodel.PDPage;
-import org.apache.pdfbox.pdmodel.PDPageContentStream;
 import org.apache.pdfbox.pdmodel.common.PDRectangle;
-import org.apache.pdfbox.pdmodel.graphics.image.PDImageXObject;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Renders tickets as a PDF: three per A4 sheet, to be cut apart, for any printer, or one per 80 mm
  * page for a box office receipt printer.
  */
 public final class TicketPdf {
-  private static final Logger LOG = LoggerFactory.getLogger(TicketPdf.class);
-
   private static final int ON_A_SHEET = 3;
   private static final float WIDTH = PDRectangle.A4.getWidth();
   private static final float HEIGHT = PDRectangle.A4.getHeight() / ON_A_SHEET;
@@ -77,48 +69,23 @@ public final class TicketPdf {
    * @param roll whether it is for a printer of receipts
    */
   public byte[] print(List<Ticket> tickets, boolean roll) {
-    try (PDDocument document = new PDDocument()) {
-      PDDocumentInformation about = new PDDocumentInformation();
-      about.setTitle(
-          tickets.stream().map(Ticket::eventName).distinct().collect(Collectors.joining(", ")));
-      about.setCreator("Seatkeeper");
-      document.setDocumentInformation(about);
-      PdfFonts fonts = new PdfFonts(document);
-      PDImageXObject logo = logo(document);
-      int onAPage = roll ? 1 : ON_A_SHEET;
-      for (int first = 0; first < tickets.size(); first += onAPage) {
-        PDPage sheet = new PDPage(roll ? ROLL : PDRectangle.A4);
-        document.addPage(sheet);
-        try (PDPageContentStream page = new PDPageContentStream(document, sheet)) {
-          Printer printer = new Printer(page, new PdfTextWriter(page, fonts), logo, roll);
-          for (int at = first; at < Math.min(first + onAPage, tickets.size()); at++) {
-            if (roll) {
-              printer.onRoll(tickets.get(at));
-            } else {
-              printer.onSheet(tickets.get(at), PDRectangle.A4.getHeight() - (at - first) * HEIGHT);
-            }
-          }
+    PdfDocument document =
+        new PdfDocument(
+            tickets.stream().map(Ticket::eventName).distinct().collect(Collectors.joining(", ")));
+    Bytes picture = house.picture();
+    PdfImage logo = picture == null ? null : PdfImage.of(house.logo(), picture).orElse(null);
+    int onAPage = roll ? 1 : ON_A_SHEET;
+    for (int first = 0; first < tickets.size(); first += onAPage) {
+      Printer printer = new Printer(document.addPage(roll ? ROLL : PDRectangle.A4), logo, roll);
+      for (int at = first; at < Math.min(first + onAPage, tickets.size()); at++) {
+        if (roll) {
+          printer.onRoll(tickets.get(at));
+        } else {
+          printer.onSheet(tickets.get(at), PDRectangle.A4.getHeight() - (at - first) * HEIGHT);
         }
       }
-      ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-      document.save(bytes);
-      return bytes.toByteArray();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
-  }
-
-  /** A picture that is broken keeps nobody from their tickets. */
-  private @Nullable PDImageXObject logo(PDDocument document) {
-    Bytes picture = house.picture();
-    try {
-      return picture == null
-          ? null
-          : PDImageXObject.createFromByteArray(document, picture.toArray(), house.logo());
-    } catch (IOException | RuntimeException e) {
-      LOG.warn("Could not read the logo; printing tickets without it: {}", e.toString());
-      return null;
-    }
+    return document.toBytes();
   }
 
   private static @Nullable Instant time(@Nullable String text) {
@@ -130,22 +97,18 @@ public final class TicketPdf {
 
   /** Prints on one page. */
   private final class Printer {
-    private final PDPageContentStream page;
+    private final PdfPage page;
     private final PdfTextWriter writer;
-    private final @Nullable PDImageXObject logo;
+    private final @Nullable PdfImage logo;
     private final float left;
     private final float width;
     private final Style plain;
     private final Style label;
 
     /** Printers for receipts know no grey. */
-    Printer(
-        PDPageContentStream page,
-        PdfTextWriter writer,
-        @Nullable PDImageXObject logo,
-        boolean roll) {
+    Printer(PdfPage page, @Nullable PdfImage logo, boolean roll) {
       this.page = page;
-      this.writer = writer;
+      this.writer = new PdfTextWriter(page);
       this.logo = logo;
       this.left = roll ? ROLL_MARGIN : MARGIN;
       this.width = roll ? ROLL.getWidth() - 2 * ROLL_MARGIN : TEXT;
@@ -153,47 +116,40 @@ public final class TicketPdf {
       this.label = new Style(8, false, roll ? 0 : 0.35f);
     }
 
-    void onSheet(Ticket ticket, float top) throws IOException {
+    void onSheet(Ticket ticket, float top) {
       float bottom = top - HEIGHT;
       if (bottom > 1) {
-        page.setStrokingColor(0.6f);
-        page.setLineWidth(0.5f);
-        page.setLineDashPattern(new float[] {4, 4}, 0);
-        page.moveTo(0, bottom);
-        page.lineTo(WIDTH, bottom);
-        page.stroke();
-        page.setLineDashPattern(new float[0], 0);
+        page.rule(0, WIDTH, bottom, 0.6f, 4);
       }
       show(ticket, house(top - MARGIN + 8) - 8);
       place(ticket, bottom + MARGIN + 8);
       code(ticket, WIDTH - MARGIN / 2 - CODE, top - (HEIGHT - CODE) / 2 + 8);
     }
 
-    void onRoll(Ticket ticket) throws IOException {
+    void onRoll(Ticket ticket) {
       float below = show(ticket, house(ROLL.getHeight() - ROLL_MARGIN) - 6) - 60;
       place(ticket, below);
       code(ticket, (ROLL.getWidth() - CODE) / 2, below - 6);
     }
 
     /** Answers where the next thing may begin. */
-    private float house(float top) throws IOException {
+    private float house(float top) {
       if (logo == null && house.name().isEmpty()) {
         return top;
       }
       float taken = 0;
       if (logo != null) {
-        float scale = Math.min(LOGO_HEIGHT / logo.getHeight(), MAX_LOGO_WIDTH / logo.getWidth());
-        float height = logo.getHeight() * scale;
-        page.drawImage(
-            logo, left, top - (LOGO_HEIGHT + height) / 2, logo.getWidth() * scale, height);
-        taken = logo.getWidth() * scale + 8;
+        float scale = Math.min(LOGO_HEIGHT / logo.height(), MAX_LOGO_WIDTH / logo.width());
+        float height = logo.height() * scale;
+        page.image(logo, left, top - (LOGO_HEIGHT + height) / 2, logo.width() * scale, height);
+        taken = logo.width() * scale + 8;
       }
       writer.write(house.name(), left + taken, top - LOGO_HEIGHT / 2 - 3.5f, plain, width - taken);
       return top - LOGO_HEIGHT;
     }
 
     /** Answers where the next thing may begin. */
-    private float show(Ticket ticket, float top) throws IOException {
+    private float show(Ticket ticket, float top) {
       TicketShow show = ticket.show();
       ZoneId zone = ZoneId.of(show.timeZone());
       float y = writer.wrap(ticket.eventName(), left, top, NAME, width, 2);
@@ -213,7 +169,7 @@ public final class TicketPdf {
       return writer.wrap(venue, left, y, plain, width, 2);
     }
 
-    private void place(Ticket ticket, float bottom) throws IOException {
+    private void place(Ticket ticket, float bottom) {
       String type =
           ticket.ticketTypeName().isEmpty() ? ticket.categoryName() : ticket.ticketTypeName();
       List<Part> parts = new ArrayList<>();
@@ -236,24 +192,17 @@ public final class TicketPdf {
       writer.write(type, left, bottom, plain, width);
     }
 
-    private void code(Ticket ticket, float x, float top) throws IOException {
+    private void code(Ticket ticket, float x, float top) {
       String digits = ticket.code();
       if (digits == null) {
         throw new IllegalArgumentException("ticket " + ticket.number() + " is not valid");
       }
       TicketQrCode picture = TicketQrCode.of(digits);
       float module = CODE / (picture.size() + 2 * BORDER_MODULES);
-      page.setNonStrokingColor(0f);
-      for (TicketQrCode.Bar bar : picture.bars()) {
-        page.addRect(
-            x + (BORDER_MODULES + bar.x()) * module,
-            top - (BORDER_MODULES + bar.y() + 1) * module,
-            bar.length() * module,
-            module);
-      }
-      page.fill();
+      float border = BORDER_MODULES * module;
+      page.bars(picture.bars(), x + border, top - border, module);
       String number = ticket.test() ? ticket.number() + " · " + texts.test() : ticket.number();
-      writer.write(number, x + BORDER_MODULES * module, top - CODE - 4, plain, CODE);
+      writer.write(number, x + border, top - CODE - 4, plain, CODE);
     }
   }
 }

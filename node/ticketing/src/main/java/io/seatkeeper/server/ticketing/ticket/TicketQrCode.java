@@ -1,9 +1,8 @@
 package io.seatkeeper.server.ticketing.ticket;
 
 import com.google.zxing.WriterException;
-import com.google.zxing.qrcode.decoder.ErrorCorrectionLevel;
 import com.google.zxing.qrcode.encoder.ByteMatrix;
-import com.google.zxing.qrcode.encoder.Encoder;
+import io.seatkeeper.server.ticketing.pdf.PdfPage.Bar;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -18,7 +17,7 @@ public final class TicketQrCode {
   /** The picture of some digits; those of a ticket make 37 by 37 modules. */
   public static TicketQrCode of(String digits) {
     try {
-      return new TicketQrCode(Encoder.encode(digits, ErrorCorrectionLevel.M).getMatrix());
+      return new TicketQrCode(QrMasks.encode(digits));
     } catch (WriterException e) {
       throw new IllegalArgumentException("cannot encode as a QR code: " + digits, e);
     }
@@ -29,9 +28,7 @@ public final class TicketQrCode {
     return modules.getWidth();
   }
 
-  /** Dark modules that touch each other in a row. */
-  record Bar(int x, int y, int length) {}
-
+  /** The runs of dark modules in each row. */
   List<Bar> bars() {
     List<Bar> bars = new ArrayList<>();
     for (int y = 0; y < size(); y++) {
@@ -52,8 +49,8 @@ public final class TicketQrCode {
   public String path() {
     StringBuilder path = new StringBuilder();
     for (Bar bar : bars()) {
-      path.append('M').append(bar.x).append(' ').append(bar.y);
-      path.append('h').append(bar.length).append("v1h-").append(bar.length).append('z');
+      path.append('M').append(bar.x()).append(' ').append(bar.y());
+      path.append('h').append(bar.length()).append("v1h-").append(bar.length()).append('z');
     }
     return path.toString();
   }

@@ -1,13 +1,9 @@
-package io.seatkeeper.server.ticketing.ticket;
+package io.seatkeeper.server.ticketing.pdf;
 
-import io.seatkeeper.server.ticketing.ticket.PdfFonts.Line;
 import java.awt.Shape;
 import java.awt.geom.PathIterator;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.pdfbox.pdmodel.PDPageContentStream;
-import org.apache.pdfbox.pdmodel.graphics.state.RenderingMode;
 
 /** Writes user-supplied text on a page, in lines that fit. Lengths are in points. */
 public final class PdfTextWriter {
@@ -16,32 +12,29 @@ public final class PdfTextWriter {
   /** A bold letter is one with an edge of this part of its size. */
   private static final float BOLD = 0.035f;
 
-  private final PDPageContentStream page;
-  private final PdfFonts fonts;
+  private final PdfPage page;
 
-  public PdfTextWriter(PDPageContentStream page, PdfFonts fonts) {
+  public PdfTextWriter(PdfPage page) {
     this.page = page;
-    this.fonts = fonts;
   }
 
   /** Whether anything of a text would be there. */
-  boolean canWrite(String text) throws IOException {
-    return !fonts.line(text).isEmpty();
+  public boolean canWrite(String text) {
+    return !PdfLine.of(text).isEmpty();
   }
 
   /** How a text is written. */
   public record Style(float size, boolean bold, float grey) {}
 
   /** Writes one line that ends at a place. */
-  public void writeTo(String text, float right, float y, Style style, float width)
-      throws IOException {
-    float needed = Math.min(width, fonts.line(text).width() * style.size);
+  public void writeTo(String text, float right, float y, Style style, float width) {
+    float needed = Math.min(width, PdfLine.of(text).width() * style.size);
     write(text, right - needed, y, style, width);
   }
 
   /** Writes one line, smaller where it would be too wide; answers its width. */
-  public float write(String text, float x, float y, Style style, float width) throws IOException {
-    Line line = fonts.line(text);
+  public float write(String text, float x, float y, Style style, float width) {
+    PdfLine line = PdfLine.of(text);
     float size = style.size;
     if (line.width() * size > width) {
       size = Math.max(size / 2, width / line.width());
@@ -56,10 +49,9 @@ public final class PdfTextWriter {
    *
    * @return where the next text may begin
    */
-  public float wrap(String text, float x, float y, Style style, float width, int most)
-      throws IOException {
+  public float wrap(String text, float x, float y, Style style, float width, int most) {
     float below = y;
-    for (Line line : lines(text, width / style.size, most)) {
+    for (PdfLine line : lines(text, width / style.size, most)) {
       below -= style.size;
       write(line, x, below, style);
       below -= style.size * 0.25f;
@@ -67,12 +59,12 @@ public final class PdfTextWriter {
     return below;
   }
 
-  private List<Line> lines(String text, float width, int most) throws IOException {
-    List<Line> lines = new ArrayList<>();
+  private List<PdfLine> lines(String text, float width, int most) {
+    List<PdfLine> lines = new ArrayList<>();
     String rest = text.strip();
     while (!rest.isEmpty() && lines.size() < most) {
       int end = lines.size() == most - 1 ? rest.length() : end(rest, width);
-      Line line = fonts.line(rest.substring(0, end));
+      PdfLine line = PdfLine.of(rest.substring(0, end));
       if (line.width() > width) {
         line = cut(rest, width);
       }
@@ -85,7 +77,7 @@ public final class PdfTextWriter {
   }
 
   /** Where the words end that fit on a line; a word that is too long is broken. */
-  private int end(String text, float width) throws IOException {
+  private int end(String text, float width) {
     int fits = 0;
     int at = 0;
     while (at < text.length()) {
@@ -93,7 +85,7 @@ public final class PdfTextWriter {
       while (next < text.length() && !Character.isWhitespace(text.charAt(next))) {
         next++;
       }
-      if (fonts.line(text.substring(0, next)).width() > width) {
+      if (PdfLine.of(text.substring(0, next)).width() > width) {
         return fits > 0 ? fits : longest(text, width);
       }
       fits = next;
@@ -102,18 +94,18 @@ public final class PdfTextWriter {
     return text.length();
   }
 
-  private Line cut(String text, float width) throws IOException {
-    int end = longest(text, width - fonts.line(MORE).width());
-    return fonts.line(text.substring(0, end).strip() + MORE);
+  private PdfLine cut(String text, float width) {
+    int end = longest(text, width - PdfLine.of(MORE).width());
+    return PdfLine.of(text.substring(0, end).strip() + MORE);
   }
 
   /** How much of a text fits, whole letters only and at least one. */
-  private int longest(String text, float width) throws IOException {
+  private int longest(String text, float width) {
     int low = 1;
     int high = text.length();
     while (low < high) {
       int middle = (low + high + 1) >>> 1;
-      if (fonts.line(text.substring(0, middle)).width() <= width) {
+      if (PdfLine.of(text.substring(0, middle)).width() <= width) {
         low = middle;
       } else {
         high = middle - 1;
@@ -123,27 +115,20 @@ public final class PdfTextWriter {
     return torn ? low + 1 : low;
   }
 
-  private void write(Line line, float x, float y, Style style) throws IOException {
+  private void write(PdfLine line, float x, float y, Style style) {
     if (line.isEmpty()) {
       return;
     }
-    page.setNonStrokingColor(style.grey);
-    page.setStrokingColor(style.grey);
-    page.setLineWidth(style.size * BOLD);
-    Shape drawn = line.drawn();
-    if (drawn != null) {
-      draw(drawn, x, y, style);
-      return;
+    page.add("g", style.grey).add("G", style.grey).add("w", style.size * BOLD);
+    Shape outline = line.outline();
+    if (outline == null) {
+      page.text(line.text(), x, y, style.size, style.bold);
+    } else {
+      draw(outline, x, y, style);
     }
-    page.beginText();
-    page.setFont(fonts.font(), style.size);
-    page.setRenderingMode(style.bold ? RenderingMode.FILL_STROKE : RenderingMode.FILL);
-    page.newLineAtOffset(x, y);
-    page.showText(line.text());
-    page.endText();
   }
 
-  private void draw(Shape shape, float x, float y, Style style) throws IOException {
+  private void draw(Shape shape, float x, float y, Style style) {
     float[] to = new float[6];
     float lastX = 0;
     float lastY = 0;
@@ -154,18 +139,19 @@ public final class PdfTextWriter {
         to[at + 1] = y - to[at + 1] * style.size;
       }
       switch (kind) {
-        case PathIterator.SEG_MOVETO -> page.moveTo(to[0], to[1]);
-        case PathIterator.SEG_LINETO -> page.lineTo(to[0], to[1]);
+        case PathIterator.SEG_MOVETO -> page.add("m", to[0], to[1]);
+        case PathIterator.SEG_LINETO -> page.add("l", to[0], to[1]);
         case PathIterator.SEG_QUADTO ->
-            page.curveTo(
+            page.add(
+                "c",
                 lastX + (to[0] - lastX) * 2 / 3,
                 lastY + (to[1] - lastY) * 2 / 3,
                 to[2] + (to[0] - to[2]) * 2 / 3,
                 to[3] + (to[1] - to[3]) * 2 / 3,
                 to[2],
                 to[3]);
-        case PathIterator.SEG_CUBICTO -> page.curveTo(to[0], to[1], to[2], to[3], to[4], to[5]);
-        default -> page.closePath();
+        case PathIterator.SEG_CUBICTO -> page.add("c", to[0], to[1], to[2], to[3], to[4], to[5]);
+        default -> page.add("h");
       }
       int last = kind == PathIterator.SEG_QUADTO ? 2 : kind == PathIterator.SEG_CUBICTO ? 4 : 0;
       if (kind != PathIterator.SEG_CLOSE) {
@@ -173,10 +159,6 @@ public final class PdfTextWriter {
         lastY = to[last + 1];
       }
     }
-    if (style.bold) {
-      page.fillAndStroke();
-    } else {
-      page.fill();
-    }
+    page.add(style.bold ? "B" : "f");
   }
 }

@@ -1,0 +1,127 @@
+package io.seatkeeper.server.ticketing.ticket;
+
+import com.google.zxing.EncodeHintType;
+import com.google.zxing.WriterException;
+import com.google.zxing.qrcode.decoder.ErrorCorrectionLevel;
+import com.google.zxing.qrcode.encoder.ByteMatrix;
+import com.google.zxing.qrcode.encoder.Encoder;
+import com.google.zxing.qrcode.encoder.QRCode;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Chooses a QR code's mask by the penalty rules of ISO/IEC 18004, with the same result as ZXing.
+ * ZXing builds and rates the eight candidates module by module; here, a row or column is one long.
+ */
+final class QrMasks {
+  private static final int BLOCK_PENALTY = 3;
+  private static final int FINDER_PENALTY = 40;
+  private static final int BALANCE_PENALTY = 10;
+
+  /** By size and mask: the modules that differ from mask 0, which do not depend on the text. */
+  private static final Map<Integer, long[][]> DIFFERENCES = new ConcurrentHashMap<>();
+
+  private QrMasks() {}
+
+  static ByteMatrix encode(String text) throws WriterException {
+    ByteMatrix modules = encode(text, 0);
+    int size = modules.getWidth();
+    if (size >= Long.SIZE) {
+      return Encoder.encode(text, ErrorCorrectionLevel.M).getMatrix();
+    }
+    long[] lines = lines(modules);
+    long[] best = lines;
+    int lowest = Integer.MAX_VALUE;
+    for (long[] difference : differences(text, lines)) {
+      long[] candidate = xor(lines, difference);
+      int penalty = penalty(candidate, size);
+      if (penalty < lowest) {
+        lowest = penalty;
+        best = candidate;
+      }
+    }
+    for (int y = 0; y < size; y++) {
+      for (int x = 0; x < size; x++) {
+        modules.set(x, y, (int) (best[y] >>> x) & 1);
+      }
+    }
+    return modules;
+  }
+
+  private static ByteMatrix encode(String text, int mask) throws WriterException {
+    return Encoder.encode(
+            text, ErrorCorrectionLevel.M, Map.of(EncodeHintType.QR_MASK_PATTERN, mask))
+        .getMatrix();
+  }
+
+  private static long[][] differences(String text, long[] lines) throws WriterException {
+    long[][] differences = DIFFERENCES.get(lines.length);
+    if (differences == null) {
+      differences = new long[QRCode.NUM_MASK_PATTERNS][];
+      for (int mask = 0; mask < differences.length; mask++) {
+        differences[mask] = xor(lines, lines(encode(text, mask)));
+      }
+      DIFFERENCES.put(lines.length, differences);
+    }
+    return differences;
+  }
+
+  /** The rows, then the columns; a set bit is a dark module. */
+  private static long[] lines(ByteMatrix modules) {
+    int size = modules.getWidth();
+    long[] lines = new long[2 * size];
+    for (int y = 0; y < size; y++) {
+      for (int x = 0; x < size; x++) {
+        long dark = modules.get(x, y);
+        lines[y] |= dark << x;
+        lines[size + x] |= dark << y;
+      }
+    }
+    return lines;
+  }
+
+  private static long[] xor(long[] first, long[] second) {
+    long[] result = new long[first.length];
+    for (int at = 0; at < result.length; at++) {
+      result[at] = first[at] ^ second[at];
+    }
+    return result;
+  }
+
+  private static int penalty(long[] lines, int size) {
+    int penalty = 0;
+    for (long line : lines) {
+      penalty += runPenalty(likeNext(line, size)) + FINDER_PENALTY * finderPatterns(line);
+    }
+    int dark = Long.bitCount(lines[0]);
+    for (int y = 1; y < size; y++) {
+      long blocks =
+          likeNext(lines[y], size) & likeNext(lines[y - 1], size) & ~(lines[y] ^ lines[y - 1]);
+      penalty += BLOCK_PENALTY * Long.bitCount(blocks);
+      dark += Long.bitCount(lines[y]);
+    }
+    int total = size * size;
+    int stepsOfFivePercent = Math.abs(2 * dark - total) * 10 / total;
+    return penalty + BALANCE_PENALTY * stepsOfFivePercent;
+  }
+
+  /** The modules that have the same colour as the next one. */
+  private static long likeNext(long line, int size) {
+    return ~(line ^ (line >>> 1)) & ((1L << (size - 1)) - 1);
+  }
+
+  /** A run of five modules costs 3, and each further module 1. */
+  private static int runPenalty(long likeNext) {
+    long fives = likeNext & (likeNext >>> 1) & (likeNext >>> 2) & (likeNext >>> 3);
+    return Long.bitCount(fives) + 2 * Long.bitCount(fives & ~(fives << 1));
+  }
+
+  /** Counts the pattern 1011101 with four light modules before or after it. */
+  private static int finderPatterns(long line) {
+    long dark = line & (line >>> 2) & (line >>> 3) & (line >>> 4) & (line >>> 6);
+    long patterns = dark & ~((line >>> 1) | (line >>> 5));
+    long darkBefore = (line << 1) | (line << 2) | (line << 3) | (line << 4);
+    long darkAfter = (line >>> 7) | (line >>> 8) | (line >>> 9) | (line >>> 10);
+    return Long.bitCount(patterns & ~(darkBefore & darkAfter));
+  }
+}

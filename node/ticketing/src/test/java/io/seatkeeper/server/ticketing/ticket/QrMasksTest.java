@@ -1,0 +1,35 @@
+package io.seatkeeper.server.ticketing.ticket;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.zxing.WriterException;
+import com.google.zxing.qrcode.decoder.ErrorCorrectionLevel;
+import com.google.zxing.qrcode.encoder.Encoder;
+import java.util.Random;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class QrMasksTest {
+  private static final int CODES = 300;
+
+  /** Longer than the largest code that fits into longs. */
+  private static final int MAX_LENGTH = 400;
+
+  @ParameterizedTest
+  @ValueSource(strings = {"0123456789", "0", "https://tickets.example.org/door#AZaz09-_"})
+  void shouldEncodeExactlyAsTheLibraryDoes(String alphabet) throws WriterException {
+    long seed = Long.getLong("seed", System.nanoTime());
+    Random random = new Random(seed);
+    for (int code = 0; code < CODES; code++) {
+      StringBuilder text = new StringBuilder();
+      random
+          .ints(1 + random.nextInt(MAX_LENGTH), 0, alphabet.length())
+          .forEach(at -> text.append(alphabet.charAt(at)));
+
+      assertThat(QrMasks.encode(text.toString()).toString())
+          .as("%s, again with -Dseed=%d", text, seed)
+          .isEqualTo(
+              Encoder.encode(text.toString(), ErrorCorrectionLevel.M).getMatrix().toString());
+    }
+  }
+}
