@@ -10,7 +10,6 @@ import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.auth.authentication.UsernamePasswordCredentials;
 import io.vertx.ext.mail.LoginOption;
-import io.vertx.ext.mail.MailAttachment;
 import io.vertx.ext.mail.MailClient;
 import io.vertx.ext.mail.MailClientBuilder;
 import io.vertx.ext.mail.MailConfig;
@@ -188,8 +187,7 @@ public final class SmtpClient implements AutoCloseable {
     Bytes logo = house.picture();
     if (logo != null) {
       message.setInlineAttachment(
-          MailAttachment.create()
-              .setData(Buffer.buffer(logo.toArray()))
+          AttachmentStream.attachmentOf(Buffer.buffer(logo.toArray()))
               .setContentType(house.pictureType())
               .setContentId("<" + EmailBody.LOGO + ">")
               .setDisposition("inline"));
@@ -197,8 +195,7 @@ public final class SmtpClient implements AutoCloseable {
     return email.paper() == null
         ? message
         : message.setAttachment(
-            MailAttachment.create()
-                .setData(email.paper())
+            AttachmentStream.attachmentOf(email.paper())
                 .setName(email.paperName())
                 .setContentType("application/pdf")
                 .setDisposition("attachment"));
