@@ -50,6 +50,7 @@ public final class Api implements AutoCloseable {
   private final PaymentsFeature money;
   private final SetupFeature setup;
   private final Quarantine quarantine;
+  private final RushThrottle throttle;
   private final IdempotencyCache idempotency;
   private final ScheduledTask eviction;
   private final List<ApiFeature> parts = new ArrayList<>();
@@ -105,6 +106,7 @@ public final class Api implements AutoCloseable {
                 changes::carryOver));
     with(new RestoreFeature(context, orders, mails, keys));
     with(new NodeFeature(context, keys, condition));
+    throttle = new RushThrottle(context);
     context.readModel().start(context.scheduler(), context.metrics());
     // It serves the stored certificate, and orders none in quarantine.
     setup.start(context.scheduler());
@@ -121,7 +123,8 @@ public final class Api implements AutoCloseable {
   /** Every route. */
   public List<Route> routes() {
     return quarantine.around(
-        idempotency.around(parts.stream().flatMap(part -> part.routes().stream()).toList()));
+        idempotency.around(
+            parts.stream().flatMap(part -> part.routes().stream()).map(throttle::around).toList()));
   }
 
   /** What those who watch an event are told besides its map. */
@@ -181,6 +184,7 @@ public final class Api implements AutoCloseable {
   public void close() {
     quarantine.close();
     eviction.close();
+    throttle.close();
     parts.reversed().forEach(ApiFeature::close);
     context.readModel().close();
     events().close();

@@ -12,6 +12,7 @@ import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.scheduling.BackgroundBudget;
 import io.seatkeeper.server.telemetry.RequestTrace;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
@@ -46,6 +47,7 @@ public final class Exchange {
   private ReceivedBody body = ReceivedBody.NONE;
   private byte @Nullable [] digest;
   private @Nullable Consumer<ApiResponse> beforeAnswer;
+  private BackgroundBudget.@Nullable Share budget;
   private boolean answered;
   private @Nullable String requestId;
   private @Nullable RequestTrace trace;
@@ -287,7 +289,7 @@ public final class Exchange {
    * What it throws is answered as a problem; so is too much work of that kind.
    */
   public <T> void offload(Callable<T> work, Consumer<T> then) {
-    pipeline.offload(this, work, then);
+    pipeline.offload(this, budgeted(work), then);
   }
 
   /**
@@ -295,7 +297,17 @@ public final class Exchange {
    * its caller would be told that nothing was executed.
    */
   public <T> void finish(Callable<T> work, Consumer<T> then) {
-    pipeline.finish(this, work, then);
+    pipeline.finish(this, budgeted(work), then);
+  }
+
+  /** Makes the request's blocking work yield to sales during a rush. */
+  public void runWithin(BackgroundBudget.Share share) {
+    budget = share;
+  }
+
+  private <T> Callable<T> budgeted(Callable<T> work) {
+    BackgroundBudget.Share share = budget;
+    return share == null ? work : () -> share.inTurn(work);
   }
 
   /**

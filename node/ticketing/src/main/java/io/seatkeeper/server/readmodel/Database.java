@@ -10,6 +10,7 @@ import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.scheduling.BackgroundBudget;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -61,6 +62,7 @@ public final class Database {
   private final AtomicBoolean refreshing = new AtomicBoolean();
   private volatile boolean closed;
   private volatile boolean current;
+  private volatile long caughtUpNanos;
   private @Nullable Sql connection;
   private long pausedUntilNanos;
 
@@ -76,6 +78,7 @@ public final class Database {
     this.stamp = stamp;
     this.time = time;
     this.pausedUntilNanos = time.nanos();
+    this.caughtUpNanos = time.nanos();
     // A native call would occupy one of the few carriers of virtual threads.
     this.thread =
         Executors.newSingleThreadExecutor(
@@ -111,12 +114,12 @@ public final class Database {
   }
 
   /** Applies and commits the missing changes in the background. */
-  void refresh() {
+  void refresh(BackgroundBudget.Share budget) {
     if (!closed && refreshing.compareAndSet(false, true)) {
       thread.execute(
           () -> {
             try {
-              PeriodicTask.attempt("read-model", this::catchUpAndCommit);
+              PeriodicTask.attempt("read-model", () -> catchUpAndCommit(budget));
             } catch (InterruptedException _) {
               Thread.currentThread().interrupt();
             } finally {
@@ -126,9 +129,9 @@ public final class Database {
     }
   }
 
-  private void catchUpAndCommit() {
+  private void catchUpAndCommit(BackgroundBudget.Share budget) {
     try {
-      run(_ -> true, true);
+      budget.charge(() -> run(_ -> true, true));
     } catch (CancellationException _) {
       LOG.debug("The node stopped while updating the read model {}", name);
     }
@@ -163,10 +166,12 @@ public final class Database {
       connection = file.open(schema, stamp.get());
     }
     Sql sql = connection;
+    long beganNanos = time.nanos();
     for (Mirror mirror : mirrors) {
       mirror.catchUp(sql);
     }
     current = true;
+    caughtUpNanos = beganNanos;
     return sql;
   }
 
@@ -227,6 +232,10 @@ public final class Database {
   /** Whether it has caught up since it was opened. */
   boolean isCurrent() {
     return current;
+  }
+
+  long lagSeconds() {
+    return TimeUnit.NANOSECONDS.toSeconds(time.nanos() - caughtUpNanos);
   }
 
   long bytes() {

@@ -4,6 +4,7 @@ import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.metrics.MetricRegistry;
+import io.seatkeeper.server.scheduling.BackgroundBudget;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,6 +24,7 @@ public final class ReadModel implements AutoCloseable {
 
   private final Path folder;
   private final LongSupplier incarnation;
+  private final BackgroundBudget.Share budget;
   private final TimeSource time;
   private final List<Database> databases = new CopyOnWriteArrayList<>();
   private @Nullable ScheduledTask refresh;
@@ -30,7 +32,12 @@ public final class ReadModel implements AutoCloseable {
   /**
    * @param incarnation identifies the cluster's history, in which revisions do not repeat
    */
-  public ReadModel(Path dataDirectory, LongSupplier incarnation, TimeSource time) {
+  public ReadModel(
+      Path dataDirectory,
+      LongSupplier incarnation,
+      BackgroundBudget.Share budget,
+      TimeSource time) {
+    this.budget = budget;
     this.folder = dataDirectory.toAbsolutePath().resolve(FOLDER);
     this.incarnation = incarnation;
     this.time = time;
@@ -59,9 +66,17 @@ public final class ReadModel implements AutoCloseable {
         "read.model.bytes",
         "Size of the read model on disk",
         () -> databases.stream().mapToLong(Database::bytes).sum());
-    refresh =
-        PeriodicTask.every(
-            scheduler, REFRESH_MILLIS, "read-model", () -> databases.forEach(Database::refresh));
+    metrics.gauge(
+        "read.model.lag.seconds",
+        "Age of the newest state that all of the read model has indexed",
+        () -> databases.stream().mapToLong(Database::lagSeconds).max().orElse(0));
+    refresh = PeriodicTask.every(scheduler, REFRESH_MILLIS, "read-model", this::refreshAll);
+  }
+
+  private void refreshAll() {
+    if (!budget.isPaused()) {
+      databases.forEach(database -> database.refresh(budget));
+    }
   }
 
   @Override

@@ -31,7 +31,13 @@ public final class ChangesFeature extends ApiFeature {
     webhooks = new WebhookEndpoints(book, feed, webhookUrlPolicy, context.time());
     addRoutes(webhooks.routes());
     WebhookDispatcher dispatcher =
-        new WebhookDispatcher(book, feed, context.catalogue(), context.metrics(), context.time());
+        new WebhookDispatcher(
+            book,
+            feed,
+            context.catalogue(),
+            context.background().share("webhook"),
+            context.metrics(),
+            context.time());
     onClose(dispatcher::close);
     schedule(dispatcher::start);
   }

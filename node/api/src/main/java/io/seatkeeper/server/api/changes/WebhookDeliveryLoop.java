@@ -11,6 +11,7 @@ import io.seatkeeper.server.api.context.DocumentStore.Kept;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.scheduling.BackgroundBudget;
 import io.seatkeeper.server.webhook.WebhookClient;
 import io.seatkeeper.server.webhook.WebhookSecret;
 import java.time.Duration;
@@ -42,6 +43,8 @@ final class WebhookDeliveryLoop {
   private final ChangeFeed feed;
   private final ExecutorService threads;
   private final LongAdder failed;
+  private final BackgroundBudget.Share budget;
+  private volatile long caughtUpNanos;
 
   /** The stored cursor, and where this node has come to from it without finding anything. */
   private String stored = "";
@@ -56,12 +59,20 @@ final class WebhookDeliveryLoop {
       ChangeFeed feed,
       ExecutorService threads,
       LongAdder failed,
+      BackgroundBudget.Share budget,
       TimeSource time) {
     this.time = time;
     this.store = store;
     this.feed = feed;
     this.threads = threads;
     this.failed = failed;
+    this.budget = budget;
+    this.caughtUpNanos = time.nanos();
+  }
+
+  /** The time since a round last reached the end of the change feed. */
+  long lagSeconds() {
+    return Duration.ofNanos(time.nanos() - caughtUpNanos).toSeconds();
   }
 
   /** Sends what is due and what is new; says whether there may be more at once. */
@@ -92,6 +103,9 @@ final class WebhookDeliveryLoop {
     List<Parcel> parcels = new ArrayList<>(before.due(nowMillis));
     ChangePage page =
         read(filter.of(before.undeferred(filter.types().wanted())), passed, before, parcels);
+    if (!page.more()) {
+      caughtUpNanos = time.nanos();
+    }
     Map<String, String> deferred = new HashMap<>();
     boolean moved = false;
     for (Map.Entry<String, String> lane : before.deferred().entrySet()) {
@@ -141,7 +155,7 @@ final class WebhookDeliveryLoop {
     if (room <= 0) {
       return new ChangePage(List.of(), cursor, true);
     }
-    ChangePage page = feed.read(filter, ChangeFeedCursor.of(cursor), room);
+    ChangePage page = budget.charge(() -> feed.read(filter, ChangeFeedCursor.of(cursor), room));
     page.items().stream().filter(progress::isFor).map(Parcel::of).forEach(parcels::add);
     return page;
   }

@@ -7,6 +7,7 @@ import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.changes.WebhookStore.Hook;
 import io.seatkeeper.server.api.context.DocumentStore.Kept;
 import io.seatkeeper.server.metrics.MetricRegistry;
+import io.seatkeeper.server.scheduling.BackgroundBudget;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import java.util.HashMap;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Stream;
 
 /**
  * Runs the delivery loops of all webhooks on the catalogue's leader. A slow webhook does not block
@@ -28,10 +30,12 @@ final class WebhookDispatcher implements AutoCloseable {
   private final WebhookStore store;
   private final ChangeFeed feed;
   private final Shard catalogue;
+  private final BackgroundBudget.Share budget;
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final Map<String, Running> runs = new HashMap<>();
   private final LongAdder failed = new LongAdder();
   private volatile int waiting;
+  private volatile long lagSeconds;
 
   private record Running(WebhookDeliveryLoop run, Future<?> round) {}
 
@@ -39,12 +43,18 @@ final class WebhookDispatcher implements AutoCloseable {
       WebhookStore store,
       ChangeFeed feed,
       Shard catalogue,
+      BackgroundBudget.Share budget,
       MetricRegistry metricRegistry,
       TimeSource time) {
     this.time = time;
     this.store = store;
     this.feed = feed;
     this.catalogue = catalogue;
+    this.budget = budget;
+    metricRegistry.gauge(
+        "webhook.lag.seconds",
+        "How long the slowest webhook has been behind the change feed, on the node that sends them",
+        () -> lagSeconds);
     metricRegistry.gauge(
         "webhook.waiting",
         "Changes that a webhook has not taken, on the node that sends them",
@@ -67,15 +77,28 @@ final class WebhookDispatcher implements AutoCloseable {
             .mapToInt(
                 hook -> store.progress.of(hook.workspace(), hook.name()).record().waiting().size())
             .sum();
+    lagSeconds =
+        hooks.stream()
+            .filter(hook -> !hook.record().paused())
+            .flatMap(hook -> Stream.ofNullable(runs.get(nameOf(hook))))
+            .mapToLong(running -> running.run.lagSeconds())
+            .max()
+            .orElse(0);
     for (Kept<Hook> hook : hooks) {
-      String name = hook.workspace() + "/" + hook.name();
+      String name = nameOf(hook);
       Running last = runs.get(name);
       if (last == null || last.round.isDone()) {
         WebhookDeliveryLoop run =
-            last == null ? new WebhookDeliveryLoop(store, feed, threads, failed, time) : last.run;
+            last == null
+                ? new WebhookDeliveryLoop(store, feed, threads, failed, budget, time)
+                : last.run;
         runs.put(name, new Running(run, threads.submit(() -> keepUp(run, hook))));
       }
     }
+  }
+
+  private static String nameOf(Kept<Hook> hook) {
+    return hook.workspace() + "/" + hook.name();
   }
 
   private boolean keepUp(WebhookDeliveryLoop run, Kept<Hook> hook) throws InterruptedException {
@@ -84,6 +107,7 @@ final class WebhookDispatcher implements AutoCloseable {
         () -> {
           boolean more = true;
           while (more && catalogue.isLedHere()) {
+            budget.awaitTurn();
             more = run.goRound(store.hooks.of(hook.workspace(), hook.name()));
           }
         });

@@ -14,6 +14,7 @@ import io.seatkeeper.server.metrics.MetricRegistry;
 import io.seatkeeper.server.payment.PageSalePolicy;
 import io.seatkeeper.server.payment.PaymentSettings;
 import io.seatkeeper.server.readmodel.ReadModel;
+import io.seatkeeper.server.scheduling.BackgroundBudget;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import java.nio.file.Path;
 
@@ -47,6 +48,7 @@ public record ApiContext(
     TrustedProxies proxies,
     AllowedOrigins origins,
     boolean signedBuyers,
+    BackgroundBudget background,
     Scheduler scheduler) {
 
   /** Creates the context for a node's shards. */
@@ -64,9 +66,13 @@ public record ApiContext(
       Scheduler scheduler) {
     PageSalePolicy pageSale = new PageSalePolicy(payments.providers(), signedBuyers);
     EventDirectory events = new EventDirectory(shards, pageSale);
+    BackgroundBudget background = new BackgroundBudget(scheduler.time(), metrics);
     ReadModel readModel =
         new ReadModel(
-            dataDirectory, () -> shards.catalogue().status().incarnation(), scheduler.time());
+            dataDirectory,
+            () -> shards.catalogue().status().incarnation(),
+            background.share("index"),
+            scheduler.time());
     return new ApiContext(
         shards,
         readModel,
@@ -86,6 +92,7 @@ public record ApiContext(
         proxies,
         origins,
         signedBuyers,
+        background,
         scheduler);
   }
 

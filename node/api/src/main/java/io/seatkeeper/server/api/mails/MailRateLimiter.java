@@ -29,7 +29,7 @@ final class MailRateLimiter {
    *
    * @param mail tells it from others, and is the same when it is tried again
    */
-  private record Counted(long mail, long wallMillis) {
+  private record Counted(String mail, long wallMillis) {
     boolean isOver(long nowWallMillis) {
       return nowWallMillis - wallMillis >= HOUR_MILLIS;
     }
@@ -54,11 +54,11 @@ final class MailRateLimiter {
    * @param counts all that it counts for; nothing for mails without a limit
    * @return whether it may be sent
    */
-  synchronized boolean permits(List<String> counts, long mail, long nowWallMillis) {
+  synchronized boolean permits(List<String> counts, String mail, long nowWallMillis) {
     tidy(nowWallMillis);
     for (String name : counts) {
       List<Counted> before = lately.getOrDefault(name, List.of());
-      if (before.stream().anyMatch(each -> each.mail == mail)) {
+      if (before.stream().anyMatch(each -> each.mail.equals(mail))) {
         return true;
       }
       if (before.stream().filter(each -> !each.isOver(nowWallMillis)).count() >= MAX_AN_HOUR) {
@@ -82,7 +82,7 @@ final class MailRateLimiter {
   synchronized void learn(String group, Buyer buyer) {
     for (BuyerMail mail : buyer.unconfirmed() ? buyer.mails() : List.<BuyerMail>of()) {
       if (mail.state().equals(BuyerMail.SENT)) {
-        Counted sent = new Counted(-1, Instant.parse(mail.at()).toEpochMilli());
+        Counted sent = new Counted("", Instant.parse(mail.at()).toEpochMilli());
         count(ofOrder(group, buyer.order()), sent);
         count(ofAddress(buyer.mail()), sent);
       }

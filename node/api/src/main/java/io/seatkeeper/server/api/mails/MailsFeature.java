@@ -64,7 +64,13 @@ public final class MailsFeature extends ApiFeature {
                     shows.profiles,
                     context.restores()));
     OutboxSender outboxSender =
-        new OutboxSender(book, abandoned, transport, handover, context.time());
+        new OutboxSender(
+            book,
+            abandoned,
+            transport,
+            handover,
+            context.background().share("mail"),
+            context.time());
     OrderNotificationTask task =
         new OrderNotificationTask(context, feature, desk, reminders, outboxSender);
     onClose(task::close);

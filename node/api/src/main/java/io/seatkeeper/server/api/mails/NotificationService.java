@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.mails;
 
+import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.orders.BuyerRetentionPolicy;
@@ -12,12 +13,15 @@ import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
 import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
 import io.seatkeeper.server.ticketing.personaldata.MailOutbox;
+import io.seatkeeper.server.ticketing.personaldata.MailOutbox.Addition;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.Kept;
 import io.seatkeeper.server.ticketing.ticket.TicketEligibility;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +38,7 @@ public final class NotificationService {
   static final String ORDERS = "orders";
 
   /** So many buyers are told of in one entry of the log. */
-  private static final int BATCH = 100;
+  static final int BATCH = 100;
 
   private final OrderService orders;
   private final PersonalDataStore people;
@@ -83,14 +87,34 @@ public final class NotificationService {
 
   /** Has the buyer of an order get what its state calls for, once. */
   public void look(Found found) throws InterruptedException {
-    boolean done = !sends() || !abandoned.release(found.order());
-    while (!done) {
-      Kept kept = buyerOf(found);
-      OrderNotificationRule.Due due =
-          kept == null ? null : OrderNotificationRule.due(found.order(), kept.buyer());
-      done =
-          kept == null || due == null || announce(found, List.of(kept), due.kind(), due.number());
+    look(List.of(found));
+  }
+
+  /** The same for up to {@link #BATCH} orders, in one log entry. */
+  void look(List<Found> orders) throws InterruptedException {
+    if (!sends()) {
+      return;
     }
+    Map<List<String>, Found> distinct = new LinkedHashMap<>();
+    for (Found found : orders) {
+      OrderView order = found.order();
+      if (abandoned.release(order)) {
+        distinct.put(List.of(order.workspace(), order.group(), order.reference()), found);
+      }
+    }
+    boolean done = false;
+    while (!done) {
+      done = mail.queue(distinct.values().stream().flatMap(this::due).toList());
+    }
+  }
+
+  private Stream<Addition> due(Found found) {
+    Kept kept = buyerOf(found);
+    OrderNotificationRule.Due due =
+        kept == null ? null : OrderNotificationRule.due(found.order(), kept.buyer());
+    return kept == null || due == null
+        ? Stream.empty()
+        : Stream.of(addition(found, kept, due.kind(), due.number()));
   }
 
   /** What is noted at a buyer who is to get no tickets by mail, but later news. */
@@ -218,22 +242,22 @@ public final class NotificationService {
     batch.clear();
   }
 
-  /** Whoever gets mail has bought, and is kept for as long as buyers are. */
   private boolean announce(Found found, List<Kept> buyers, String kind, long number)
       throws InterruptedException {
+    return mail.queue(buyers.stream().map(kept -> addition(found, kept, kind, number)).toList());
+  }
+
+  /** Whoever gets mail has bought, and is kept for as long as buyers are. */
+  private Addition addition(Found found, Kept kept, String kind, long number) {
     String workspace = found.event().workspace();
-    List<Kept> longer =
-        buyers.stream()
-            .map(
-                kept ->
-                    kept.buyer().bought()
-                        ? kept
-                        : new Kept(
-                            kept.group(),
-                            kept.revision(),
-                            policy.endWallMillis(workspace, kept.buyer().event(), true),
-                            kept.buyer().whoBought()))
-            .toList();
-    return mail.announce(workspace, longer, kind, number);
+    Kept longer =
+        kept.buyer().bought()
+            ? kept
+            : new Kept(
+                kept.group(),
+                kept.revision(),
+                policy.endWallMillis(workspace, kept.buyer().event(), true),
+                kept.buyer().whoBought());
+    return new Addition(workspace, longer, kind, number);
   }
 }

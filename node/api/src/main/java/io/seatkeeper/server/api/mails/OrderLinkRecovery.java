@@ -117,7 +117,8 @@ public final class OrderLinkRecovery {
     Kept newest = lost.getFirst().kept;
     BuyerMail before = newest.buyer().mail(NotificationService.ORDERS);
     long number = before == null ? 1 : before.number() + 1;
-    return mail.announce(workspace, List.of(newest), NotificationService.ORDERS, number);
+    return mail.queue(
+        List.of(new MailOutbox.Addition(workspace, newest, NotificationService.ORDERS, number)));
   }
 
   /** The orders of an address, the newest first. */

@@ -23,10 +23,13 @@ import io.seatkeeper.server.ticketing.personaldata.MailOutbox.Waiting;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.Kept;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -124,14 +127,12 @@ public final class OrderNotificationTask implements AutoCloseable {
       leading = true;
       remindedNanos = time.nanos() - REMINDERS_NANOS;
     }
-    for (Heard next = heard.peek(); next != null; next = heard.peek()) {
-      look(next);
-      heard.remove();
-      count.decrementAndGet();
-    }
+    lookAtHeard();
+    List<Found> mailed = new ArrayList<>();
     for (Waiting sent = outboxSender.nextSent(); sent != null; sent = outboxSender.nextSent()) {
-      look(WorkspaceScope.of(sent.workspace()), sent.mail().event(), sent.mail().order());
+      find(sent.workspace(), sent.mail().event(), sent.mail().order()).ifPresent(mailed::add);
     }
+    look(mailed);
     if (time.nanos() - remindedNanos > REMINDERS_NANOS) {
       reminders.look();
       remindedNanos = time.nanos();
@@ -150,24 +151,39 @@ public final class OrderNotificationTask implements AutoCloseable {
         .toList();
   }
 
-  private void look(Heard changed) throws InterruptedException {
-    EventName event = changed.shard.read(view -> EventName.of(view.event(changed.event)));
-    if (event != null && people.buyer(event.workspace, event.group, changed.order) != null) {
-      look(WorkspaceScope.of(event.workspace), event.key, changed.order);
+  /** Later changes wait for the next round, so that a rush does not keep emails from being sent. */
+  private void lookAtHeard() throws InterruptedException {
+    for (int left = count.get(); left > 0; left -= NotificationService.BATCH) {
+      List<Heard> batch = heard.stream().limit(NotificationService.BATCH).toList();
+      look(batch.stream().distinct().flatMap(changed -> find(changed).stream()).toList());
+      batch.forEach(_ -> heard.remove());
+      count.addAndGet(-batch.size());
     }
   }
 
-  private void look(WorkspaceScope scope, String event, String order) throws InterruptedException {
-    Found found;
+  private void look(List<Found> found) throws InterruptedException {
+    for (List<Found> batch :
+        found.stream().gather(Gatherers.windowFixed(NotificationService.BATCH)).toList()) {
+      service.look(batch);
+    }
+  }
+
+  private Optional<Found> find(Heard changed) {
+    EventName event = changed.shard.read(view -> EventName.of(view.event(changed.event)));
+    return event == null || people.buyer(event.workspace, event.group, changed.order) == null
+        ? Optional.empty()
+        : find(event.workspace, event.key, changed.order);
+  }
+
+  private Optional<Found> find(String workspace, String event, String order) {
     try {
-      found = orders.find(scope, event, order);
+      return Optional.of(orders.find(WorkspaceScope.of(workspace), event, order));
     } catch (ProblemException e) {
       if (e.problem().status() == 404) {
-        return;
+        return Optional.empty();
       }
       throw e;
     }
-    service.look(found);
   }
 
   private void learnSent() {
@@ -183,13 +199,18 @@ public final class OrderNotificationTask implements AutoCloseable {
   private void lookAtAll() throws InterruptedException {
     long since = time.millis() - LATELY_MILLIS;
     for (String workspace : workspaces()) {
-      WorkspaceScope scope = WorkspaceScope.of(workspace);
+      List<Found> batch = new ArrayList<>();
       for (OrderKey order : search.changedSince(workspace, since)) {
         Kept kept = people.buyer(workspace, order.group(), order.reference());
         if (kept != null && !kept.buyer().mail().isEmpty()) {
-          look(scope, kept.buyer().event(), order.reference());
+          find(workspace, kept.buyer().event(), order.reference()).ifPresent(batch::add);
+        }
+        if (batch.size() == NotificationService.BATCH) {
+          look(batch);
+          batch.clear();
         }
       }
+      look(batch);
     }
   }
 

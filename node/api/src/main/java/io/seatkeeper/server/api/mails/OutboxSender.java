@@ -7,10 +7,14 @@ import io.seatkeeper.server.mail.SmtpClient;
 import io.seatkeeper.server.mail.SmtpClient.Answer;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.retry.RetryPolicy;
+import io.seatkeeper.server.scheduling.BackgroundBudget;
+import io.seatkeeper.server.scheduling.PeriodicTask;
 import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
 import io.seatkeeper.server.ticketing.personaldata.MailOutbox;
+import io.seatkeeper.server.ticketing.personaldata.MailOutbox.Result;
 import io.seatkeeper.server.ticketing.personaldata.MailOutbox.Waiting;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +55,21 @@ public final class OutboxSender implements AutoCloseable {
       "More than %d mails an hour to this address or about this order"
           .formatted(MailRateLimiter.MAX_AN_HOUR);
 
+  /** A longer queue is listed less often: 20,000 emails every five seconds. */
+  private static final long LISTING_NANOS_PER_MAIL = Duration.ofMillis(1).toNanos() / 4;
+
+  /** Somebody is waiting for these. */
+  private static final Set<String> URGENT =
+      Set.of(NotificationService.CONFIRMATION, NotificationService.ORDERS);
+
+  private static final Comparator<Waiting> SENDING_ORDER =
+      Comparator.<Waiting, Boolean>comparing(each -> !URGENT.contains(each.mail().kind()))
+          .thenComparing(each -> each.mail().kind().equals(NotificationService.REMINDER))
+          .thenComparingLong(each -> each.mail().since());
+
   private final TimeSource time;
+  private final BackgroundBudget.Share budget;
+  private final MailResults results;
   private final MailOutbox mailOutbox;
   private final AbandonedMails abandoned;
   private final MailTransport transport;
@@ -64,6 +82,11 @@ public final class OutboxSender implements AutoCloseable {
 
   /** The orders about which a mail is being sent: the next one builds on what it has told. */
   private final Set<List<String>> busyOrders = ConcurrentHashMap.newKeySet();
+
+  /** What is left of the last listing of the outbox. */
+  private final Queue<Waiting> listed = new ConcurrentLinkedQueue<>();
+
+  private long listAgainNanos;
 
   private final Queue<Waiting> settled = new ConcurrentLinkedQueue<>();
 
@@ -89,12 +112,15 @@ public final class OutboxSender implements AutoCloseable {
       AbandonedMails abandoned,
       MailTransport transport,
       Duration handover,
+      BackgroundBudget.Share budget,
       TimeSource time) {
     this.abandoned = abandoned;
     this.time = time;
     this.mailOutbox = mailOutbox;
     this.transport = transport;
     this.handover = handover;
+    this.budget = budget;
+    this.results = new MailResults(mailOutbox, this::recorded);
   }
 
   private record Name(String workspace, String group, String order, String kind, long number) {
@@ -140,11 +166,13 @@ public final class OutboxSender implements AutoCloseable {
   }
 
   /** Another node sends. */
-  void rest() {
+  void rest() throws InterruptedException {
     leads = false;
     waiting = 0;
     putOff = 0;
     oldestWallMillis = 0;
+    listed.clear();
+    results.record();
   }
 
   /** Begins to send what is due. */
@@ -153,6 +181,7 @@ public final class OutboxSender implements AutoCloseable {
       leads = true;
       leadsSinceNanos = time.nanos();
     }
+    results.record();
     MailTransport.Way way = transport.way();
     if (!Objects.equals(way, tried)) {
       // What one server refused, the next one may take at once.
@@ -162,10 +191,23 @@ public final class OutboxSender implements AutoCloseable {
     if (!all.isOver(time.nanos())) {
       return;
     }
+    if (listed.isEmpty() || time.nanos() - listAgainNanos >= 0) {
+      listed.clear();
+      listed.addAll(budget.charge(() -> list(workspaces)));
+      listAgainNanos = time.nanos() + waiting * LISTING_NANOS_PER_MAIL;
+    }
+    if (time.nanos() - leadsSinceNanos >= handover.toNanos()) {
+      beginListed();
+    }
+  }
+
+  /** Reads the outbox, and updates the metrics. */
+  private List<Waiting> list(List<String> workspaces) {
     List<Waiting> mails =
         workspaces.stream()
             .flatMap(workspace -> mailOutbox.waiting(workspace).stream())
             .filter(mail -> !abandoned.isOnHold(mail))
+            .sorted(SENDING_ORDER)
             .toList();
     waiting = mails.size();
     List<Waiting> others =
@@ -179,20 +221,22 @@ public final class OutboxSender implements AutoCloseable {
     rests
         .entrySet()
         .removeIf(rest -> rest.getValue().isOver(time.nanos()) && !names.contains(rest.getKey()));
-    if (time.nanos() - leadsSinceNanos < handover.toNanos()) {
-      return;
-    }
+    return mails;
+  }
+
+  private void beginListed() throws InterruptedException {
     long untilNanos = time.nanos() + ROUND.toNanos();
-    for (Waiting mail : mails) {
-      if (!all.isOver(time.nanos())) {
-        return;
-      }
+    while (!listed.isEmpty() && all.isOver(time.nanos()) && time.nanos() - untilNanos < 0) {
+      Waiting mail = listed.element();
       if (rests.getOrDefault(Name.of(mail), Rest.NONE).isOver(time.nanos())
           && !busyOrders.contains(orderOf(mail))) {
+        budget.awaitTurn();
         if (!slots.tryAcquire(untilNanos - time.nanos(), TimeUnit.NANOSECONDS)) {
           return;
         }
-        begin(mail);
+        begin(listed.remove());
+      } else {
+        listed.remove();
       }
     }
   }
@@ -213,6 +257,11 @@ public final class OutboxSender implements AutoCloseable {
               Rest after = before.next(time.nanos());
               try {
                 after = send(mail, before);
+                if (listed.isEmpty()) {
+                  results.record();
+                } else {
+                  results.recordIfFull();
+                }
               } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
               } catch (ShardException | ProblemException e) {
@@ -221,40 +270,57 @@ public final class OutboxSender implements AutoCloseable {
                 // Without its text, which may have an address in it.
                 LOG.warn("Could not send an email; will retry: {}", e.getClass().getSimpleName());
               } finally {
-                rests.put(name, after);
-                busyOrders.remove(orderOf(mail));
+                if (after != null) {
+                  end(mail, after);
+                }
                 slots.release();
               }
             });
   }
 
-  /** Sends a mail that may have been sent since it was read; gives its rest before the next try. */
-  private Rest send(Waiting mail, Rest before) throws InterruptedException {
+  private void end(Waiting mail, Rest after) {
+    rests.put(Name.of(mail), after);
+    busyOrders.remove(orderOf(mail));
+  }
+
+  private void recorded(Result result) {
+    if (result.state().equals(BuyerMail.SENT)) {
+      settled.add(result.waiting());
+      sent.incrementAndGet();
+    } else if (result.state().equals(BuyerMail.REFUSED)) {
+      refused.incrementAndGet();
+    } else if (result.reason().equals(TOO_MANY)) {
+      tooMany.incrementAndGet();
+    }
+    end(result.waiting(), Rest.NONE);
+  }
+
+  /**
+   * Sends a mail that may have been sent since it was read.
+   *
+   * @return its rest before the next try; null if it has a result, and ends when that is recorded
+   */
+  private @Nullable Rest send(Waiting mail, Rest before) throws InterruptedException {
     MailTransport.Way way = transport.way();
     if (way == null || !mailOutbox.waits(mail)) {
       return Rest.NONE;
     }
-    EmailMessage email = transport.serves(mail.workspace()) ? way.writer().write(mail) : null;
-    if (email == null) {
-      mailOutbox.settle(mail, BuyerMail.DROPPED, "", null);
-      return Rest.NONE;
-    }
-    if (!limiter.permits(email.counts(), mail.revision(), time.millis())) {
-      mailOutbox.settle(mail, BuyerMail.DROPPED, TOO_MANY, null);
-      tooMany.incrementAndGet();
-      return Rest.NONE;
+    EmailMessage email =
+        transport.serves(mail.workspace()) ? budget.charge(() -> way.writer().write(mail)) : null;
+    if (email == null || !limiter.permits(email.counts(), identity(email, mail), time.millis())) {
+      results.add(new Result(mail, BuyerMail.DROPPED, email == null ? "" : TOO_MANY, null));
+      return null;
     }
     Answer answer = way.server().send(email);
     switch (answer.delivery()) {
       case SENT -> {
         all = Rest.NONE;
-        mailOutbox.settle(mail, BuyerMail.SENT, "", email.told());
-        settled.add(mail);
-        sent.incrementAndGet();
+        results.add(new Result(mail, BuyerMail.SENT, "", email.told()));
+        return null;
       }
       case REFUSED -> {
-        mailOutbox.settle(mail, BuyerMail.REFUSED, answer.reason(), null);
-        refused.incrementAndGet();
+        results.add(new Result(mail, BuyerMail.REFUSED, answer.reason(), null));
+        return null;
       }
       case AWAY -> pause(answer.reason());
       case LATER -> {
@@ -266,6 +332,11 @@ public final class OutboxSender implements AutoCloseable {
       }
     }
     return Rest.NONE;
+  }
+
+  /** Emails that were queued together share their revision. */
+  private static String identity(EmailMessage email, Waiting mail) {
+    return email.id() + " " + mail.revision();
   }
 
   private synchronized void pause(String reason) {
@@ -323,6 +394,11 @@ public final class OutboxSender implements AutoCloseable {
 
   @Override
   public void close() {
+    try {
+      PeriodicTask.attempt("mail-results", results::record);
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
     transport.close();
   }
 }

@@ -18,7 +18,7 @@ class MailRateLimiterTest {
 
   private void send(int mails) {
     for (int mail = 1; mail <= mails; mail++) {
-      assertThat(limiter.permits(ADA, mail, NOW)).isTrue();
+      assertThat(limiter.permits(ADA, String.valueOf(mail), NOW)).isTrue();
     }
   }
 
@@ -26,8 +26,8 @@ class MailRateLimiterTest {
   void shouldLetAnAddressHaveMailsAgainAfterAnHour() {
     send(MailRateLimiter.MAX_AN_HOUR);
 
-    assertThat(limiter.permits(ADA, 100, NOW + HOUR - 1)).isFalse();
-    assertThat(limiter.permits(ADA, 100, NOW + HOUR)).isTrue();
+    assertThat(limiter.permits(ADA, "100", NOW + HOUR - 1)).isFalse();
+    assertThat(limiter.permits(ADA, "100", NOW + HOUR)).isTrue();
   }
 
   @Test
@@ -35,16 +35,16 @@ class MailRateLimiterTest {
     send(MailRateLimiter.MAX_AN_HOUR - 1);
     send(MailRateLimiter.MAX_AN_HOUR - 1);
 
-    assertThat(limiter.permits(ADA, 100, NOW)).isTrue();
-    assertThat(limiter.permits(ADA, 101, NOW)).isFalse();
-    assertThat(limiter.permits(ADA, 100, NOW)).isTrue();
+    assertThat(limiter.permits(ADA, "100", NOW)).isTrue();
+    assertThat(limiter.permits(ADA, "101", NOW)).isFalse();
+    assertThat(limiter.permits(ADA, "100", NOW)).isTrue();
   }
 
   @Test
   void shouldNotCountMailsWithoutALimit() {
     send(MailRateLimiter.MAX_AN_HOUR);
 
-    assertThat(limiter.permits(List.of(), 100, NOW)).isTrue();
+    assertThat(limiter.permits(List.of(), "100", NOW)).isTrue();
   }
 
   @Test
@@ -63,6 +63,6 @@ class MailRateLimiterTest {
               "gala", "o-" + order, "", "Ada@example.org", "", true, List.of(sent), true, null));
     }
 
-    assertThat(limiter.permits(ADA, 100, NOW)).isFalse();
+    assertThat(limiter.permits(ADA, "100", NOW)).isFalse();
   }
 }

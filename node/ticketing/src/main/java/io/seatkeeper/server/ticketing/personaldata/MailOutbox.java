@@ -11,7 +11,6 @@ import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.Kept;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,16 +58,17 @@ public final class MailOutbox {
   }
 
   /**
-   * Has buyers get a mail, all of them or none.
+   * Emails for one buyer; only their kinds and numbers count.
    *
-   * @param buyers as last read
-   * @param number tells it from other mails of the kind
-   * @return false when one of them was changed meanwhile, and nothing was done
+   * @param kept the buyer as last read
    */
-  public boolean announce(String workspace, List<Kept> buyers, String kind, long number)
-      throws InterruptedException {
-    BuyerMail mail = new BuyerMail(kind, number, BuyerMail.WAITING, "", "");
-    return queue(workspace, buyers, _ -> List.of(mail));
+  public record Addition(String workspace, Kept kept, List<BuyerMail> mails) {
+    /**
+     * @param number tells it from other mails of the kind
+     */
+    public Addition(String workspace, Kept kept, String kind, long number) {
+      this(workspace, kept, List.of(new BuyerMail(kind, number, BuyerMail.WAITING, "", "")));
+    }
   }
 
   /**
@@ -77,17 +77,24 @@ public final class MailOutbox {
    * @return false when one of them was changed meanwhile, and nothing was done
    */
   public boolean requeueFailed(String workspace, List<Kept> buyers) throws InterruptedException {
-    return queue(workspace, buyers, Buyer::failedMails);
+    return queue(
+        buyers.stream()
+            .map(kept -> new Addition(workspace, kept, kept.buyer().failedMails()))
+            .toList());
   }
 
-  /** Queues emails of the same kinds and numbers as those given for each buyer. */
-  private boolean queue(String workspace, List<Kept> buyers, Function<Buyer, List<BuyerMail>> mails)
-      throws InterruptedException {
+  /**
+   * Queues emails to different buyers in one log entry.
+   *
+   * @return false when one of them was changed meanwhile, and nothing was done
+   */
+  public boolean queue(List<Addition> additions) throws InterruptedException {
     Instant now = time.instant();
     List<PersonalDataChange> changes = new ArrayList<>();
-    for (Kept kept : buyers) {
+    for (Addition addition : additions) {
+      Kept kept = addition.kept;
       Buyer buyer = kept.buyer();
-      for (BuyerMail mail : mails.apply(buyer)) {
+      for (BuyerMail mail : addition.mails) {
         buyer =
             buyer.with(
                 new BuyerMail(mail.kind(), mail.number(), BuyerMail.WAITING, now.toString(), ""),
@@ -97,14 +104,14 @@ public final class MailOutbox {
                 buyer.event(), buyer.order(), mail.kind(), mail.number(), now.toEpochMilli());
         changes.add(
             PersonalDataChange.store(
-                workspace,
+                addition.workspace,
                 UNSENT,
                 key(mail.kind(), buyer.order(), kept.group()),
                 PersonalDataChange.ANY_REVISION,
                 kept.endsWallMillis(),
                 WRITTEN.toJsonBytes(unsent)));
       }
-      changes.add(PersonalDataStore.storing(workspace, kept, buyer));
+      changes.add(PersonalDataStore.storing(addition.workspace, kept, buyer));
     }
     return change(changes);
   }
@@ -128,29 +135,41 @@ public final class MailOutbox {
   }
 
   /**
-   * Notes what became of a mail: it does not wait any more.
+   * What became of an email.
    *
    * @param state any but {@link BuyerMail#WAITING}
-   * @param notifiedState what the buyer knows by it; null for nothing of the order
+   * @param told what the buyer knows by it; null for nothing of the order
    */
-  public void settle(
-      Waiting waiting, String state, String reason, @Nullable NotifiedState notifiedState)
-      throws InterruptedException {
-    QueuedEmail mail = waiting.mail;
-    BuyerMail became =
-        new BuyerMail(mail.kind(), mail.number(), state, time.instant().toString(), reason);
+  public record Result(
+      Waiting waiting, String state, String reason, @Nullable NotifiedState told) {}
+
+  /** Records the results of emails about different orders, and takes them out of the queue. */
+  public void settle(List<Result> results) throws InterruptedException {
+    String now = time.instant().toString();
     boolean done = false;
-    while (!done && waits(waiting)) {
-      Kept kept = people.buyer(waiting.workspace, waiting.group, mail.order());
-      done =
-          change(
-              kept == null
-                  ? List.of(end(waiting))
-                  : List.of(
-                      PersonalDataStore.storing(
-                          waiting.workspace, kept, kept.buyer().with(became, notifiedState)),
-                      end(waiting)));
+    while (!done) {
+      List<PersonalDataChange> changes = new ArrayList<>();
+      for (Result result : results) {
+        changes.addAll(settling(result, now));
+      }
+      done = change(changes);
     }
+  }
+
+  private List<PersonalDataChange> settling(Result result, String now) {
+    Waiting waiting = result.waiting;
+    if (!waits(waiting)) {
+      return List.of();
+    }
+    QueuedEmail mail = waiting.mail;
+    Kept kept = people.buyer(waiting.workspace, waiting.group, mail.order());
+    if (kept == null) {
+      return List.of(end(waiting));
+    }
+    BuyerMail became = new BuyerMail(mail.kind(), mail.number(), result.state, now, result.reason);
+    return List.of(
+        PersonalDataStore.storing(waiting.workspace, kept, kept.buyer().with(became, result.told)),
+        end(waiting));
   }
 
   /**

@@ -1,0 +1,45 @@
+package io.seatkeeper.server.api;
+
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.scheduling.BackgroundBudget;
+import io.vertx.core.http.HttpMethod;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Tells the background budget how busy the sales are, and puts reports and exports under it. */
+final class RushThrottle implements AutoCloseable {
+  private static final Pattern REPORT = Pattern.compile(".*(\\.csv|\\.xlsx|/report|/settlement)");
+
+  private final List<Shard.Subscription> subscriptions;
+  private final BackgroundBudget.Share reports;
+
+  RushThrottle(ApiContext context) {
+    BackgroundBudget budget = context.background();
+    subscriptions =
+        context.shards().ofEvents().stream()
+            .map(shard -> shard.subscribe((_, _, _, changes) -> budget.count(changes.size())))
+            .toList();
+    reports = budget.share("report");
+    context
+        .metrics()
+        .gauge("reports.waiting", "Reports and exports that wait during a rush", reports::waiting);
+  }
+
+  Route around(Route route) {
+    if (!route.method().equals(HttpMethod.GET) || !REPORT.matcher(route.template()).matches()) {
+      return route;
+    }
+    return route.answeredBy(
+        exchange -> {
+          exchange.runWithin(reports);
+          route.endpoint().handle(exchange);
+        });
+  }
+
+  @Override
+  public void close() {
+    subscriptions.forEach(Shard.Subscription::close);
+  }
+}

@@ -1,0 +1,146 @@
+package io.seatkeeper.server.scheduling;
+
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.metrics.MetricRegistry;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Limits background work to a share of the processors during a rush (ADR 0060). At other times it
+ * runs at full speed. Thread-safe.
+ */
+public final class BackgroundBudget {
+  /** A rush is this many changes within {@link #WINDOW}: about 150 purchases per second. */
+  static final int RUSH_CHANGES = 250;
+
+  private static final Duration WINDOW = Duration.ofMillis(250);
+
+  /** Less than a client or a load balancer waits for a report. */
+  static final Duration MAX_PAUSE = Duration.ofSeconds(10);
+
+  /** Each kind of work gets one part in this many of the processors' time. */
+  private static final int PARTS = 20;
+
+  private static final double NANOS_PER_SECOND = 1e9;
+
+  private final TimeSource time;
+  private final int processors;
+  private final Duration window;
+  private final MetricRegistry metrics;
+  private long windowNanos;
+  private int changesInWindow;
+  private volatile long rushUntilNanos;
+
+  public BackgroundBudget(TimeSource time, MetricRegistry metrics) {
+    this(time, Runtime.getRuntime().availableProcessors(), WINDOW, metrics);
+  }
+
+  BackgroundBudget(TimeSource time, int processors, Duration window, MetricRegistry metrics) {
+    this.window = window;
+    this.time = time;
+    this.processors = processors;
+    this.metrics = metrics;
+    this.windowNanos = time.nanos();
+    this.rushUntilNanos = windowNanos;
+    metrics.gauge(
+        "background.throttled",
+        "1 while background work is limited because of a rush",
+        () -> isRush() ? 1 : 0);
+  }
+
+  /** Counts changes of seats and orders that this node has applied. */
+  public synchronized void count(int changes) {
+    long nowNanos = time.nanos();
+    if (nowNanos - windowNanos > window.toNanos()) {
+      windowNanos = nowNanos;
+      changesInWindow = 0;
+    }
+    changesInWindow += changes;
+    if (changesInWindow >= RUSH_CHANGES) {
+      rushUntilNanos = nowNanos + window.toNanos();
+    }
+  }
+
+  private boolean isRush() {
+    return time.nanos() - rushUntilNanos < 0;
+  }
+
+  /** Creates the share of a kind of work, so that no kind starves another. */
+  public Share share(String kind) {
+    Share share = new Share();
+    metrics.counter(
+        "background.seconds",
+        "Time spent on background work",
+        () -> share.spentNanos.sum() / NANOS_PER_SECOND,
+        "kind",
+        kind);
+    return share;
+  }
+
+  /** Work is not interrupted. It is followed by a pause in proportion to the time that it took. */
+  public final class Share {
+    private final LongAdder spentNanos = new LongAdder();
+    private final AtomicInteger waiting = new AtomicInteger();
+    private volatile long pausedUntilNanos = time.nanos();
+
+    private Share() {}
+
+    public boolean isPaused() {
+      return isRush() && time.nanos() - pausedUntilNanos < 0;
+    }
+
+    /** Blocks until the current pause or the rush is over. */
+    public void awaitTurn() throws InterruptedException {
+      long untilNanos = pausedUntilNanos;
+      waiting.incrementAndGet();
+      try {
+        while (isRush() && time.nanos() - untilNanos < 0) {
+          long rushNanos = rushUntilNanos;
+          time.sleepUntil(untilNanos - rushNanos < 0 ? untilNanos : rushNanos);
+        }
+      } finally {
+        waiting.decrementAndGet();
+      }
+    }
+
+    /** The threads in {@link #awaitTurn}. */
+    public int waiting() {
+      return waiting.get();
+    }
+
+    /** Runs work now, and charges its duration. It should not wait for other machines. */
+    public <T extends @Nullable Object> T charge(Supplier<T> work) {
+      long beganNanos = time.nanos();
+      try {
+        return work.get();
+      } finally {
+        chargeSince(beganNanos);
+      }
+    }
+
+    /** Runs work in its turn, and charges its duration. */
+    public <T> T inTurn(Callable<T> work) throws Exception {
+      awaitTurn();
+      long beganNanos = time.nanos();
+      try {
+        return work.call();
+      } finally {
+        chargeSince(beganNanos);
+      }
+    }
+
+    private synchronized void chargeSince(long beganNanos) {
+      long nowNanos = time.nanos();
+      spentNanos.add(nowNanos - beganNanos);
+      if (isRush()) {
+        long owedNanos = Math.max(pausedUntilNanos - nowNanos, beganNanos - nowNanos);
+        owedNanos += (nowNanos - beganNanos) * PARTS / processors;
+        pausedUntilNanos = nowNanos + Math.min(owedNanos, MAX_PAUSE.toNanos());
+      }
+    }
+  }
+}

@@ -1,0 +1,104 @@
+package io.seatkeeper.server.scheduling;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.replication.time.AdjustableTime;
+import io.seatkeeper.server.metrics.MetricRegistry;
+import io.seatkeeper.server.scheduling.BackgroundBudget.Share;
+import io.seatkeeper.testsupport.Until;
+import java.time.Duration;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class BackgroundBudgetTest {
+  private static final int PROCESSORS = 4;
+
+  private final AdjustableTime time = new AdjustableTime();
+  private final MetricRegistry metrics = new MetricRegistry(time);
+
+  /** Injected time keeps running, so the tests' rush must outlast a stalled machine. */
+  private final BackgroundBudget budget =
+      new BackgroundBudget(time, PROCESSORS, Duration.ofHours(1), metrics);
+
+  private final Share mail = budget.share("mail");
+
+  @AfterEach
+  void close() {
+    metrics.close();
+  }
+
+  @Test
+  void shouldNotPauseWithoutARush() {
+    budget.count(BackgroundBudget.RUSH_CHANGES - 1);
+
+    work(mail, Duration.ofSeconds(2));
+
+    assertThat(mail.isPaused()).isFalse();
+  }
+
+  @Test
+  void shouldPauseInProportionToTheWork() {
+    budget.count(BackgroundBudget.RUSH_CHANGES);
+
+    work(mail, Duration.ofSeconds(2));
+
+    time.advance(Duration.ofSeconds(4));
+    assertThat(mail.isPaused()).isTrue();
+    time.advance(Duration.ofSeconds(6));
+    assertThat(mail.isPaused()).isFalse();
+  }
+
+  @Test
+  void shouldLimitThePauseAfterLongWork() {
+    budget.count(BackgroundBudget.RUSH_CHANGES);
+
+    work(mail, Duration.ofMinutes(1));
+
+    time.advance(BackgroundBudget.MAX_PAUSE);
+    assertThat(mail.isPaused()).isFalse();
+  }
+
+  @Test
+  void shouldNotPauseOneKindForAnother() {
+    Share index = budget.share("index");
+    budget.count(BackgroundBudget.RUSH_CHANGES);
+
+    work(mail, Duration.ofSeconds(2));
+
+    assertThat(index.isPaused()).isFalse();
+  }
+
+  @Test
+  void shouldEndThePauseWithTheRush() {
+    budget.count(BackgroundBudget.RUSH_CHANGES);
+    time.advance(Duration.ofHours(1).minusSeconds(3));
+
+    work(mail, Duration.ofSeconds(2));
+
+    time.advance(Duration.ofSeconds(1));
+    assertThat(mail.isPaused()).isFalse();
+  }
+
+  @Test
+  void shouldRunWaitingWorkAfterThePause() throws Exception {
+    budget.count(BackgroundBudget.RUSH_CHANGES);
+    work(mail, Duration.ofMinutes(1));
+    FutureTask<String> next = new FutureTask<>(() -> mail.inTurn(() -> "sent"));
+    Thread thread = Thread.ofPlatform().start(next);
+    Until.holds("it waits", () -> thread.getState() == Thread.State.TIMED_WAITING);
+    assertThat(mail.waiting()).isOne();
+
+    time.advance(BackgroundBudget.MAX_PAUSE);
+
+    assertThat(next.get()).isEqualTo("sent");
+  }
+
+  private void work(Share share, Duration duration) {
+    share.charge(
+        () -> {
+          time.advance(duration);
+          return duration;
+        });
+  }
+}
