@@ -20,18 +20,21 @@ install_programs() {
     "${as_root[@]}" env DEBIAN_FRONTEND=noninteractive apt-get install -qq -y --no-install-recommends "${missing[@]}" >/dev/null
   fi
 
-  # Helm is in no Debian package; conda-forge builds it. It is kept between runs.
-  helm_version=4.2.0
-  helm_folder=${XDG_CACHE_HOME:-$HOME/.cache}/seatkeeper/kubernetes-helm-$helm_version
-
-  if [[ ! -x $helm_folder/bin/helm ]]; then
-    command -v micromamba >/dev/null || { echo "install micromamba: the tests of the chart need helm" >&2; exit 1; }
-    rm -rf "$helm_folder"
-    micromamba create --yes --quiet --prefix "$helm_folder" --override-channels --channel conda-forge \
-      "kubernetes-helm=$helm_version"
-  fi
-  export PATH="$helm_folder/bin:$PATH"
+  install_from_conda kubernetes-helm 4.2.0 helm
+  install_from_conda k6 1.2.3 k6
   export SEATKEEPER_REQUIRE_PROGRAMS=true
+}
+
+# Puts a program that Debian lacks on the PATH: package, version, executable. It is kept between runs.
+install_from_conda() {
+  local folder=${XDG_CACHE_HOME:-$HOME/.cache}/seatkeeper/$1-$2
+
+  if [[ ! -x $folder/bin/$3 ]]; then
+    command -v micromamba >/dev/null || { echo "install micromamba: the tests need $3" >&2; exit 1; }
+    rm -rf "$folder"
+    micromamba create --yes --quiet --prefix "$folder" --override-channels --channel conda-forge "$1=$2"
+  fi
+  export PATH="$folder/bin:$PATH"
 }
 
 maven_log=target/ci.log

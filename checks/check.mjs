@@ -20,11 +20,11 @@ for (const file of fresh) {
 complaints.forEach((complaint) => console.error(complaint));
 
 const read = [...fresh, ...find('examples'), ...find('checks'), ...find('verification/system-tests/src/test'),
-  ...find('verification/orchestrators')];
+  ...find('verification/orchestrators'), ...find('deploy/k6')];
 // A name that nothing has is a fault in older modules, too: only somebody who opens that very page would meet it.
 const named = run('eslint', '--no-config-lookup', '--config', 'checks/names.config.js', ...older);
 const well = [named, run('eslint', '--config', 'checks/eslint.config.js', ...read), run('tsc', '--project', 'checks'),
-  run('tsc', '--project', 'checks/tsconfig.node.json')];
+  run('tsc', '--project', 'checks/tsconfig.node.json'), run('tsc', '--project', 'checks/tsconfig.k6.json')];
 console.log(`${fresh.length} new modules of the page, ${read.length - fresh.length} other files`);
 process.exitCode = complaints.length === 0 && well.every(Boolean) ? 0 : 1;
 

@@ -42,6 +42,7 @@
         <include>examples/**</include>
         <include>deploy/systemd/**</include>
         <include>deploy/haproxy/**</include>
+        <include>deploy/k6/**</include>
         <include>deploy/monitoring/**</include>
       </includes>
       <excludes>

@@ -104,6 +104,11 @@ public final class RequiredProgram {
     return new RequiredProgram("none has it; .ci/run brings it", List.of("helm"), System.getenv());
   }
 
+  /** The load testing tool. */
+  public static RequiredProgram k6() {
+    return new RequiredProgram("none has it; .ci/run brings it", List.of("k6"), System.getenv());
+  }
+
   /** What checks units. */
   public static RequiredProgram systemdAnalyze() {
     return new RequiredProgram("systemd", List.of("systemd-analyze"), System.getenv());
