@@ -63,6 +63,14 @@
           <include>rules/*.yml</include>
         </includes>
       </resource>
+      <!-- What bench purchase starts HAProxy with. -->
+      <resource>
+        <directory>${project.basedir}/../../deploy/haproxy</directory>
+        <targetPath>haproxy</targetPath>
+        <includes>
+          <include>haproxy.cfg</include>
+        </includes>
+      </resource>
       <!-- What its alerts link to. -->
       <resource>
         <directory>${project.basedir}/../../docs</directory>

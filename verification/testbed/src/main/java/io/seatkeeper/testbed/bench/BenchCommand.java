@@ -5,6 +5,7 @@ import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.server.cli.NumberBounds;
 import io.seatkeeper.testbed.load.HoldBench;
 import io.seatkeeper.testbed.load.OnSaleException;
+import io.seatkeeper.testbed.purchase.PurchaseBenchCommand;
 import io.seatkeeper.testbed.years.YearsBenchCommand;
 import java.util.Locale;
 import java.util.Objects;
@@ -34,6 +35,7 @@ import picocli.CommandLine.Spec;
       ClusterSizeBenchCommand.class,
       OverloadBenchCommand.class,
       ComparisonBenchCommand.class,
+      PurchaseBenchCommand.class,
       WatchersBenchCommand.class,
       YearsBenchCommand.class
     },

@@ -4,7 +4,7 @@ import io.seatkeeper.server.cli.CommandException;
 import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.server.cli.NodeProcess;
 import io.seatkeeper.testbed.bench.ContinuousSaleVerifier;
-import io.seatkeeper.testbed.bench.FsyncProbe;
+import io.seatkeeper.testbed.cluster.FsyncProbe;
 import io.seatkeeper.testbed.cluster.KeysFile;
 import io.seatkeeper.testbed.cluster.TemporaryFolder;
 import io.seatkeeper.testbed.load.EventSetup;

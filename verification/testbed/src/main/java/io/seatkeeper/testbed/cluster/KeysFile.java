@@ -7,6 +7,7 @@ import java.nio.file.Path;
 /** The file to which {@code serve} writes the keys on its first start. */
 public final class KeysFile {
   private static final String SECRET_KEY_PREFIX = "sk_";
+  private static final String PUBLIC_KEY_PREFIX = "pk_";
 
   private KeysFile() {}
 
@@ -16,12 +17,25 @@ public final class KeysFile {
    * @throws IOException when there is none
    */
   public static String secretKey(Path file) throws IOException {
+    return key(file, SECRET_KEY_PREFIX, "secret");
+  }
+
+  /**
+   * The public key in it.
+   *
+   * @throws IOException when there is none
+   */
+  public static String publicKey(Path file) throws IOException {
+    return key(file, PUBLIC_KEY_PREFIX, "public");
+  }
+
+  private static String key(Path file, String prefix, String kind) throws IOException {
     for (String line : Files.readAllLines(file)) {
-      int start = line.indexOf(SECRET_KEY_PREFIX);
-      if (start >= 0) {
-        return line.substring(start).strip();
+      String key = line.substring(line.indexOf(':') + 1).strip();
+      if (key.startsWith(prefix)) {
+        return key;
       }
     }
-    throw new IOException("The node wrote no secret key to " + file + ".");
+    throw new IOException("The node wrote no " + kind + " key to " + file + ".");
   }
 }

@@ -8,7 +8,7 @@ import io.vertx.core.json.JsonObject;
 /**
  * The venue layout used by every system: 500 rows of 100 seats, with the best seats at the front.
  */
-enum BenchVenueLayout {
+public enum BenchVenueLayout {
   /** Seats are chosen one by one. */
   SHOW("show"),
   /** Everybody wants the best. */
@@ -16,7 +16,7 @@ enum BenchVenueLayout {
   /** All seats are sold. */
   GONE("gone");
 
-  static final int SEATS = 50_000;
+  public static final int SEATS = 50_000;
   static final int SEATS_A_ROW = 100;
 
   private final String key;
@@ -31,12 +31,12 @@ enum BenchVenueLayout {
   }
 
   /** What a seat is called in the drawing, by its number from 0. */
-  static String label(int seat) {
+  public static String label(int seat) {
     return (seat / SEATS_A_ROW + 1) + "-" + (seat % SEATS_A_ROW + 1);
   }
 
   /** The house as an organiser would upload it. */
-  static byte[] drawing() {
+  public static byte[] drawing() {
     JsonArray rows = new JsonArray();
     for (int row = 0; row < SEATS / SEATS_A_ROW; row++) {
       JsonArray seats = new JsonArray();

@@ -173,8 +173,8 @@ public final class ComparisonBench {
   private BenchmarkedSystem start(BenchmarkedSystemKind kind)
       throws IOException, OnSaleException, InterruptedException {
     return switch (kind) {
-      case POSTGRES -> PostgresServer.start(kind, 0);
-      case POSTGRES3 -> PostgresServer.start(kind, 2);
+      case POSTGRES -> PostgresBenchProtocol.startServer(kind, 0);
+      case POSTGRES3 -> PostgresBenchProtocol.startServer(kind, 2);
       case REDIS -> RedisServer.start(FreePort.any());
       case SEATKEEPER1 -> BenchmarkedSeatkeeper.start(kind, 1, ProgramClasspath.STARTERS, false);
       case SEATKEEPER3 ->

@@ -8,7 +8,7 @@ import java.nio.channels.SocketChannel;
 import java.util.concurrent.TimeUnit;
 
 /** Waits until a newly started server accepts connections. */
-final class PortWaiter {
+public final class PortWaiter {
   private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
   private static final long LOOK_AGAIN_MILLIS = 50;
 
@@ -21,7 +21,7 @@ final class PortWaiter {
    * @param greeting fails while the server is not ready
    * @throws IOException when it ends or is not ready in time; it is ended
    */
-  static void await(
+  public static void await(
       String name, ProcessSupervisor.Child server, InetSocketAddress address, Greeting greeting)
       throws IOException, InterruptedException {
     long startNanos = System.nanoTime();
@@ -41,7 +41,7 @@ final class PortWaiter {
   }
 
   /** What to tell people who do not have a server. */
-  static String missing(String name, String debianPackage) {
+  public static String missing(String name, String debianPackage) {
     return name
         + " is not installed (Debian: apt install "
         + debianPackage

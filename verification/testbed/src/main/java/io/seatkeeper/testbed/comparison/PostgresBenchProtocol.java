@@ -1,50 +1,75 @@
 package io.seatkeeper.testbed.comparison;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static io.seatkeeper.testbed.comparison.PostgresWire.BIGINT;
+import static io.seatkeeper.testbed.comparison.PostgresWire.INT;
 
-import java.io.EOFException;
+import io.seatkeeper.testbed.comparison.PostgresWire.Statement;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
-import java.util.Arrays;
+import java.util.Collection;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 
-/**
- * The PostgreSQL wire protocol, version 3. Statements are prepared once per connection, parameters
- * are binary, and each request is one round trip and one transaction.
- */
+/** Holds and releases in PostgreSQL, with one table of seats per venue. */
 final class PostgresBenchProtocol implements BenchProtocol {
-  static final String USER = "postgres";
+  private static final Statement LOOK = new Statement("look", "SELECT 1");
 
-  private static final int VERSION = 3 << 16;
-  private static final int INT = 23;
-  private static final int BIGINT = 20;
-  private static final int MAX_BYTES = 16 * 1024;
+  private final PostgresWire wire = new PostgresWire();
 
-  /** A message's kind and length. */
-  private static final int HEAD = 5;
-
-  private static final String LOOK = "look";
-
-  private final byte[] bytes = new byte[MAX_BYTES];
-  private final ByteBuffer answer = ByteBuffer.wrap(bytes);
-  private final ByteBuffer buffer = ByteBuffer.allocateDirect(MAX_BYTES);
-  private final Map<BenchVenueLayout, byte[]> holds = new EnumMap<>(BenchVenueLayout.class);
-  private final Map<BenchVenueLayout, byte[]> bestHolds = new EnumMap<>(BenchVenueLayout.class);
-  private final Map<BenchVenueLayout, byte[]> releases = new EnumMap<>(BenchVenueLayout.class);
+  private final Map<BenchVenueLayout, Statement> holds = new EnumMap<>(BenchVenueLayout.class);
+  private final Map<BenchVenueLayout, Statement> bestHolds = new EnumMap<>(BenchVenueLayout.class);
+  private final Map<BenchVenueLayout, Statement> releases = new EnumMap<>(BenchVenueLayout.class);
 
   PostgresBenchProtocol() {
     for (BenchVenueLayout layout : BenchVenueLayout.values()) {
-      holds.put(layout, text("hold_" + layout.key()));
-      bestHolds.put(layout, text("best_" + layout.key()));
-      releases.put(layout, text("release_" + layout.key()));
+      holds.put(layout, new Statement("hold_" + layout.key(), hold(layout), INT, INT, BIGINT));
+      bestHolds.put(layout, new Statement("best_" + layout.key(), holdBest(layout), BIGINT));
+      releases.put(
+          layout, new Statement("release_" + layout.key(), release(layout), INT, INT, BIGINT));
     }
   }
 
-  private static byte[] text(String text) {
-    return (text + "\0").getBytes(UTF_8);
+  /**
+   * Starts PostgreSQL with the venues' tables.
+   *
+   * @throws IOException when it is not installed or does not start
+   */
+  static BenchmarkedSystem startServer(BenchmarkedSystemKind kind, int standbys)
+      throws IOException, InterruptedException {
+    PostgresServer server = PostgresServer.start(standbys, tables());
+    return new BenchmarkedServer(
+        kind,
+        server.folder(),
+        server.servers(),
+        server.address(),
+        PostgresBenchProtocol::new,
+        PostgresServer.POOL);
+  }
+
+  /**
+   * A line for each statement. Half of each page stays free: a changed row then finds room beside
+   * its old version.
+   */
+  private static String tables() {
+    StringBuilder script = new StringBuilder();
+    for (BenchVenueLayout layout : BenchVenueLayout.values()) {
+      script.append(
+          """
+          CREATE TABLE %1$s (seat int PRIMARY KEY, holder bigint, held_until timestamptz) \
+          WITH (fillfactor = 50, autovacuum_vacuum_scale_factor = 0.02)
+          INSERT INTO %1$s SELECT seat, %2$s FROM generate_series(0, %3$d) seat
+          VACUUM ANALYZE %1$s
+          """
+              .formatted(
+                  layout.key(),
+                  layout == BenchVenueLayout.GONE ? "0, 'infinity'" : "NULL, NULL",
+                  BenchVenueLayout.SEATS - 1));
+    }
+    return script.toString();
   }
 
   /** Both seats or none: they are locked in their order, so that no two wait for each other. */
@@ -77,161 +102,59 @@ final class PostgresBenchProtocol implements BenchProtocol {
 
   @Override
   public void greet(SocketChannel channel) throws IOException {
-    byte[] words = ("user\0" + USER + "\0database\0postgres\0\0").getBytes(UTF_8);
-    buffer.clear().putInt(8 + words.length).putInt(VERSION).put(words);
-    ask(channel);
-    buffer.clear();
-    for (BenchVenueLayout layout : BenchVenueLayout.values()) {
-      prepare(name(holds, layout), hold(layout), INT, INT, BIGINT);
-      prepare(name(bestHolds, layout), holdBest(layout), BIGINT);
-      prepare(name(releases, layout), release(layout), INT, INT, BIGINT);
-    }
-    prepare(text(LOOK), "SELECT 1");
-    sync();
-    ask(channel);
-  }
-
-  /** Sends what the buffer has, and waits until the server is ready for more. */
-  private void ask(SocketChannel channel) throws IOException {
-    buffer.flip();
-    while (buffer.hasRemaining()) {
-      channel.write(buffer);
-    }
-    answer.clear();
-    do {
-      if (channel.read(answer) < 0) {
-        throw new EOFException("PostgreSQL has closed the connection");
-      }
-    } while (!complete());
-    granted();
-  }
-
-  private void prepare(byte[] name, String statement, int... types) {
-    int start = begin('P');
-    buffer.put(name).put(text(statement)).putShort((short) types.length);
-    for (int type : types) {
-      buffer.putInt(type);
-    }
-    end(start);
-  }
-
-  private int begin(char kind) {
-    buffer.put((byte) kind).putInt(0);
-    return buffer.position() - Integer.BYTES;
-  }
-
-  private void end(int start) {
-    buffer.putInt(start, buffer.position() - start);
-  }
-
-  private void sync() {
-    end(begin('S'));
-  }
-
-  private static byte[] name(Map<BenchVenueLayout, byte[]> statements, BenchVenueLayout layout) {
-    return Objects.requireNonNull(statements.get(layout));
+    wire.greet(
+        channel,
+        Stream.of(holds.values(), bestHolds.values(), releases.values(), List.of(LOOK))
+            .flatMap(Collection::stream)
+            .toList());
   }
 
   @Override
   public ByteBuffer hold(BenchVenueLayout layout, BenchClient benchClient) {
-    return chosen(name(holds, layout), benchClient);
+    return chosen(Objects.requireNonNull(holds.get(layout)), benchClient);
   }
 
   @Override
   public ByteBuffer release(BenchVenueLayout layout, BenchClient benchClient) {
-    return chosen(name(releases, layout), benchClient);
+    return chosen(Objects.requireNonNull(releases.get(layout)), benchClient);
   }
 
   @Override
   public ByteBuffer holdBest(BenchVenueLayout layout, BenchClient benchClient) {
-    int start = bind(name(bestHolds, layout), 1);
-    buffer.putInt(Long.BYTES).putLong(benchClient.number());
-    return execute(start);
+    return wire.execute(Objects.requireNonNull(bestHolds.get(layout)), benchClient.number());
   }
 
   @Override
   public ByteBuffer look() {
-    return execute(bind(text(LOOK), 0));
+    return wire.execute(LOOK);
   }
 
-  private ByteBuffer chosen(byte[] statement, BenchClient benchClient) {
-    int start = bind(statement, 3);
-    buffer.putInt(Integer.BYTES).putInt(benchClient.firstSeat());
-    buffer.putInt(Integer.BYTES).putInt(benchClient.secondSeat());
-    buffer.putInt(Long.BYTES).putLong(benchClient.number());
-    return execute(start);
-  }
-
-  /** Begins to bind the unnamed portal; all parameters are binary. */
-  private int bind(byte[] statement, int parameters) {
-    buffer.clear();
-    int start = begin('B');
-    buffer.put((byte) 0).put(statement).putShort((short) 1).putShort((short) 1);
-    buffer.putShort((short) parameters);
-    return start;
-  }
-
-  private ByteBuffer execute(int bound) {
-    // Results are binary, too.
-    buffer.putShort((short) 1).putShort((short) 1);
-    end(bound);
-    int start = begin('E');
-    buffer.put((byte) 0).putInt(0);
-    end(start);
-    sync();
-    return buffer.flip();
+  private ByteBuffer chosen(Statement statement, BenchClient client) {
+    return wire.execute(statement, client.firstSeat(), client.secondSeat(), client.number());
   }
 
   @Override
   public ByteBuffer startWith(byte[] begun) {
-    return answer.clear().put(begun);
+    return wire.startWith(begun);
   }
 
   @Override
   public byte[] soFar() {
-    return Arrays.copyOf(bytes, answer.position());
+    return wire.soFar();
   }
 
-  /** The server says that it is ready, and has said everything before. */
   @Override
   public boolean complete() {
-    return find('Z') >= 0;
-  }
-
-  /** Where a message of a kind begins; -1 when there is none. */
-  private int find(char kind) {
-    int at = 0;
-    while (at + HEAD <= answer.position()) {
-      int next = at + 1 + answer.getInt(at + 1);
-      if (bytes[at] == kind) {
-        return next <= answer.position() ? at : -1;
-      }
-      at = next;
-    }
-    return -1;
+    return wire.complete();
   }
 
   @Override
   public boolean granted() throws IOException {
-    int error = find('E');
-    if (error >= 0) {
-      String words = new String(bytes, error + HEAD, answer.getInt(error + 1) - 4, UTF_8);
-      throw new IOException("PostgreSQL answered " + words.replace('\0', ' ').strip());
-    }
-    int done = find('C');
-    // "UPDATE 2", and a zero byte.
-    return done < 0 || bytes[done + answer.getInt(done + 1) - 1] != '0';
+    return wire.affectedRows();
   }
 
   @Override
   public void takeBest(BenchClient benchClient) throws IOException {
-    int first = find('D');
-    if (first < 0) {
-      throw new IOException("PostgreSQL has no seats left");
-    }
-    // A row is its kind, its length, the number of columns, and the only column with its length.
-    int row = HEAD + Short.BYTES + 2 * Integer.BYTES;
-    int value = row - Integer.BYTES;
-    benchClient.take(answer.getInt(first + value), answer.getInt(first + row + value));
+    benchClient.take(wire.value(0), wire.value(1));
   }
 }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.testbed.cluster.AttachedProcess;
 import io.seatkeeper.testbed.cluster.ExecutableFinder;
+import io.seatkeeper.testbed.cluster.ShutdownCleanup;
 import io.seatkeeper.testbed.cluster.TemporaryFolder;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -18,11 +19,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * PostgreSQL with one table of seats per venue, behind a connection pool, because more connections
- * make it slower.
+ * A running PostgreSQL server in a temporary folder.
+ *
+ * @param servers the primary, then its standbys
+ * @param address of the primary
  */
-final class PostgresServer {
-  private static final int POOL = 16;
+public record PostgresServer(
+    TemporaryFolder folder, List<AttachedProcess> servers, InetSocketAddress address)
+    implements ShutdownCleanup.Part {
+  /** The size of the clients' connection pool: more connections make it slower. */
+  public static final int POOL = 16;
+
   private static final Path DEBIANS = Path.of("/usr/lib/postgresql");
 
   /** PostgreSQL refuses to run as root; then it runs as the user that its package makes. */
@@ -33,15 +40,14 @@ final class PostgresServer {
   /** What the first server says of each standby whose answer counts. */
   private static final String JOINED = "is now a candidate for quorum synchronous standby";
 
-  private PostgresServer() {}
-
   /**
    * Starts it on a folder of its own.
    *
    * @param standbys how many more servers keep a copy; one of them must have each change on disk
+   * @param schema one statement per line
    * @throws IOException when it is not installed or does not start
    */
-  static BenchmarkedSystem start(BenchmarkedSystemKind kind, int standbys)
+  public static PostgresServer start(int standbys, String schema)
       throws IOException, InterruptedException {
     Path programs = programs();
     TemporaryFolder folder = TemporaryFolder.create("seatkeeper-postgres-");
@@ -57,11 +63,11 @@ final class PostgresServer {
           List.of(
               programs.resolve("initdb").toString(),
               "--pgdata=" + data,
-              "--username=" + PostgresBenchProtocol.USER,
+              "--username=" + PostgresWire.USER,
               "--auth=trust",
               "--encoding=UTF8",
               "--locale=C"));
-      run(folder.path(), tables(), user, List.of(postgres, "--single", "-D", data, "postgres"));
+      run(folder.path(), schema, user, List.of(postgres, "--single", "-D", data, "postgres"));
       for (int standby = 1; standby <= standbys; standby++) {
         run(folder.path(), "", user, List.of("cp", "-a", data, data + standby));
         run(folder.path(), "", user, List.of("touch", data + standby + "/standby.signal"));
@@ -72,15 +78,14 @@ final class PostgresServer {
       int port = FreePort.any();
       String quorum = standbys == 0 ? "" : "ANY 1 (*)";
       servers.add(serve(server, data, port, "synchronous_standby_names=" + quorum));
-      String primary = "host=127.0.0.1 port=%d user=%s".formatted(port, PostgresBenchProtocol.USER);
+      String primary = "host=127.0.0.1 port=%d user=%s".formatted(port, PostgresWire.USER);
       for (int standby = 1; standby <= standbys; standby++) {
         servers.add(serve(server, data + standby, FreePort.any(), "primary_conninfo=" + primary));
       }
       Path log = Path.of(data + LOG);
       PortWaiter.await(
           "PostgreSQL", servers.getFirst(), local(port), _ -> requireStandbys(log, standbys));
-      return new BenchmarkedServer(
-          kind, folder, servers, local(port), PostgresBenchProtocol::new, POOL);
+      return new PostgresServer(folder, List.copyOf(servers), local(port));
     } catch (IOException | InterruptedException | RuntimeException e) {
       servers.forEach(AttachedProcess::close);
       folder.close();
@@ -93,7 +98,11 @@ final class PostgresServer {
     List<String> command = new ArrayList<>(server);
     command.addAll(List.of("-D", data, "-p", String.valueOf(port), "-c", setting));
     AttachedProcess process = AttachedProcess.start(command, Path.of(data + LOG));
-    PortWaiter.await("PostgreSQL", process, local(port), new PostgresBenchProtocol()::greet);
+    PortWaiter.await(
+        "PostgreSQL",
+        process,
+        local(port),
+        channel -> new PostgresWire().greet(channel, List.of()));
     return process;
   }
 
@@ -119,28 +128,6 @@ final class PostgresServer {
         "checkpoint_timeout=15min",
         "random_page_cost=1.1",
         "jit=off");
-  }
-
-  /**
-   * A line for each statement. Half of each page stays free: a changed row then finds room beside
-   * its old version.
-   */
-  private static String tables() {
-    StringBuilder script = new StringBuilder();
-    for (BenchVenueLayout layout : BenchVenueLayout.values()) {
-      script.append(
-          """
-          CREATE TABLE %1$s (seat int PRIMARY KEY, holder bigint, held_until timestamptz) \
-          WITH (fillfactor = 50, autovacuum_vacuum_scale_factor = 0.02)
-          INSERT INTO %1$s SELECT seat, %2$s FROM generate_series(0, %3$d) seat
-          VACUUM ANALYZE %1$s
-          """
-              .formatted(
-                  layout.key(),
-                  layout == BenchVenueLayout.GONE ? "0, 'infinity'" : "NULL, NULL",
-                  BenchVenueLayout.SEATS - 1));
-    }
-    return script.toString();
   }
 
   /** The folder of the newest installed version's programs. */
@@ -190,5 +177,11 @@ final class PostgresServer {
     if (process.waitFor() != 0 || said.contains("ERROR:")) {
       throw new IOException("PostgreSQL could not be prepared: " + said.strip());
     }
+  }
+
+  @Override
+  public void close() {
+    servers.forEach(AttachedProcess::close);
+    folder.close();
   }
 }

@@ -270,6 +270,15 @@ public final class EventSetup implements AutoCloseable {
     }
   }
 
+  /**
+   * Replaces a resource.
+   *
+   * @throws OnSaleException when the server refuses
+   */
+  public void replace(String path, JsonObject body) throws OnSaleException, InterruptedException {
+    put(path, body);
+  }
+
   private FinalReply put(String path, JsonObject body)
       throws OnSaleException, InterruptedException {
     FinalReply reply = caller.call(LoadHttpRequest.put(path, body.encode()), () -> 0.5);

@@ -135,6 +135,31 @@ public final class RawHttpResponse implements ResponseParser {
     return labels;
   }
 
+  /**
+   * The first string in the body that follows a prefix, such as {@code "order":"}.
+   *
+   * @throws IOException when there is none
+   */
+  public String text(byte[] prefix) throws IOException {
+    int from = behind(prefix, bodyStart);
+    return new String(bytes, from, endOfText(from) - from, UTF_8);
+  }
+
+  /** The value of a header whose name is given in lower case, with its colon; empty for none. */
+  public String header(byte[] name) {
+    for (int at = STATUS_AT; at < bodyStart; at++) {
+      if (bytes[at] == '\n' && isAt(name, at + 1, bodyStart)) {
+        int from = at + 1 + name.length;
+        int to = from;
+        while (bytes[to] != '\r') {
+          to++;
+        }
+        return new String(bytes, from, to - from, ISO_8859_1).strip();
+      }
+    }
+    return "";
+  }
+
   /** Whether a text stands in the body. */
   public boolean says(byte[] text) {
     return find(text, bodyStart) >= 0;

@@ -1,4 +1,4 @@
-package io.seatkeeper.testbed.bench;
+package io.seatkeeper.testbed.cluster;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,0 +1,46 @@
+package io.seatkeeper.systemtests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.testsupport.RequiredProgram;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+
+@Isolated
+@Tag("long")
+@Timeout(400)
+class PurchaseBenchTest {
+  private static final String NUMBER = " +[\\d,.]+";
+
+  @TempDir private Path folder;
+
+  @Test
+  void shouldCompletePurchasesOnEachSystem() throws Exception {
+    RequiredProgram.postgres().path();
+    RequiredProgram.haproxy().path();
+    try (Program bench =
+        Program.start(
+            folder,
+            "bench",
+            "purchase",
+            "--purchases=100",
+            "--turns=1",
+            "--warm=0",
+            "--pending-mails=200")) {
+      bench.awaitEnd(0, Duration.ofMinutes(6));
+
+      assertThat(bench.output())
+          .containsPattern("postgres" + NUMBER.repeat(2))
+          .containsPattern("postgres3" + NUMBER.repeat(2))
+          .containsPattern("seatkeeper1" + NUMBER.repeat(4))
+          .containsPattern("haproxy3" + NUMBER.repeat(4))
+          .containsPattern("gateway3" + NUMBER.repeat(4))
+          .contains("ms without pending emails");
+    }
+  }
+}

@@ -1,0 +1,177 @@
+package io.seatkeeper.testbed.comparison;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.seatkeeper.testbed.load.ResponseParser;
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * The PostgreSQL wire protocol, version 3. Statements are prepared once per connection, parameters
+ * are binary, and each request is one round trip and one transaction. For one thread.
+ */
+public final class PostgresWire implements ResponseParser {
+  static final String USER = "postgres";
+
+  /** The type of a parameter with four bytes. */
+  static final int INT = 23;
+
+  /** The type of a parameter with eight bytes. */
+  public static final int BIGINT = 20;
+
+  private static final int VERSION = 3 << 16;
+  private static final int MAX_BYTES = 16 * 1024;
+
+  /** A message's kind and length. */
+  private static final int HEAD = 5;
+
+  private final byte[] bytes = new byte[MAX_BYTES];
+  private final ByteBuffer answer = ByteBuffer.wrap(bytes);
+  private final ByteBuffer buffer = ByteBuffer.allocateDirect(MAX_BYTES);
+
+  /** A prepared statement. */
+  public static final class Statement {
+    private final byte[] name;
+    private final String sql;
+    private final int[] types;
+
+    public Statement(String name, String sql, int... types) {
+      this.name = text(name);
+      this.sql = sql;
+      this.types = types.clone();
+    }
+  }
+
+  private static byte[] text(String text) {
+    return (text + "\0").getBytes(UTF_8);
+  }
+
+  /** Logs in on a blocking channel, and prepares statements. */
+  public void greet(SocketChannel channel, List<Statement> statements) throws IOException {
+    byte[] words = ("user\0" + USER + "\0database\0postgres\0\0").getBytes(UTF_8);
+    call(channel, buffer.clear().putInt(8 + words.length).putInt(VERSION).put(words).flip());
+    buffer.clear();
+    statements.forEach(this::prepare);
+    end(begin('S'));
+    call(channel, buffer.flip());
+  }
+
+  /** Sends a request on a blocking channel, and waits until the server is ready for more. */
+  public void call(SocketChannel channel, ByteBuffer request) throws IOException {
+    while (request.hasRemaining()) {
+      channel.write(request);
+    }
+    answer.clear();
+    do {
+      if (channel.read(answer) < 0) {
+        throw new EOFException("PostgreSQL has closed the connection");
+      }
+    } while (!complete());
+    affectedRows();
+  }
+
+  private void prepare(Statement statement) {
+    int start = begin('P');
+    buffer.put(statement.name).put(text(statement.sql)).putShort((short) statement.types.length);
+    for (int type : statement.types) {
+      buffer.putInt(type);
+    }
+    end(start);
+  }
+
+  private int begin(char kind) {
+    buffer.put((byte) kind).putInt(0);
+    return buffer.position() - Integer.BYTES;
+  }
+
+  private void end(int start) {
+    buffer.putInt(start, buffer.position() - start);
+  }
+
+  /** The request that runs a statement. It must be sent before the next one is encoded. */
+  public ByteBuffer execute(Statement statement, long... parameters) {
+    buffer.clear();
+    int bind = begin('B');
+    buffer.put((byte) 0).put(statement.name).putShort((short) 1).putShort((short) 1);
+    buffer.putShort((short) parameters.length);
+    for (int at = 0; at < parameters.length; at++) {
+      if (statement.types[at] == INT) {
+        buffer.putInt(Integer.BYTES).putInt((int) parameters[at]);
+      } else {
+        buffer.putInt(Long.BYTES).putLong(parameters[at]);
+      }
+    }
+    // Results are binary, too.
+    buffer.putShort((short) 1).putShort((short) 1);
+    end(bind);
+    int execute = begin('E');
+    buffer.put((byte) 0).putInt(0);
+    end(execute);
+    end(begin('S'));
+    return buffer.flip();
+  }
+
+  @Override
+  public ByteBuffer startWith(byte[] begun) {
+    return answer.clear().put(begun);
+  }
+
+  @Override
+  public byte[] soFar() {
+    return Arrays.copyOf(bytes, answer.position());
+  }
+
+  /** The server says that it is ready, and has said everything before. */
+  @Override
+  public boolean complete() {
+    return find('Z') >= 0;
+  }
+
+  /** Where a message of a kind begins; -1 when there is none. */
+  private int find(char kind) {
+    int at = 0;
+    while (at + HEAD <= answer.position()) {
+      int next = at + 1 + answer.getInt(at + 1);
+      if (bytes[at] == kind) {
+        return next <= answer.position() ? at : -1;
+      }
+      at = next;
+    }
+    return -1;
+  }
+
+  /**
+   * Whether the last statement affected any rows. It must affect fewer than ten.
+   *
+   * @throws IOException when it failed
+   */
+  public boolean affectedRows() throws IOException {
+    int error = find('E');
+    if (error >= 0) {
+      String words = new String(bytes, error + HEAD, answer.getInt(error + 1) - 4, UTF_8);
+      throw new IOException("PostgreSQL answered " + words.replace('\0', ' ').strip());
+    }
+    int done = find('C');
+    // "UPDATE 2", and a zero byte.
+    return done < 0 || bytes[done + answer.getInt(done + 1) - 1] != '0';
+  }
+
+  /**
+   * The value in a row of a result with one {@link #INT} column.
+   *
+   * @throws IOException when the result is empty
+   */
+  int value(int row) throws IOException {
+    int first = find('D');
+    if (first < 0) {
+      throw new IOException("PostgreSQL returned no rows");
+    }
+    // A row is its kind, its length, the number of columns, and the only column with its length.
+    int rowBytes = HEAD + Short.BYTES + 2 * Integer.BYTES;
+    return answer.getInt(first + (row + 1) * rowBytes - Integer.BYTES);
+  }
+}

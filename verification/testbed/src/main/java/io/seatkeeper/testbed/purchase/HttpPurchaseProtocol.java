@@ -1,0 +1,124 @@
+package io.seatkeeper.testbed.purchase;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.seatkeeper.testbed.comparison.BenchVenueLayout;
+import io.seatkeeper.testbed.load.RawHttpResponse;
+import io.seatkeeper.testbed.load.ResponseParser;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
+import java.util.List;
+
+/** The requests of a buyer's browser: with the public key, and paying with the test card. */
+final class HttpPurchaseProtocol implements PurchaseProtocol {
+  private static final int ACCEPTED = 202;
+  private static final int REDIRECTION = 300;
+  private static final int UNAVAILABLE = 503;
+
+  private static final byte[] CAUSAL_TOKEN = "seatkeeper-token:".getBytes(UTF_8);
+  private static final byte[] HOLD_TOKEN = "\"holdToken\":\"".getBytes(UTF_8);
+  private static final byte[] ORDER = "\"order\":\"".getBytes(UTF_8);
+  private static final byte[] KEY = "\"key\":\"".getBytes(UTF_8);
+  private static final byte[] CAPTURED = "\"state\":\"captured\"".getBytes(UTF_8);
+  private static final byte[] CODE = "\"code\":\"".getBytes(UTF_8);
+
+  private static final List<String> NAMES =
+      List.of("Anna Keller", "Jürgen Weiß", "Chloé Dubois", "Mehmet Yılmaz", "Zoë García");
+
+  private final RawHttpResponse response = new RawHttpResponse();
+  private final String headers;
+
+  HttpPurchaseProtocol(InetSocketAddress to, String publicKey) {
+    this.headers =
+        " HTTP/1.1\r\nhost: %s:%d\r\nauthorization: Bearer %s\r\n"
+            .formatted(to.getHostString(), to.getPort(), publicKey);
+  }
+
+  /** The key of the event that has a pair of seats. */
+  static String event(long pair) {
+    return "sale-" + pair / Purchase.PER_EVENT;
+  }
+
+  @Override
+  public ResponseParser parser() {
+    return response;
+  }
+
+  @Override
+  public void greet(SocketChannel channel) {
+    // HTTP begins with the first request.
+  }
+
+  @Override
+  public ByteBuffer request(PurchaseStep step, Purchase purchase) {
+    String event = "/v1/events/" + event(purchase.pair);
+    String order = event + "/orders/" + purchase.order;
+    String key = "{\"key\":\"" + purchase.orderKey + "\",";
+    String request =
+        switch (step) {
+          case TOKEN -> write("POST /v1/hold-tokens", "{}", step, purchase);
+          case HOLD -> write("POST " + event + "/holds", seats(purchase), step, purchase);
+          case RELEASE -> write("POST " + event + "/releases", seats(purchase), step, purchase);
+          case ORDER -> write("POST " + event + "/orders", token(purchase) + "}", step, purchase);
+          case BUYER -> write("PUT " + order + "/buyer", key + buyer(purchase), step, purchase);
+          case PAYMENT ->
+              write(
+                  "POST " + order + "/payment",
+                  key + "\"card\":{\"number\":\"4242424242424242\"}}",
+                  step,
+                  purchase);
+          case TICKETS ->
+              ("GET " + order + "/tickets?key=" + purchase.orderKey + headers)
+                  + ("seatkeeper-token: " + purchase.causalToken + "\r\n\r\n");
+          case WEBHOOK, MAIL -> throw new IllegalArgumentException("not a request: " + step);
+        };
+    return ByteBuffer.wrap(request.getBytes(UTF_8));
+  }
+
+  private String write(String target, String body, PurchaseStep step, Purchase purchase) {
+    return (target + headers + "content-type: application/json\r\n")
+        + ("idempotency-key: purchase-" + purchase.number + "-" + step.name() + "\r\n")
+        + ("content-length: " + body.getBytes(UTF_8).length + "\r\n\r\n" + body);
+  }
+
+  private static String token(Purchase purchase) {
+    return "{\"holdToken\":\"" + purchase.holdToken + "\"";
+  }
+
+  private static String seats(Purchase purchase) {
+    int first = (int) (2 * (purchase.pair % Purchase.PER_EVENT));
+    return (token(purchase) + ",\"objects\":[\"" + BenchVenueLayout.label(first) + "\",\"")
+        + (BenchVenueLayout.label(first + 1) + "\"]}");
+  }
+
+  private static String buyer(Purchase purchase) {
+    return ("\"name\":\"" + NAMES.get((int) (purchase.number % NAMES.size())))
+        + ("\",\"mail\":\"buyer." + purchase.number + "@example.org\",\"language\":\"en\"}");
+  }
+
+  @Override
+  public boolean isDone(PurchaseStep step, Purchase purchase) throws IOException {
+    int status = response.status();
+    if (status == UNAVAILABLE || status == ACCEPTED) {
+      return false;
+    }
+    if (status >= REDIRECTION || (step == PurchaseStep.TICKETS && !response.says(CODE))) {
+      throw new IOException("The step " + step + " got " + response);
+    }
+    switch (step) {
+      case TOKEN -> purchase.holdToken = response.text(HOLD_TOKEN);
+      case ORDER -> {
+        purchase.order = response.text(ORDER);
+        purchase.orderKey = response.text(KEY);
+      }
+      case PAYMENT -> {
+        purchase.causalToken = response.header(CAUSAL_TOKEN);
+        return response.says(CAPTURED);
+      }
+      default -> {}
+    }
+    return true;
+  }
+}

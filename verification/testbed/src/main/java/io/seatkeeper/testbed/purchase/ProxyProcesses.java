@@ -1,0 +1,76 @@
+package io.seatkeeper.testbed.purchase;
+
+import io.seatkeeper.replication.peer.FreePort;
+import io.seatkeeper.server.cli.NodeProcess;
+import io.seatkeeper.testbed.cluster.AttachedProcess;
+import io.seatkeeper.testbed.cluster.ExecutableFinder;
+import io.seatkeeper.testbed.cluster.ShutdownCleanup;
+import io.seatkeeper.testbed.comparison.PortWaiter;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+
+/** Starts a proxy in front of three nodes. */
+final class ProxyProcesses {
+  private static final String HOST = "127.0.0.1";
+
+  private ProxyProcesses() {}
+
+  /** HAProxy with the configuration that operators get. */
+  static PurchaseTarget haproxy(SeatkeeperDeployment nodes, ShutdownCleanup cleanup)
+      throws IOException, InterruptedException {
+    Path program =
+        ExecutableFinder.find("haproxy")
+            .orElseThrow(() -> new IOException(PortWaiter.missing("HAProxy", "haproxy")));
+    Path config = nodes.folder().resolve("haproxy.cfg");
+    try (InputStream shipped = ProxyProcesses.class.getResourceAsStream("/haproxy/haproxy.cfg")) {
+      Files.copy(Objects.requireNonNull(shipped), config);
+    }
+    int port = FreePort.any();
+    List<String> command = new ArrayList<>(List.of("env"));
+    for (int node = 0; node < nodes.urls().size(); node++) {
+      command.add("SEATKEEPER_N" + (node + 1) + "=" + nodes.urls().get(node).getAuthority());
+    }
+    command.add("SEATKEEPER_LB_BIND=" + HOST + ":" + port);
+    command.add("SEATKEEPER_LB_STATS=" + HOST + ":" + FreePort.any());
+    // The default needs more file descriptors than a desktop allows.
+    command.add("SEATKEEPER_LB_CONNECTIONS=" + 2 * PurchaseBenchCommand.MAX_CLIENTS);
+    command.addAll(List.of(program.toString(), "-db", "-f", config.toString()));
+    AttachedProcess process =
+        cleanup.add(AttachedProcess.start(command, nodes.folder().resolve("haproxy.log")));
+    PortWaiter.await(
+        "HAProxy", process, new InetSocketAddress(InetAddress.ofLiteral(HOST), port), _ -> {});
+    URI url = URI.create("http://" + HOST + ":" + port);
+    return nodes.at(PurchaseSystem.HAPROXY3, url, List.of(process.pid()));
+  }
+
+  static PurchaseTarget gateway(SeatkeeperDeployment nodes, ShutdownCleanup cleanup)
+      throws IOException, InterruptedException {
+    Path config = nodes.folder().resolve("gateway.yaml");
+    Files.writeString(
+        config,
+        """
+        port: 0
+        node: {roles: [gateway]}
+        gateway: {nodes: [%s], plain-text: true}
+        """
+            .formatted(
+                nodes.gatewayPorts().stream()
+                    .map(port -> "'" + HOST + ":" + port + "'")
+                    .collect(Collectors.joining(", "))));
+    NodeProcess gateway =
+        NodeProcess.start(
+            nodes.folder().resolve("gateway.log"), List.of("--config", config.toString()));
+    ShutdownCleanup.Part stop = gateway::close;
+    cleanup.add(stop);
+    return nodes.at(PurchaseSystem.GATEWAY3, gateway.url(), List.of(gateway.pid()));
+  }
+}

@@ -1,0 +1,211 @@
+package io.seatkeeper.testbed.purchase;
+
+import io.seatkeeper.testbed.comparison.ProcessorTime;
+import io.seatkeeper.testbed.comparison.ThreadStatistics;
+import io.seatkeeper.testbed.load.OnSaleException;
+import io.seatkeeper.testbed.purchase.PurchaseReport.Figure;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.HdrHistogram.Histogram;
+
+/** Measures purchases on several systems in turns, so that the machine's changes affect all. */
+final class PurchaseBench {
+  private static final List<PurchaseStep> HOLD_AND_RELEASE =
+      List.of(PurchaseStep.TOKEN, PurchaseStep.HOLD, PurchaseStep.RELEASE);
+
+  /** Holds in a measurement, for each purchase of a turn. */
+  private static final int HOLDS_PER_PURCHASE = 10;
+
+  /** A system is warm when its JIT compilers take less than this share of a core. */
+  private static final double WARM_SHARE = 0.1;
+
+  private static final double NANOS_PER_SECOND = 1e9;
+  private static final double THOUSAND = 1e3;
+
+  private final Options options;
+  private final Consumer<String> progress;
+
+  /**
+   * @param purchases in each measurement
+   * @param warm the longest warm-up of a system
+   * @param pendingMails the backlog beside which holds are measured; 0 to skip that
+   */
+  record Options(int clients, int purchases, int turns, Duration warm, int pendingMails) {}
+
+  /** The CPU time of a target's processes since its creation, without their JIT compilers. */
+  private static final class CpuMeter {
+    private final List<Long> processes;
+    private final ProcessorTime total;
+    private final ThreadStatistics threads;
+    private final long beganNanos;
+
+    CpuMeter(PurchaseTarget target) {
+      processes = target.processes();
+      threads = new ThreadStatistics(processes);
+      total = new ProcessorTime(processes);
+      total.begin();
+      beganNanos = System.nanoTime();
+    }
+
+    double seconds() {
+      return (System.nanoTime() - beganNanos) / NANOS_PER_SECOND;
+    }
+
+    Duration compiling() {
+      return new ThreadStatistics(processes).compilingSince(threads);
+    }
+
+    double microsEach(int count) {
+      return Math.max(0, total.sinceBegin().minus(compiling()).toNanos()) / THOUSAND / count;
+    }
+  }
+
+  PurchaseBench(Options options, Consumer<String> progress) {
+    this.options = options;
+    this.progress = progress;
+  }
+
+  /**
+   * @throws IOException if a step fails, or an email or a webhook does not arrive
+   */
+  PurchaseReport measure(List<PurchaseTarget> targets)
+      throws IOException, OnSaleException, InterruptedException {
+    for (PurchaseTarget target : targets) {
+      warm(target);
+    }
+    PurchaseReport report = new PurchaseReport(options);
+    for (int turn = 1; turn <= options.turns(); turn++) {
+      progress.accept("Turn " + turn + " of " + options.turns() + " ...");
+      for (PurchaseTarget target : targets) {
+        measurePurchases(target, report);
+        measureSteps(target, report);
+        if (target.deployment() instanceof SeatkeeperDeployment nodes
+            && target.proxies().isEmpty()
+            && options.pendingMails() > 0) {
+          measureBacklog(target, nodes, report);
+        }
+      }
+    }
+    return report;
+  }
+
+  private void warm(PurchaseTarget target)
+      throws IOException, OnSaleException, InterruptedException {
+    progress.accept("Warming up " + target.system() + " ...");
+    long endNanos = System.nanoTime() + options.warm().toNanos();
+    double share = 1;
+    while (share > WARM_SHARE && System.nanoTime() - endNanos < 0) {
+      CpuMeter meter = new CpuMeter(target);
+      measurePurchases(target, new PurchaseReport(options));
+      share = meter.compiling().toNanos() / NANOS_PER_SECOND / meter.seconds();
+    }
+    if (share > WARM_SHARE && options.warm().isPositive()) {
+      progress.accept(
+          "%s still compiles with %d %% of a core: a longer --warm is fairer."
+              .formatted(target.system(), Math.round(100 * share)));
+    }
+  }
+
+  /** Clients pay for one purchase after another, with the node's background work beside them. */
+  private void measurePurchases(PurchaseTarget target, PurchaseReport report)
+      throws IOException, OnSaleException, InterruptedException {
+    PurchaseSystem system = target.system();
+    List<Purchase> purchases = target.deployment().prepare(options.purchases());
+    try (PurchaseLoad load = new PurchaseLoad(target, options.clients())) {
+      CpuMeter meter = new CpuMeter(target);
+      Map<PurchaseStep, Histogram> latencies =
+          load.run(purchases, target.deployment().stepsUpToPayment());
+      report.add(system, Figure.PAID_PER_SECOND, purchases.size() / meter.seconds());
+      report.addLatencies(system, latencies);
+      if (target.deployment() instanceof SeatkeeperDeployment nodes) {
+        report.addLatencies(system, load.run(purchases, List.of(PurchaseStep.TICKETS)));
+        awaitMessages(nodes);
+        report.add(system, Figure.COMPLETE_PER_SECOND, purchases.size() / meter.seconds());
+      }
+      report.add(system, Figure.CPU_MICROS, meter.microsEach(purchases.size()));
+    }
+  }
+
+  private static void awaitMessages(SeatkeeperDeployment nodes)
+      throws IOException, InterruptedException {
+    nodes.webhooks().await(nodes.purchases());
+    nodes.mails().await(nodes.purchases());
+  }
+
+  /** All purchases take one step before any takes the next, which separates the steps' costs. */
+  private void measureSteps(PurchaseTarget target, PurchaseReport report)
+      throws IOException, OnSaleException, InterruptedException {
+    List<Purchase> purchases = target.deployment().prepare(options.purchases());
+    if (target.deployment() instanceof SeatkeeperDeployment nodes) {
+      nodes.mails().pause(true);
+      nodes.pauseWebhook(true);
+    }
+    try (PurchaseLoad load = new PurchaseLoad(target, options.clients())) {
+      for (PurchaseStep step : target.deployment().stepsUpToPayment()) {
+        measureCpu(target, step, report, () -> load.run(purchases, List.of(step)));
+      }
+      if (target.deployment() instanceof SeatkeeperDeployment nodes) {
+        PurchaseStep tickets = PurchaseStep.TICKETS;
+        measureCpu(target, tickets, report, () -> load.run(purchases, List.of(tickets)));
+        measureCpu(
+            target,
+            PurchaseStep.WEBHOOK,
+            report,
+            () -> {
+              nodes.pauseWebhook(false);
+              nodes.webhooks().await(nodes.purchases());
+            });
+        measureCpu(
+            target,
+            PurchaseStep.MAIL,
+            report,
+            () -> {
+              nodes.mails().pause(false);
+              nodes.mails().await(nodes.purchases());
+            });
+      }
+    }
+  }
+
+  @FunctionalInterface
+  private interface Phase {
+    void run() throws IOException, OnSaleException, InterruptedException;
+  }
+
+  private void measureCpu(
+      PurchaseTarget target, PurchaseStep step, PurchaseReport report, Phase phase)
+      throws IOException, OnSaleException, InterruptedException {
+    CpuMeter meter = new CpuMeter(target);
+    phase.run();
+    report.addCpu(target.system(), step, meter.microsEach(options.purchases()));
+  }
+
+  /** Compares holds without pending emails to holds while the node works off a backlog. */
+  private void measureBacklog(
+      PurchaseTarget target, SeatkeeperDeployment nodes, PurchaseReport report)
+      throws IOException, OnSaleException, InterruptedException {
+    try (PurchaseLoad load = new PurchaseLoad(target, options.clients())) {
+      report.add(target.system(), Figure.HOLD_P99_MILLIS, holdP99Millis(load, nodes));
+      nodes.mails().pause(true);
+      load.run(nodes.prepare(options.pendingMails()), nodes.stepsUpToPayment());
+      nodes.webhooks().await(nodes.purchases());
+      nodes.mails().pause(false);
+      report.add(target.system(), Figure.BACKLOG_HOLD_P99_MILLIS, holdP99Millis(load, nodes));
+      report.add(
+          target.system(),
+          Figure.BACKLOG_LEFT,
+          (double) (nodes.purchases() - nodes.mails().received()));
+    }
+    awaitMessages(nodes);
+  }
+
+  private double holdP99Millis(PurchaseLoad load, SeatkeeperDeployment nodes) throws IOException {
+    List<Purchase> holds = nodes.prepareHolds(HOLDS_PER_PURCHASE * options.purchases());
+    Histogram micros = load.run(holds, HOLD_AND_RELEASE).get(PurchaseStep.HOLD);
+    return Objects.requireNonNull(micros).getValueAtPercentile(99) / THOUSAND;
+  }
+}

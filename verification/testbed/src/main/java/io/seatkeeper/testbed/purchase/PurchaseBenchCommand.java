@@ -1,0 +1,158 @@
+package io.seatkeeper.testbed.purchase;
+
+import io.seatkeeper.server.cli.CommandException;
+import io.seatkeeper.server.cli.ExitCode;
+import io.seatkeeper.server.cli.NumberBounds;
+import io.seatkeeper.server.cli.ProgramClasspath;
+import io.seatkeeper.testbed.cluster.FsyncProbe;
+import io.seatkeeper.testbed.cluster.ShutdownCleanup;
+import io.seatkeeper.testbed.cluster.TemporaryFolder;
+import io.seatkeeper.testbed.load.OnSaleException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Benchmarks complete purchases beside PostgreSQL. */
+@Command(
+    name = "purchase",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    description = {
+      "Benchmarks complete purchases of two seats: hold token, hold, order, buyer, payment with the"
+          + " test card, tickets, webhook, and an email with a PDF. PostgreSQL runs the steps up to"
+          + " the payment as transactions.",
+      "seatkeeper1 is one node. haproxy3 and gateway3 are three nodes behind HAProxy and behind a"
+          + " gateway; they are compared with postgres3, which has two standbys.",
+      "Requires PostgreSQL and HAProxy (Debian: apt install postgresql haproxy) and an otherwise"
+          + " idle machine. Takes 15 minutes or more."
+    },
+    exitCodeListHeading = "%nExit codes:%n",
+    exitCodeList = {"0:measured", "2:invalid usage, or a system failed"})
+public final class PurchaseBenchCommand implements Callable<Integer> {
+  static final int MAX_CLIENTS = 1_000;
+
+  @Option(
+      names = "--system",
+      split = ",",
+      paramLabel = "SYSTEM",
+      defaultValue = "postgres,seatkeeper1,postgres3,haproxy3,gateway3",
+      description = "Systems to benchmark (default: ${DEFAULT-VALUE}).")
+  private List<PurchaseSystem> systems = List.of();
+
+  @Option(
+      names = "--clients",
+      defaultValue = "64",
+      description = "Number of concurrent clients (default: ${DEFAULT-VALUE}).")
+  private int clients;
+
+  @Option(
+      names = "--purchases",
+      defaultValue = "5000",
+      description = "Purchases in each measurement (default: ${DEFAULT-VALUE}).")
+  private int purchases;
+
+  @Option(
+      names = "--turns",
+      defaultValue = "5",
+      description =
+          "Measurements of each system; medians are reported (default: ${DEFAULT-VALUE}).")
+  private int turns;
+
+  @Option(
+      names = "--warm",
+      paramLabel = "SECONDS",
+      defaultValue = "180",
+      description =
+          "The longest warm-up of each system (default: ${DEFAULT-VALUE}). It ends earlier once"
+              + " the JVMs have stopped compiling.")
+  private int warmSeconds;
+
+  @Option(
+      names = "--pending-mails",
+      defaultValue = "20000",
+      description =
+          "Also measures holds on one node while this many emails are pending; 0 skips that"
+              + " (default: ${DEFAULT-VALUE}).")
+  private int pendingMails;
+
+  @Option(
+      names = "--earlier",
+      paramLabel = "JAR",
+      description = "Also benchmarks one node of another build, to show the effect of a change.")
+  private @Nullable Path earlier;
+
+  @Override
+  public Integer call() throws InterruptedException {
+    NumberBounds.check("--clients", clients, 1, MAX_CLIENTS);
+    NumberBounds.check("--purchases", purchases, 1, 50_000);
+    NumberBounds.check("--turns", turns, 1, 100);
+    NumberBounds.check("--warm", warmSeconds, 0, 3_600);
+    NumberBounds.check("--pending-mails", pendingMails, 0, 100_000);
+    Set<PurchaseSystem> wanted = EnumSet.copyOf(systems);
+    if (earlier != null) {
+      wanted.add(PurchaseSystem.EARLIER);
+    } else if (wanted.contains(PurchaseSystem.EARLIER)) {
+      throw new CommandException(ExitCode.USAGE, "Name the other build with --earlier.");
+    }
+    PurchaseBench.Options options =
+        new PurchaseBench.Options(
+            clients, purchases, turns, Duration.ofSeconds(warmSeconds), pendingMails);
+    try (ShutdownCleanup cleanup = ShutdownCleanup.atExit()) {
+      Path disk = cleanup.add(TemporaryFolder.create("seatkeeper-disk-")).path();
+      long before = FsyncProbe.durableWritesPerSecond(disk);
+      PurchaseReport report =
+          new PurchaseBench(options, System.out::println).measure(start(wanted, cleanup));
+      long after = FsyncProbe.durableWritesPerSecond(disk);
+      System.out.println(report.text());
+      System.out.printf(
+          Locale.ROOT,
+          "%n%d cores, shared with the clients; the disk does %,d to %,d fsyncs per second%n",
+          Runtime.getRuntime().availableProcessors(),
+          Math.min(before, after),
+          Math.max(before, after));
+      return ExitCode.WELL;
+    } catch (OnSaleException | IOException e) {
+      throw new CommandException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  private List<PurchaseTarget> start(Set<PurchaseSystem> wanted, ShutdownCleanup cleanup)
+      throws IOException, OnSaleException, InterruptedException {
+    System.out.println("Starting " + wanted + " ...");
+    SeatkeeperDeployment three =
+        wanted.contains(PurchaseSystem.HAPROXY3) || wanted.contains(PurchaseSystem.GATEWAY3)
+            ? SeatkeeperDeployment.start(3, ProgramClasspath.STARTERS, cleanup)
+            : null;
+    List<PurchaseTarget> targets = new ArrayList<>();
+    for (PurchaseSystem system : wanted) {
+      targets.add(
+          switch (system) {
+            case POSTGRES -> PostgresDeployment.start(system, 0, cleanup);
+            case POSTGRES3 -> PostgresDeployment.start(system, 2, cleanup);
+            case SEATKEEPER1 -> oneNode(system, ProgramClasspath.STARTERS, cleanup);
+            case EARLIER ->
+                oneNode(system, ProgramClasspath.at(Objects.requireNonNull(earlier)), cleanup);
+            case HAPROXY3 -> ProxyProcesses.haproxy(Objects.requireNonNull(three), cleanup);
+            case GATEWAY3 -> ProxyProcesses.gateway(Objects.requireNonNull(three), cleanup);
+          });
+    }
+    return targets;
+  }
+
+  private static PurchaseTarget oneNode(
+      PurchaseSystem system, ProgramClasspath build, ShutdownCleanup cleanup)
+      throws IOException, OnSaleException, InterruptedException {
+    SeatkeeperDeployment node = SeatkeeperDeployment.start(1, build, cleanup);
+    return node.at(system, node.urls().getFirst(), List.of());
+  }
+}

@@ -1,0 +1,27 @@
+package io.seatkeeper.testbed.purchase;
+
+import java.util.List;
+import java.util.Locale;
+
+/** The steps of a purchase. */
+enum PurchaseStep {
+  TOKEN,
+  HOLD,
+  ORDER,
+  BUYER,
+  PAYMENT,
+  TICKETS,
+  /** Sent by the server. */
+  WEBHOOK,
+  /** Sent by the server. */
+  MAIL,
+  /** Ends a hold instead of a purchase. */
+  RELEASE;
+
+  static final List<PurchaseStep> UP_TO_PAYMENT = List.of(TOKEN, HOLD, ORDER, BUYER, PAYMENT);
+
+  @Override
+  public String toString() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+}

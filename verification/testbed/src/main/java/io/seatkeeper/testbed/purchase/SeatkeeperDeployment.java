@@ -1,0 +1,192 @@
+package io.seatkeeper.testbed.purchase;
+
+import io.seatkeeper.replication.peer.FreePort;
+import io.seatkeeper.server.cli.LocalNode;
+import io.seatkeeper.server.cli.NodeProcess;
+import io.seatkeeper.server.cli.ProgramClasspath;
+import io.seatkeeper.testbed.cluster.ClusterProcessFactory;
+import io.seatkeeper.testbed.cluster.KeysFile;
+import io.seatkeeper.testbed.cluster.LocalCluster;
+import io.seatkeeper.testbed.cluster.ShutdownCleanup;
+import io.seatkeeper.testbed.cluster.TemporaryFolder;
+import io.seatkeeper.testbed.comparison.BenchVenueLayout;
+import io.seatkeeper.testbed.load.EventSetup;
+import io.seatkeeper.testbed.load.OnSaleException;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Nodes with default settings, a mail server and a webhook for {@code order.paid}. */
+final class SeatkeeperDeployment implements Deployment {
+  private static final String CHART = "house";
+
+  private final LocalCluster cluster;
+  private final Path folder;
+  private final List<Integer> gatewayPorts;
+  private final MessageSink mails;
+  private final MessageSink webhooks;
+  private long nextNumber;
+
+  /** The first event is for holds that are released again. */
+  private long nextPair = Purchase.PER_EVENT;
+
+  private long pairsOnSale;
+
+  private SeatkeeperDeployment(
+      LocalCluster cluster,
+      Path folder,
+      List<Integer> gatewayPorts,
+      MessageSink mails,
+      MessageSink webhooks) {
+    this.cluster = cluster;
+    this.folder = folder;
+    this.gatewayPorts = gatewayPorts;
+    this.mails = mails;
+    this.webhooks = webhooks;
+  }
+
+  static SeatkeeperDeployment start(int nodes, ProgramClasspath build, ShutdownCleanup cleanup)
+      throws IOException, OnSaleException, InterruptedException {
+    Path folder = cleanup.add(TemporaryFolder.create("seatkeeper-purchase-")).path();
+    MessageSink mails = cleanup.add(MessageSink.ofMails());
+    MessageSink webhooks = cleanup.add(MessageSink.ofWebhooks());
+    LocalCluster cluster =
+        cleanup.add(
+            LocalCluster.in(
+                new LocalCluster.Options(nodes, 1, false, FreePort.any(), folder),
+                ClusterProcessFactory.processes(NodeProcess.Surroundings.NONE),
+                _ -> {}));
+    List<Integer> gatewayPorts = new ArrayList<>();
+    for (LocalNode node : cluster.nodes()) {
+      gatewayPorts.add(FreePort.any());
+      node.configure(cluster.nodes(), settings(gatewayPorts.getLast(), mails.port()));
+    }
+    cluster.runs(build);
+    cluster.start();
+    SeatkeeperDeployment deployment =
+        new SeatkeeperDeployment(cluster, folder, gatewayPorts, mails, webhooks);
+    try (EventSetup setup = deployment.setup()) {
+      setup.importDrawing(CHART, BenchVenueLayout.drawing());
+      setup.replace("/v1/profile", new JsonObject().put("name", "Harbour Arena"));
+    }
+    deployment.pauseWebhook(false);
+    return deployment;
+  }
+
+  private static String settings(int gatewayPort, int mailPort) {
+    return """
+      gateway-port: %d
+    webhooks: {own-network: [127.0.0.1]}
+    mail: {host: 127.0.0.1, port: %d, security: none, from: tickets@example.org, \
+    pages: 'https://tickets.example.org'}
+    """
+        .formatted(gatewayPort, mailPort);
+  }
+
+  private EventSetup setup() throws IOException {
+    return new EventSetup(cluster.urls(), cluster.secretKey());
+  }
+
+  /** The deployment as reached at an address. */
+  PurchaseTarget at(PurchaseSystem system, URI url, List<Long> proxies) throws IOException {
+    InetSocketAddress address = new InetSocketAddress(url.getHost(), url.getPort());
+    PurchaseProtocol protocol =
+        new HttpPurchaseProtocol(address, KeysFile.publicKey(cluster.keysFile()));
+    return new PurchaseTarget(system, this, address, protocol, Integer.MAX_VALUE, proxies);
+  }
+
+  List<URI> urls() {
+    return cluster.urls();
+  }
+
+  List<Integer> gatewayPorts() {
+    return gatewayPorts;
+  }
+
+  Path folder() {
+    return folder;
+  }
+
+  MessageSink mails() {
+    return mails;
+  }
+
+  MessageSink webhooks() {
+    return webhooks;
+  }
+
+  /** How many purchases were prepared. Each ends with one email and one webhook. */
+  long purchases() {
+    return nextPair - Purchase.PER_EVENT;
+  }
+
+  void pauseWebhook(boolean paused) throws IOException, OnSaleException, InterruptedException {
+    try (EventSetup setup = setup()) {
+      setup.replace(
+          "/v1/webhooks/shop",
+          new JsonObject()
+              .put("url", "http://127.0.0.1:" + webhooks.port() + "/paid")
+              .put("types", JsonArray.of("order.paid"))
+              .put("paused", paused));
+    }
+  }
+
+  @Override
+  public List<PurchaseStep> stepsUpToPayment() {
+    return PurchaseStep.UP_TO_PAYMENT;
+  }
+
+  @Override
+  public List<Purchase> prepare(int purchases)
+      throws IOException, OnSaleException, InterruptedException {
+    List<Purchase> prepared = new ArrayList<>();
+    while (prepared.size() < purchases) {
+      prepared.add(new Purchase(nextNumber++, nextPair++));
+    }
+    for (; pairsOnSale < nextPair; pairsOnSale += Purchase.PER_EVENT) {
+      putOnSale(HttpPurchaseProtocol.event(pairsOnSale));
+    }
+    return prepared;
+  }
+
+  /** Buyers who release their seats again. Call it after {@link #prepare}. */
+  List<Purchase> prepareHolds(int holds) {
+    List<Purchase> prepared = new ArrayList<>();
+    while (prepared.size() < holds) {
+      prepared.add(new Purchase(nextNumber++, prepared.size() % Purchase.PER_EVENT));
+    }
+    return prepared;
+  }
+
+  private void putOnSale(String event) throws IOException, OnSaleException, InterruptedException {
+    Instant starts = Instant.now().truncatedTo(ChronoUnit.HOURS).plus(Duration.ofDays(90));
+    JsonObject place =
+        new JsonObject().put("name", "Harbour Arena").put("street", "Quay 1").put("town", "Kiel");
+    try (EventSetup setup = setup()) {
+      setup.createEvent(event, CHART, "The Summer Tour");
+      setup.setPrices(event);
+      setup.replace(
+          "/v1/events/" + event + "/show",
+          new JsonObject()
+              .put("startsAt", starts.toString())
+              .put("doorsAt", starts.minus(Duration.ofHours(1)).toString())
+              .put("timeZone", "Europe/Berlin")
+              .put("subtitle", "With special guests")
+              .put("place", place));
+      setup.awaitEverywhere(event);
+    }
+  }
+
+  @Override
+  public List<Long> processes() {
+    return cluster.view().members().stream().map(member -> member.process().pid()).toList();
+  }
+}
