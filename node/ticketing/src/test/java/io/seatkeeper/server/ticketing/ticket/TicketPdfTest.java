@@ -3,6 +3,7 @@ package io.seatkeeper.server.ticketing.ticket;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.server.auth.HoldTokenSigner;
 import io.seatkeeper.server.auth.SigningKey;
 import io.seatkeeper.server.text.Letterhead;
@@ -10,11 +11,15 @@ import io.seatkeeper.server.ticketing.page.PageTexts;
 import io.seatkeeper.server.ticketing.page.TicketTexts;
 import io.seatkeeper.server.ticketing.ticket.TicketBodies.Ticket;
 import io.seatkeeper.server.ticketing.ticket.TicketBodies.TicketShow;
+import java.awt.Color;
 import java.awt.Font;
 import java.awt.image.BufferedImage;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
+import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -134,6 +139,51 @@ class TicketPdfTest {
     int plain = ink(print("en", ticket(5, "Gala", "", "", "1")));
 
     assertThat(named > plain).isEqualTo(known);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"png", "jpeg"})
+  void shouldShowTheLogoOnEverySheetOfEveryDocument(String format) throws IOException {
+    int type = format.equals("png") ? BufferedImage.TYPE_INT_ARGB : BufferedImage.TYPE_INT_RGB;
+    BufferedImage logo = new BufferedImage(40, 20, type);
+    int[] red = new int[40 * 20];
+    Arrays.fill(red, Color.RED.getRGB());
+    logo.setRGB(0, 0, 40, 20, red, 0, 40);
+    ByteArrayOutputStream file = new ByteArrayOutputStream();
+    ImageIO.write(logo, format, file);
+    Letterhead house = new Letterhead("Theatre", "red." + format, Bytes.copyOf(file.toByteArray()));
+
+    for (int document = 0; document < 2; document++) {
+      assertThat(printFour(house).sheets())
+          .hasSize(2)
+          .extracting(sheet -> new Color(sheet.getRGB(70, 46)))
+          .allMatch(pixel -> pixel.getRed() > 200 && pixel.getGreen() < 50);
+    }
+  }
+
+  @Test
+  void shouldPrintWithoutALogoThatIsBroken() throws IOException {
+    Letterhead house =
+        new Letterhead("Playhouse", "broken.png", Bytes.copyOf(new byte[] {1, 2, 3}));
+
+    ReadPaper paper = printFour(house);
+
+    assertThat(paper.text()).contains("Playhouse");
+    assertThat(paper.codes()).hasSize(4);
+  }
+
+  private static ReadPaper printFour(Letterhead house) throws IOException {
+    List<Ticket> tickets =
+        IntStream.range(0, 4).mapToObj(object -> ticket(object, "Hamlet", "", "C", "1")).toList();
+    return ReadPaper.of(
+        new TicketPdf(new TicketTexts(new PageTexts(), "en"), house).print(tickets));
+  }
+
+  @Test
+  void shouldEmbedTheLettersOfEachDocument() throws IOException {
+    for (String name : List.of("Hamlet", "Чайка", "Αντιγόνη", "Łódź", "Hamlet")) {
+      assertThat(print("en", ticket(1, name, "", "C", "1")).text().lines()).contains(name);
+    }
   }
 
   /** How much is printed on the place's part of the first ticket. */
