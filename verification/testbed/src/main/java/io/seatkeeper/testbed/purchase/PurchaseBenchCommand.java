@@ -34,7 +34,7 @@ import picocli.CommandLine.Option;
       "seatkeeper1 is one node. haproxy3 and gateway3 are three nodes behind HAProxy and behind a"
           + " gateway; they are compared with postgres3, which has two standbys.",
       "Requires PostgreSQL and HAProxy (Debian: apt install postgresql haproxy) and an otherwise"
-          + " idle machine. Takes 15 minutes or more."
+          + " idle machine. Takes about 35 minutes on two cores."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {"0:measured", "2:invalid usage, or a system failed"})
