@@ -39,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Archive files on a node that has nobody to ask. */
 @Timeout(180)
+@Tag("integration")
 final class ArchiveNodeTest {
   private final AdjustableTime time = new AdjustableTime();
   private final List<String> broken = new CopyOnWriteArrayList<>();

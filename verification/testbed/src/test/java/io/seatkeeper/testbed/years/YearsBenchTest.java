@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,6 +18,7 @@ class YearsBenchTest {
       new HistoryPlan(Scenario.CINEMA, 1, 1024, 10, Instant.now().plus(Duration.ofDays(1)));
 
   @Test
+  @Tag("integration")
   void shouldWriteAHistoryThatAnswersEveryTimedRequest(@TempDir Path folder) throws Exception {
     try (YearsNodeProcess node = YearsNodeProcess.start(folder, Duration.ZERO)) {
       YearsClient client = node.awaitReady();

@@ -31,10 +31,12 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An archived event answers and changes as it did in memory. */
+@Tag("integration")
 class ArchivedEventTest {
   private static final Duration PAST = Duration.ofDays(40);
 
