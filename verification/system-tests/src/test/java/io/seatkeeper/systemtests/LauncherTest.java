@@ -74,6 +74,7 @@ class LauncherTest {
     }
     Files.createFile(project.resolve("pom.xml"));
     Files.createDirectories(project.resolve("deploy/monitoring"));
+    Files.createDirectories(project.resolve("deploy/haproxy"));
     Files.copy(Repository.path("seatkeeper"), project.resolve("seatkeeper"));
     Files.createDirectories(project.resolve(SHARED).resolveSibling("."));
     Files.copy(Repository.root().resolve(SHARED), project.resolve(SHARED));
