@@ -12,7 +12,7 @@ public interface ArchiveSource {
   /** An event of a group, without its orders. */
   EventView event(ArchivedGroup group, int number, StoredChart chart);
 
-  /** What a list shows of an event. A cache can hold many more of these than whole events. */
+  /** The fields that event lists need. A cache holds many more of these than whole events. */
   record EventHeader(
       EventSettings settings, EventSale sale, long version, long createdWallMillis) {}
 

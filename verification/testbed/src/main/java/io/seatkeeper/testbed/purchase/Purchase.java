@@ -17,7 +17,7 @@ final class Purchase {
 
   long stepBeganNanos;
 
-  /** How many responses the current step has had. */
+  /** The number of responses to the current step. */
   int responses;
 
   String holdToken = "";

@@ -123,7 +123,7 @@ final class SeatkeeperDeployment implements Deployment {
     return webhooks;
   }
 
-  /** How many purchases were prepared. Each ends with one email and one webhook. */
+  /** The number of prepared purchases. Each ends with one email and one webhook. */
   long purchases() {
     return nextPair - Purchase.PER_EVENT;
   }

@@ -37,7 +37,7 @@ final class MailResults {
 
   /** After a failure, the results stay for the next call. */
   synchronized void record() throws InterruptedException {
-    outbox.settle(List.copyOf(unrecorded));
+    outbox.settle(unrecorded);
     unrecorded.forEach(recorded);
     unrecorded.clear();
   }

@@ -83,7 +83,7 @@ public final class OutboxSender implements AutoCloseable {
   /** The orders about which a mail is being sent: the next one builds on what it has told. */
   private final Set<List<String>> busyOrders = ConcurrentHashMap.newKeySet();
 
-  /** What is left of the last listing of the outbox. */
+  /** The emails of the last outbox listing that have not been dispatched yet. */
   private final Queue<Waiting> listed = new ConcurrentLinkedQueue<>();
 
   private long listAgainNanos;

@@ -32,7 +32,7 @@ record PdfLine(String text, @Nullable Shape outline, float width) {
     System.setProperty("java.awt.headless", "true");
   }
 
-  /** What can be written of a text. */
+  /** Lays out a text, omitting the characters that no font has. */
   static PdfLine of(String text) {
     EmbeddedFont font = EmbeddedFont.INSTANCE;
     if (isPlainAscii(text)) {

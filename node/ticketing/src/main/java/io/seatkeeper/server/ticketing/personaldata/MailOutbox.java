@@ -135,7 +135,7 @@ public final class MailOutbox {
   }
 
   /**
-   * What became of an email.
+   * The delivery result of an email.
    *
    * @param state any but {@link BuyerMail#WAITING}
    * @param told what the buyer knows by it; null for nothing of the order
