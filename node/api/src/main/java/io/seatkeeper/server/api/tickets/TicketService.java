@@ -35,6 +35,7 @@ import io.seatkeeper.server.ticketing.ticket.TicketCode;
 import io.seatkeeper.server.ticketing.ticket.TicketEligibility;
 import io.seatkeeper.server.ticketing.ticket.TicketPlace;
 import io.seatkeeper.server.ticketing.ticket.TicketQrCode;
+import io.seatkeeper.server.ticketing.ticket.TicketSigner;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -57,6 +58,7 @@ public final class TicketService {
   private final DirectBookings booked;
   private final TicketPlaceLookup places;
   private final Map<String, SigningKey> keys = new ConcurrentHashMap<>();
+  private final TicketSigner signer = new TicketSigner();
 
   public TicketService(
       OrderService orders,
@@ -251,7 +253,7 @@ public final class TicketService {
     private final Booking booking;
     private final String origin;
     private final boolean paths;
-    private final SigningKey signer;
+    private final SigningKey signingKey;
     private final OrderKeys orderKeys;
     private final Map<Integer, Optional<TicketEventDetails>> events = new HashMap<>();
     private final Map<String, TicketShow> told = new HashMap<>();
@@ -263,7 +265,7 @@ public final class TicketService {
       this.booking = booking;
       this.origin = origin;
       this.paths = paths;
-      this.signer = keyOf(event.shard(), event.workspace());
+      this.signingKey = keyOf(event.shard(), event.workspace());
       this.orderKeys = orders.keysOf(event);
       this.bookedAt =
           booking.order == null ? booked.times(event, booking.reference, booking.places) : Map.of();
@@ -310,7 +312,8 @@ public final class TicketService {
     }
 
     private Ticket ticket(TicketEventDetails event, TicketPlace place, int count, boolean valid) {
-      String code = valid && Secret.TICKET.isShown() ? code(event, place).signed(signer) : null;
+      String code =
+          valid && Secret.TICKET.isShown() ? signer.sign(code(event, place), signingKey) : null;
       Named named = event.named(place.object());
       EventMetadata about = booking.event;
       String key =

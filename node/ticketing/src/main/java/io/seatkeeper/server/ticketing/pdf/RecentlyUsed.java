@@ -4,11 +4,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** A cache that evicts its least recently used entry. Not thread-safe. */
-final class RecentlyUsed<K, V> extends LinkedHashMap<K, V> {
+public final class RecentlyUsed<K, V> extends LinkedHashMap<K, V> {
   private final int capacity;
 
-  RecentlyUsed(int capacity) {
-    super(capacity, 1, true);
+  public RecentlyUsed(int capacity) {
+    super(0, 1, true);
     this.capacity = capacity;
   }
 

@@ -8,6 +8,8 @@ import com.google.zxing.qrcode.encoder.Encoder;
 import com.google.zxing.qrcode.encoder.QRCode;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses a QR code's mask by the penalty rules of ISO/IEC 18004, with the same result as ZXing.
@@ -21,15 +23,39 @@ final class QrMasks {
   /** By size and mask: the modules that differ from mask 0, which do not depend on the text. */
   private static final Map<Integer, long[][]> DIFFERENCES = new ConcurrentHashMap<>();
 
+  /** The table costs as much as 670 codes, which the first buyer should not wait for. */
+  static final int TICKETS_BEFORE_TABLE = 1_000;
+
+  private static final AtomicLong TICKETS = new AtomicLong();
+  private static volatile @Nullable QrDigitTable ticketTable;
+
   private QrMasks() {}
 
   static ByteMatrix encode(String text) throws WriterException {
-    ByteMatrix modules = encode(text, 0);
-    int size = modules.getWidth();
-    if (size >= Long.SIZE) {
-      return Encoder.encode(text, ErrorCorrectionLevel.M).getMatrix();
+    if (TicketCode.hasForm(text)) {
+      return withBestMask(text, ticketLines(text));
     }
-    long[] lines = lines(modules);
+    ByteMatrix modules = encode(text, 0);
+    return modules.getWidth() < Long.SIZE
+        ? withBestMask(text, lines(modules))
+        : Encoder.encode(text, ErrorCorrectionLevel.M).getMatrix();
+  }
+
+  private static long[] ticketLines(String code) throws WriterException {
+    if (TICKETS.incrementAndGet() == TICKETS_BEFORE_TABLE) {
+      ticketTable = new QrDigitTable(code.length());
+    }
+    QrDigitTable table = ticketTable;
+    return table == null ? linesWithFirstMask(code) : table.lines(code);
+  }
+
+  /** The rows, then the columns, of a code with mask 0. */
+  static long[] linesWithFirstMask(String text) throws WriterException {
+    return lines(encode(text, 0));
+  }
+
+  private static ByteMatrix withBestMask(String text, long[] lines) throws WriterException {
+    int size = lines.length / 2;
     long[] best = lines;
     int lowest = Integer.MAX_VALUE;
     for (long[] difference : differences(text, lines)) {
@@ -40,6 +66,7 @@ final class QrMasks {
         best = candidate;
       }
     }
+    ByteMatrix modules = new ByteMatrix(size, size);
     for (int y = 0; y < size; y++) {
       for (int x = 0; x < size; x++) {
         modules.set(x, y, (int) (best[y] >>> x) & 1);
@@ -80,7 +107,7 @@ final class QrMasks {
     return lines;
   }
 
-  private static long[] xor(long[] first, long[] second) {
+  static long[] xor(long[] first, long[] second) {
     long[] result = new long[first.length];
     for (int at = 0; at < result.length; at++) {
       result[at] = first[at] ^ second[at];

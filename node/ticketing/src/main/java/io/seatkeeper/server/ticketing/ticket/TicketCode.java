@@ -97,10 +97,15 @@ public record TicketCode(
         take(content, 4));
   }
 
+  /** Whether a text has the length and the digits of a code. */
+  static boolean hasForm(String text) {
+    return text.length() == FORMAT.length() + DIGITS
+        && text.startsWith(FORMAT)
+        && text.chars().allMatch(letter -> letter >= '0' && letter <= '9');
+  }
+
   private static byte @Nullable [] bytes(String text) {
-    if (text.length() != FORMAT.length() + DIGITS
-        || !text.startsWith(FORMAT)
-        || !text.chars().allMatch(letter -> letter >= '0' && letter <= '9')) {
+    if (!hasForm(text)) {
       return null;
     }
     BigInteger number = new BigInteger(text.substring(FORMAT.length()));

@@ -6,6 +6,7 @@ import com.google.zxing.WriterException;
 import com.google.zxing.qrcode.decoder.ErrorCorrectionLevel;
 import com.google.zxing.qrcode.encoder.Encoder;
 import java.util.Random;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -26,10 +27,24 @@ class QrMasksTest {
           .ints(1 + random.nextInt(MAX_LENGTH), 0, alphabet.length())
           .forEach(at -> text.append(alphabet.charAt(at)));
 
-      assertThat(QrMasks.encode(text.toString()).toString())
-          .as("%s, again with -Dseed=%d", text, seed)
-          .isEqualTo(
-              Encoder.encode(text.toString(), ErrorCorrectionLevel.M).getMatrix().toString());
+      assertEncodedAsByTheLibrary(text.toString(), seed);
     }
+  }
+
+  @Test
+  void shouldEncodeTicketsAsTheLibraryDoesBeforeAndAfterTheTableIsBuilt() throws WriterException {
+    long seed = Long.getLong("seed", System.nanoTime());
+    Random random = new Random(seed);
+    for (int code = 0; code < QrMasks.TICKETS_BEFORE_TABLE + CODES; code++) {
+      StringBuilder text = new StringBuilder("1");
+      random.ints(200, 0, 10).forEach(text::append);
+      assertEncodedAsByTheLibrary(text.toString(), seed);
+    }
+  }
+
+  private static void assertEncodedAsByTheLibrary(String text, long seed) throws WriterException {
+    assertThat(QrMasks.encode(text).toString())
+        .as("%s, again with -Dseed=%d", text, seed)
+        .isEqualTo(Encoder.encode(text, ErrorCorrectionLevel.M).getMatrix().toString());
   }
 }

@@ -1,0 +1,32 @@
+package io.seatkeeper.server.ticketing.ticket;
+
+import io.seatkeeper.server.auth.SigningKey;
+import io.seatkeeper.server.ticketing.pdf.RecentlyUsed;
+import java.util.Collections;
+import java.util.Map;
+
+/**
+ * Signs tickets, and caches the latest codes: the order page, the email and the PDF all need the
+ * same code soon after the purchase. Thread-safe.
+ */
+public final class TicketSigner {
+  /** An arena's tickets, in 7 MB. */
+  private static final int CACHED_CODES = 20_000;
+
+  private final Map<Signed, String> codes =
+      Collections.synchronizedMap(new RecentlyUsed<>(CACHED_CODES));
+
+  private record Signed(TicketCode content, SigningKey key) {}
+
+  /** The same as {@link TicketCode#signed}. */
+  public String sign(TicketCode content, SigningKey key) {
+    Signed signed = new Signed(content, key);
+    String code = codes.get(signed);
+    if (code == null) {
+      // Outside the cache's lock, so that several threads can sign at once.
+      code = content.signed(key);
+      codes.put(signed, code);
+    }
+    return code;
+  }
+}
