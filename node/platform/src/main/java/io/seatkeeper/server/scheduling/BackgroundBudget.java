@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -15,15 +16,21 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BackgroundBudget {
   /** A rush is this many changes within {@link #WINDOW}: about 150 purchases per second. */
-  static final int RUSH_CHANGES = 250;
+  public static final int RUSH_CHANGES = 250;
 
   private static final Duration WINDOW = Duration.ofMillis(250);
 
   /** Less than a client or a load balancer waits for a report. */
-  static final Duration MAX_PAUSE = Duration.ofSeconds(10);
+  public static final Duration MAX_PAUSE = Duration.ofSeconds(10);
 
   /** Each kind of work gets one part in this many of the processors' time. */
   private static final int PARTS = 20;
+
+  /** Long work is paused after each such slice, so that it delays no request by more. */
+  private static final long SLICE_NANOS = Duration.ofMillis(1).toNanos();
+
+  /** Paused work checks this often whether it has become urgent. */
+  private static final long POLL_NANOS = Duration.ofMillis(20).toNanos();
 
   private static final double NANOS_PER_SECOND = 1e9;
 
@@ -39,7 +46,8 @@ public final class BackgroundBudget {
     this(time, Runtime.getRuntime().availableProcessors(), WINDOW, metrics);
   }
 
-  BackgroundBudget(TimeSource time, int processors, Duration window, MetricRegistry metrics) {
+  public BackgroundBudget(
+      TimeSource time, int processors, Duration window, MetricRegistry metrics) {
     this.window = window;
     this.time = time;
     this.processors = processors;
@@ -81,7 +89,7 @@ public final class BackgroundBudget {
     return share;
   }
 
-  /** Work is not interrupted. It is followed by a pause in proportion to the time that it took. */
+  /** Each piece of work is followed by a pause in proportion to the time that it took. */
   public final class Share {
     private final LongAdder spentNanos = new LongAdder();
     private final AtomicInteger waiting = new AtomicInteger();
@@ -133,6 +141,16 @@ public final class BackgroundBudget {
       }
     }
 
+    /**
+     * Begins long work on this thread, which pauses at its checkpoints.
+     *
+     * @param maxPause limits all its pauses together
+     * @param urgent ends a pause while it is true
+     */
+    public SlicedWork beginSliced(Duration maxPause, BooleanSupplier urgent) {
+      return new SlicedWork(this, maxPause, urgent);
+    }
+
     private synchronized void chargeSince(long beganNanos) {
       long nowNanos = time.nanos();
       spentNanos.add(nowNanos - beganNanos);
@@ -141,6 +159,48 @@ public final class BackgroundBudget {
         owedNanos += (nowNanos - beganNanos) * PARTS / processors;
         pausedUntilNanos = nowNanos + Math.min(owedNanos, MAX_PAUSE.toNanos());
       }
+    }
+  }
+
+  /** Long work that is charged slice by slice. For one thread. */
+  public final class SlicedWork implements AutoCloseable {
+    private final Share share;
+    private final BooleanSupplier urgent;
+    private long pauseLeftNanos;
+    private long beganNanos = time.nanos();
+
+    private SlicedWork(Share share, Duration maxPause, BooleanSupplier urgent) {
+      this.share = share;
+      this.urgent = urgent;
+      this.pauseLeftNanos = maxPause.toNanos();
+    }
+
+    /** May block, so the caller must hold no lock. An interrupt ends the pause and stays set. */
+    public void checkpoint() {
+      long nowNanos = time.nanos();
+      if (nowNanos - beganNanos < SLICE_NANOS) {
+        return;
+      }
+      share.chargeSince(beganNanos);
+      try {
+        pause(nowNanos + Math.min(share.pausedUntilNanos - nowNanos, pauseLeftNanos));
+      } catch (InterruptedException _) {
+        Thread.currentThread().interrupt();
+      }
+      beganNanos = time.nanos();
+      pauseLeftNanos -= beganNanos - nowNanos;
+    }
+
+    private void pause(long untilNanos) throws InterruptedException {
+      long leftNanos;
+      while (isRush() && !urgent.getAsBoolean() && (leftNanos = untilNanos - time.nanos()) > 0) {
+        time.sleep(Duration.ofNanos(Math.min(leftNanos, POLL_NANOS)));
+      }
+    }
+
+    @Override
+    public void close() {
+      share.chargeSince(beganNanos);
     }
   }
 }

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.replication.time.AdjustableTime;
 import io.seatkeeper.server.metrics.MetricRegistry;
 import io.seatkeeper.server.scheduling.BackgroundBudget.Share;
+import io.seatkeeper.server.scheduling.BackgroundBudget.SlicedWork;
 import io.seatkeeper.testsupport.Until;
 import java.time.Duration;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -92,6 +94,30 @@ class BackgroundBudgetTest {
     time.advance(BackgroundBudget.MAX_PAUSE);
 
     assertThat(next.get()).isEqualTo("sent");
+  }
+
+  @Test
+  void shouldPauseSlicedWorkAtMostForItsLimit() throws Exception {
+    budget.count(BackgroundBudget.RUSH_CHANGES);
+    AtomicInteger slices = new AtomicInteger();
+    Thread thread =
+        Thread.ofPlatform()
+            .start(
+                () -> {
+                  try (SlicedWork work =
+                      mail.beginSliced(BackgroundBudget.MAX_PAUSE, () -> false)) {
+                    while (slices.incrementAndGet() < 100) {
+                      time.advance(Duration.ofSeconds(5));
+                      work.checkpoint();
+                    }
+                  }
+                });
+    Until.holds("it pauses", () -> thread.getState() == Thread.State.TIMED_WAITING);
+    assertThat(slices).hasValue(1);
+
+    time.advance(BackgroundBudget.MAX_PAUSE);
+
+    assertThat(thread.join(Duration.ofSeconds(30))).isTrue();
   }
 
   private void work(Share share, Duration duration) {

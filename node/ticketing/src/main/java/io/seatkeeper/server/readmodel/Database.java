@@ -11,6 +11,7 @@ import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.scheduling.BackgroundBudget;
+import io.seatkeeper.server.scheduling.BackgroundBudget.SlicedWork;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -27,6 +28,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -50,6 +52,9 @@ public final class Database {
   /** A rebuild on a full disk would compete with the log for the remaining space. */
   private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(30);
 
+  /** Bounds the lag during a long rush, which the next query has to make up. */
+  private static final Duration MAX_REFRESH_PAUSE = Duration.ofMinutes(1);
+
   private static final int RETRY_SECONDS = 5;
   private static final int PRIMARY_CODE_MASK = 0xFF;
 
@@ -60,6 +65,7 @@ public final class Database {
   private final List<Mirror> mirrors = new CopyOnWriteArrayList<>();
   private final ExecutorService thread;
   private final AtomicBoolean refreshing = new AtomicBoolean();
+  private final AtomicInteger queries = new AtomicInteger();
   private volatile boolean closed;
   private volatile boolean current;
   private volatile long caughtUpNanos;
@@ -96,7 +102,8 @@ public final class Database {
    * @throws ProblemException with status 503 while the database is rebuilt or cannot be written
    */
   public <T> T query(Query<T> query) {
-    FutureTask<T> result = new FutureTask<>(() -> run(query, false));
+    FutureTask<T> result = new FutureTask<>(() -> run(query, false, () -> {}));
+    queries.incrementAndGet();
     try {
       thread.execute(result);
       return result.get(QUERY_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
@@ -110,6 +117,8 @@ public final class Database {
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw stopping();
+    } finally {
+      queries.decrementAndGet();
     }
   }
 
@@ -130,20 +139,21 @@ public final class Database {
   }
 
   private void catchUpAndCommit(BackgroundBudget.Share budget) {
-    try {
-      budget.charge(() -> run(_ -> true, true));
+    try (SlicedWork work =
+        budget.beginSliced(MAX_REFRESH_PAUSE, () -> closed || queries.get() > 0)) {
+      run(_ -> true, true, work::checkpoint);
     } catch (CancellationException _) {
       LOG.debug("The node stopped while updating the read model {}", name);
     }
   }
 
-  private <T> T run(Query<T> query, boolean commit) {
+  private <T> T run(Query<T> query, boolean commit, Runnable checkpoint) {
     for (boolean first = true; ; first = false) {
       if (time.nanos() - pausedUntilNanos < 0) {
         throw unavailable("The node cannot write its search index. Tell the operator.");
       }
       try {
-        Sql sql = catchUp();
+        Sql sql = catchUp(checkpoint);
         T result = query.run(sql);
         if (commit) {
           commit(sql);
@@ -159,13 +169,14 @@ public final class Database {
     }
   }
 
-  private Sql catchUp() throws IOException, SQLException {
+  private Sql catchUp(Runnable checkpoint) throws IOException, SQLException {
     if (connection == null) {
       mirrors.forEach(Mirror::reset);
       String schema = mirrors.stream().map(Mirror::schema).collect(Collectors.joining());
       connection = file.open(schema, stamp.get());
     }
     Sql sql = connection;
+    sql.setCheckpoint(checkpoint);
     long beganNanos = time.nanos();
     for (Mirror mirror : mirrors) {
       mirror.catchUp(sql);

@@ -20,6 +20,7 @@ public final class Sql implements AutoCloseable {
   private final Connection connection;
   private final BooleanSupplier cancelled;
   private final Map<String, PreparedStatement> statements = new HashMap<>();
+  private Runnable checkpoint = () -> {};
 
   /** Converts the current row of a result. */
   @FunctionalInterface
@@ -55,6 +56,11 @@ public final class Sql implements AutoCloseable {
       sql.close();
       throw e;
     }
+  }
+
+  /** Sets what runs before each statement, such as a pause. Hold no lock during a statement. */
+  public void setCheckpoint(Runnable beforeStatement) {
+    checkpoint = beforeStatement;
   }
 
   /** Runs several statements that have no parameters. */
@@ -130,6 +136,7 @@ public final class Sql implements AutoCloseable {
   }
 
   private PreparedStatement prepare(String text, @Nullable Object[] values) throws SQLException {
+    checkpoint.run();
     if (cancelled.getAsBoolean()) {
       throw new CancellationException();
     }

@@ -10,6 +10,11 @@ import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.readmodel.Sql;
+import io.seatkeeper.server.scheduling.BackgroundBudget;
+import io.seatkeeper.server.scheduling.BackgroundBudget.SlicedWork;
+import java.sql.SQLException;
+import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
@@ -20,8 +25,12 @@ public final class AnalyticsFeature extends ApiFeature {
   /** The previous download deletes its file after it has ended. */
   private static final int WAIT_SECONDS = 3;
 
+  /** The download can keep its connection alive for 160 s. */
+  private static final Duration MAX_PAUSE = Duration.ofMinutes(1);
+
   private final ApiContext context;
   private final SqlSnapshot snapshot;
+  private final BackgroundBudget.Share budget;
   private final Semaphore downloads = new Semaphore(1);
 
   public AnalyticsFeature(
@@ -31,6 +40,7 @@ public final class AnalyticsFeature extends ApiFeature {
       TicketsFeature tickets) {
     this.context = context;
     this.snapshot = new SqlSnapshot(context, shows, money.tills, tickets.scans);
+    this.budget = context.background().share("snapshot");
     addRoutes(Route.read("/v1/sales.sqlite", RouteAccess.SECRET, this::download));
   }
 
@@ -43,10 +53,17 @@ public final class AnalyticsFeature extends ApiFeature {
           }
           return SqliteDownload.start(
                   context.readModel().temporaryFolder(),
-                  sql -> snapshot.write(workspace, sql),
+                  sql -> write(workspace, sql),
                   downloads::release)
               .requireNoFailure();
         },
         file -> TableDownload.send(exchange, "sales", file, file::cancel));
+  }
+
+  private void write(String workspace, Sql sql) throws SQLException {
+    try (SlicedWork work = budget.beginSliced(MAX_PAUSE, () -> false)) {
+      sql.setCheckpoint(work::checkpoint);
+      snapshot.write(workspace, sql);
+    }
   }
 }

@@ -7,18 +7,17 @@ final class MailMetrics {
   private MailMetrics() {}
 
   static void watch(MetricRegistry metricRegistry, OutboxSender outboxSender) {
+    OutboxListing listing = outboxSender.listing();
     metricRegistry.gauge(
-        "mail.waiting",
-        "Mails to buyers that wait, on the node that sends them",
-        outboxSender::waiting);
+        "mail.waiting", "Mails to buyers that wait, on the node that sends them", listing::waiting);
     metricRegistry.gauge(
         "mail.waiting.seconds",
         "How long the oldest of them has waited that the mail server has not refused",
-        outboxSender::waitingSeconds);
+        listing::waitingSeconds);
     metricRegistry.gauge(
         "mail.put.off",
         "Mails that wait because the mail server refuses them for now, each for itself",
-        outboxSender::putOff);
+        listing::deferred);
     metricRegistry.counter("mail.sent", "Mails that the mail server has taken", outboxSender::sent);
     metricRegistry.counter(
         "mail.refused",

@@ -37,7 +37,8 @@ import org.jspecify.annotations.Nullable;
  * notified of every order and, on becoming leader, checks recently changed orders.
  */
 public final class OrderNotificationTask implements AutoCloseable {
-  private static final long EVERY_MILLIS = 250;
+  private static final Duration EVERY = Duration.ofMillis(250);
+  private static final Duration EVERY_WITH_BACKLOG = Duration.ofMillis(1);
 
   private static final long REMINDERS_NANOS = Duration.ofMinutes(1).toNanos();
 
@@ -59,6 +60,7 @@ public final class OrderNotificationTask implements AutoCloseable {
   private final AtomicInteger count = new AtomicInteger();
   private final List<Shard.Subscription> subscriptions;
   private boolean leading;
+  private boolean backlog;
   private long remindedNanos;
 
   OrderNotificationTask(
@@ -92,7 +94,13 @@ public final class OrderNotificationTask implements AutoCloseable {
   private record Heard(Shard shard, int event, String order) {}
 
   public ScheduledTask start(Scheduler scheduler) {
-    return PeriodicTask.every(scheduler, EVERY_MILLIS, "mail-round", this::look);
+    ScheduledTask task =
+        scheduler.unstarted(
+            () -> backlog ? EVERY_WITH_BACKLOG : EVERY,
+            "mail-round",
+            () -> PeriodicTask.attempt("mail-round", this::look));
+    task.start();
+    return task;
   }
 
   private void hear(Shard shard, List<Change> changes) {
@@ -112,6 +120,7 @@ public final class OrderNotificationTask implements AutoCloseable {
   }
 
   private void look() throws InterruptedException {
+    backlog = false;
     if (!people.isLeader() || !service.sends()) {
       leading = false;
       forgetHeard();
@@ -137,7 +146,7 @@ public final class OrderNotificationTask implements AutoCloseable {
       reminders.look();
       remindedNanos = time.nanos();
     }
-    outboxSender.goRound(workspaces());
+    backlog = outboxSender.goRound(workspaces());
   }
 
   private void forgetHeard() {

@@ -11,6 +11,7 @@ import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.Kept;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,11 +41,9 @@ public final class MailOutbox {
    */
   public record Waiting(String workspace, String group, long revision, QueuedEmail mail) {}
 
-  /** The mails of a workspace that wait. */
-  public List<Waiting> waiting(String workspace) {
-    return people.records(workspace, UNSENT, "").stream()
-        .map(record -> waiting(workspace, record))
-        .toList();
+  /** The queued emails of a workspace, which are decoded as the stream is read. */
+  public Stream<Waiting> waiting(String workspace) {
+    return people.records(workspace, UNSENT, "").stream().map(record -> waiting(workspace, record));
   }
 
   private static Waiting waiting(String workspace, PersonalDataRecord record) {

@@ -1,0 +1,95 @@
+package io.seatkeeper.server.readmodel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.replication.time.AdjustableTime;
+import io.seatkeeper.server.metrics.MetricRegistry;
+import io.seatkeeper.server.scheduling.BackgroundBudget;
+import io.seatkeeper.testsupport.Until;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class DatabaseTest {
+  private static final int ROWS = 5;
+
+  private final AdjustableTime time = new AdjustableTime();
+  private final MetricRegistry metrics = new MetricRegistry(time);
+  private final BackgroundBudget budget =
+      new BackgroundBudget(time, 2, Duration.ofHours(1), metrics);
+  private final CompletableFuture<Thread> indexer = new CompletableFuture<>();
+  private volatile int written;
+  private Database database;
+
+  /** Each row takes two seconds. */
+  private final class SlowMirror implements Mirror {
+    @Override
+    public String schema() {
+      return "CREATE TABLE numbers (number INTEGER);";
+    }
+
+    @Override
+    public void catchUp(Sql sql) throws SQLException {
+      indexer.complete(Thread.currentThread());
+      for (int row = written; row < ROWS; row++) {
+        time.advance(Duration.ofSeconds(2));
+        sql.update("INSERT INTO numbers VALUES (?)", row);
+        written = row + 1;
+      }
+    }
+
+    @Override
+    public void reset() {}
+  }
+
+  @BeforeEach
+  void open(@TempDir Path folder) {
+    database = new Database(folder, "numbers", () -> "stamp", time);
+    database.add(new SlowMirror());
+  }
+
+  @AfterEach
+  void close() {
+    database.close();
+    metrics.close();
+  }
+
+  @Test
+  void shouldPauseIndexingDuringARush() {
+    refreshDuringARush();
+
+    assertThat(written).isLessThan(ROWS);
+    assertThat(database.isCurrent()).isFalse();
+  }
+
+  @Test
+  void shouldEndThePauseForAQuery() {
+    refreshDuringARush();
+
+    long rows = database.query(sql -> sql.number("SELECT count(*) FROM numbers"));
+
+    assertThat(rows).isEqualTo(ROWS);
+  }
+
+  @Test
+  void shouldLagUntilItCatchesUp() {
+    database.query(_ -> true);
+    time.advance(Duration.ofHours(1));
+    assertThat(database.lagSeconds()).isGreaterThanOrEqualTo(3600);
+
+    database.query(_ -> true);
+
+    assertThat(database.lagSeconds()).isLessThan(60);
+  }
+
+  private void refreshDuringARush() {
+    budget.count(BackgroundBudget.RUSH_CHANGES);
+    database.refresh(budget.share("index"));
+    Until.holds("it pauses", () -> indexer.join().getState() == Thread.State.TIMED_WAITING);
+  }
+}
