@@ -7,11 +7,13 @@ import io.seatkeeper.testsupport.Until;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -36,7 +39,10 @@ import org.junit.jupiter.api.io.TempDir;
 class HaproxyLeaderTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final String HOLDS = "/v1/events/gala/holds";
+  private static final String TOKENS = "/v1/hold-tokens";
+  private static final String SLOW = "/v1/events/other/orders/A1/payment";
   private static final int IN_A_ROW = 12;
+  private static final int NODE_CONNECTIONS = 4;
 
   @TempDir private Path folder;
   @AutoClose private final Vertx vertx = Vertx.vertx();
@@ -49,11 +55,16 @@ class HaproxyLeaderTest {
   private final Map<String, HttpServer> nodes = new HashMap<>();
   private volatile String leader = "n2";
   private volatile boolean refuses;
+  private final CompletableFuture<Void> paid = new CompletableFuture<>();
 
   @BeforeEach
   void learnTheLeader() throws IOException {
     List<URI> urls = Stream.of("n1", "n2", "n3").map(this::play).toList();
-    haproxy = Haproxy.start(folder.resolve("log"), urls, Map.of());
+    haproxy =
+        Haproxy.start(
+            folder.resolve("log"),
+            urls,
+            Map.of("SEATKEEPER_LB_NODE_CONNECTIONS", String.valueOf(NODE_CONNECTIONS)));
     haproxy.awaitNodes();
     awaitChangesAt("n2");
   }
@@ -85,6 +96,22 @@ class HaproxyLeaderTest {
     assertThat(afterEachChange("POST", HOLDS)).isSubsetOf("n1", "n3");
   }
 
+  @Test
+  void shouldRejectNewPurchasesButQueueThoseInProgressWhileAllConnectionsAreInUse() {
+    List<CompletableFuture<HttpResponse<String>>> payments =
+        IntStream.rangeClosed(0, 3 * NODE_CONNECTIONS).mapToObj(_ -> send("POST", SLOW)).toList();
+    Until.holds("a payment is queued", () -> haproxy.queued() > 0);
+
+    HttpResponse<String> token = send("POST", TOKENS).join();
+    paid.complete(null);
+
+    assertThat(token.statusCode()).isEqualTo(503);
+    assertThat(new JsonObject(token.body()).getString("code")).isEqualTo("OVERLOADED");
+    assertThat(token.headers().firstValueAsLong("Retry-After").orElse(0)).isBetween(1L, 10L);
+    assertThat(payments).allMatch(payment -> payment.join().statusCode() == 200);
+    assertThat(send("POST", TOKENS).join().statusCode()).isEqualTo(200);
+  }
+
   private void awaitChangesAt(String node) {
     Until.holds(
         "all changes go to " + node,
@@ -103,11 +130,15 @@ class HaproxyLeaderTest {
   }
 
   private String ask(String method, String path) {
+    return send(method, path).join().body();
+  }
+
+  private CompletableFuture<HttpResponse<String>> send(String method, String path) {
     HttpRequest request =
         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + haproxy.port() + path))
             .method(method, BodyPublishers.noBody())
             .build();
-    return client.sendAsync(request, BodyHandlers.ofString()).join().body();
+    return client.sendAsync(request, BodyHandlers.ofString());
   }
 
   private URI play(String name) {
@@ -125,6 +156,10 @@ class HaproxyLeaderTest {
     if (name.equals(leader) && request.path().equals(HOLDS)) {
       request.response().putHeader("seatkeeper-leader", "true").setStatusCode(refuses ? 503 : 200);
     }
-    request.response().end(name);
+    if (request.path().equals(SLOW)) {
+      var _ = paid.thenRun(() -> request.response().end(name));
+    } else {
+      request.response().end(name);
+    }
   }
 }

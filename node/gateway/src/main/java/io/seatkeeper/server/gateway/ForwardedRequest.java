@@ -148,7 +148,7 @@ final class ForwardedRequest {
     DataNode leader =
         changedEvent == null || !tried.isEmpty()
             ? null
-            : requestHandler.nodes().leaders().of(changedEvent);
+            : requestHandler.nodes().leaders().of(changedEvent, request.path());
     return leader != null ? leader : requestHandler.nodes().choose(trafficClass, tried);
   }
 

@@ -19,6 +19,9 @@ final class LeaderCache {
   /** With so many requests under way a node is busy. It is less than a node lets in at first. */
   static final int BUSY_REQUESTS = 48;
 
+  /** The same for orders, which are not subject to admission and cost a follower more. */
+  static final int BUSY_REQUESTS_FOR_ORDERS = 256;
+
   /** A leader that has stopped answering, or leads no more, is chosen for so long at most. */
   static final long FRESH_NANOS = Duration.ofMillis(250).toNanos();
 
@@ -27,6 +30,8 @@ final class LeaderCache {
 
   /** Joining a line is no work for the log, and comes in crowds. */
   private static final Pattern CHANGE = Pattern.compile("/v1/events/([^/]+)/(?!line).*");
+
+  private static final Pattern ORDERS = Pattern.compile("/v1/events/[^/]+/orders(/.*)?");
 
   private static final Set<HttpMethod> CHANGING =
       Set.of(HttpMethod.POST, HttpMethod.PUT, HttpMethod.PATCH, HttpMethod.DELETE);
@@ -58,18 +63,18 @@ final class LeaderCache {
     return change.matches() ? change.group(1) : null;
   }
 
-  /** The leader, if it should get the event's next change. */
-  @Nullable DataNode of(String event) {
+  /** The leader, if it should get the event's next change, which has this path. */
+  @Nullable DataNode of(String event, String path) {
     Word word = byEvent.get(event);
     DataNode leader = word != null && word.holdsAt(nanoTime.getAsLong()) ? word.leader() : null;
-    return leader != null && leader.isReady() && !leader.isSuspect() && !isBusy(leader)
+    return leader != null && leader.isReady() && !leader.isSuspect() && !isBusy(leader, path)
         ? leader
         : null;
   }
 
-  private static boolean isBusy(DataNode node) {
+  private static boolean isBusy(DataNode node, String path) {
     return node.underWay(TrafficClass.REQUESTS) + node.underWay(TrafficClass.BEGINNINGS)
-        >= BUSY_REQUESTS;
+        >= (ORDERS.matcher(path).matches() ? BUSY_REQUESTS_FOR_ORDERS : BUSY_REQUESTS);
   }
 
   /** A node has answered a change as the leader. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.server.http.MovingNode;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestShop;
+import io.seatkeeper.server.payment.TestProvider.TestCard;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -35,6 +36,24 @@ class LeaderHeaderTest {
       assertThat(Stream.of(first.server(), second))
           .noneMatch(
               node -> "true".equals(node.get("/v1/events/show").header("Seatkeeper-Leader")));
+    }
+  }
+
+  @Test
+  void shouldSayItAtEachStepOfAnOrder() {
+    try (TestServer server = TestServer.start(directory)) {
+      TestShop shop = TestShop.open(server, "show");
+      String token = shop.holding("Stalls-A-1");
+
+      var opened = shop.ask(token);
+      TestShop.Opened order = TestShop.opened(token, opened);
+      var buyer =
+          server.put(shop.path("/orders/" + order.order() + "/buyer"), "{\"name\":\"Ada\"}");
+      var paid = shop.pay(order, TestCard.SUCCEEDS);
+
+      assertThat(Stream.of(opened, buyer, paid))
+          .extracting(response -> response.header("Seatkeeper-Leader"))
+          .containsOnly("true");
     }
   }
 

@@ -94,6 +94,16 @@ public final class Haproxy implements AutoCloseable {
     return figures().contains(series("status", name, state));
   }
 
+  /** The requests that wait for a connection to a node. */
+  public int queued() {
+    String series = "haproxy_backend_current_queue{proxy=\"nodes\"} ";
+    return figures()
+        .lines()
+        .filter(line -> line.startsWith(series))
+        .mapToInt(line -> Integer.parseInt(line.substring(series.length())))
+        .sum();
+  }
+
   private static String series(String kind, String name, String state) {
     return "haproxy_server_%s{proxy=\"nodes\",server=\"%s\",state=\"%s\"} 1"
         .formatted(kind, name, state);

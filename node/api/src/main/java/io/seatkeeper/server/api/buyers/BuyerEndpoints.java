@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.buyers;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 
+import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.WorkspaceScope;
@@ -139,6 +140,7 @@ public final class BuyerEndpoints {
     String order = OrderEndpoints.reference(exchange);
     EventMetadata event = orders.event(exchange, order);
     orders.permit(event, order, exchange.credential(), body.key());
+    CommandDispatcher.noteShard(exchange, event.shard());
     Found found = orders.find(event, order);
     String name = NormalizedText.clean(text(body.name()));
     String mail = MailAddress.typed(text(body.mail()));

@@ -85,6 +85,11 @@ public final class CommandDispatcher {
     submit(new Ask(exchange, about, asking, then, time.nanos()));
   }
 
+  /** Notes the shard of a write, so that a proxy learns whether this node leads it. */
+  public static void noteShard(Exchange exchange, Shard shard) {
+    exchange.sentTo(shard.name(), shard.isLedHere());
+  }
+
   /** Adds a listener. It does not hear the commands of {@link #send}, which are about places. */
   public void listen(BeforeCommand listener) {
     listeners.add(listener);
@@ -110,7 +115,7 @@ public final class CommandDispatcher {
     Shard shard = ask.about().getFirst().shard();
     String key = CurrentApiKey.nameOf(ask.exchange().credentialOrNull());
     Request request = commandVersionGuard.fitting(shard, ask.asking().apply(shard).by(key));
-    ask.exchange().sentTo(shard.name(), shard.isLedHere());
+    noteShard(ask.exchange(), shard);
     long sentNanos = time.nanos();
     var _ =
         shard

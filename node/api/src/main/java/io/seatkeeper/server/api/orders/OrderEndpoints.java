@@ -90,6 +90,7 @@ public final class OrderEndpoints {
             withoutFees,
             body.payMillis(),
             OrderMetadataMapper.of(body.reference(), body.metadata(), ""));
+    CommandDispatcher.noteShard(exchange, metadata.shard());
     Reply reply = opener.open(exchange, metadata, wish, key);
     return shown(exchange, 201, metadata, ((OrderOpened) reply.outcome()).order(), reply);
   }

@@ -109,6 +109,7 @@ public final class PaymentEndpoints {
     String reference = OrderEndpoints.reference(exchange);
     EventMetadata event = orderService.event(exchange, reference);
     orderService.permit(event, reference, exchange.credential(), body.key());
+    CommandDispatcher.noteShard(exchange, event.shard());
     OrderService.Found found = orderService.find(event, reference);
     Card card = body.card() == null ? null : new Card(body.card().number());
     OrderState state = found.order().state();
