@@ -37,11 +37,14 @@ public final class AdmissionQueue {
   /** When the first in line has waited for longer, too many wait. */
   private static final long LONG_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
-  /** A tenth of the time goes to turning people away while others could be let in. */
-  private static final int SHARE = 10;
+  /**
+   * Rejections get a twentieth of a busy loop's time. Reading them costs half as much again, which
+   * leaves more than nine tenths for sales.
+   */
+  private static final int SHARE = 20;
 
-  /** And a quarter while they could not. */
-  private static final int SHARE_WHEN_FULL = 4;
+  /** They get a quarter while nobody can be admitted and the loop has little else to do. */
+  private static final int SHARE_WHEN_IDLE = 4;
 
   /** After so much work for those who wait, the others are looked after. */
   private static final long TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
@@ -139,8 +142,10 @@ public final class AdmissionQueue {
   }
 
   private void save(long nowNanos) {
-    int share = admission.hasPlace(nowNanos) ? SHARE : SHARE_WHEN_FULL;
-    savedNanos = Math.min(MAX_SAVED_NANOS, savedNanos + (nowNanos - savedSinceNanos) / share);
+    long roundNanos = nowNanos - savedSinceNanos;
+    boolean idle = !admission.hasPlace(nowNanos) && roundNanos < TURN_NANOS;
+    savedNanos =
+        Math.min(MAX_SAVED_NANOS, savedNanos + roundNanos / (idle ? SHARE_WHEN_IDLE : SHARE));
     savedSinceNanos = nowNanos;
   }
 

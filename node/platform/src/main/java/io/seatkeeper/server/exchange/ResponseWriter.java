@@ -1,7 +1,10 @@
 package io.seatkeeper.server.exchange;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
@@ -17,7 +20,10 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.http.impl.headers.Http1xHeaders;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Writes responses and problems, with the headers that all of them carry. */
@@ -44,6 +50,17 @@ public final class ResponseWriter {
           + " seatkeeper-token, x-request-id, traceparent, tracestate";
   private static final long LINGER_MILLIS = TimeUnit.SECONDS.toMillis(2);
   private static final long DISCARD_BYTES = 512L * 1024 * 1024;
+
+  private static final CharSequence PROBLEM_TYPE = HttpHeaders.createOptimized(PROBLEM);
+
+  /** Is replaced by the request's ID, which has no characters that JSON would escape. */
+  private static final String REQUEST_ID_MARK = "$id";
+
+  /** The bodies of overload rejections by their Retry-After, serialised once. */
+  private static final List<String> REJECTIONS =
+      IntStream.rangeClosed(1, RetryAfterSpreader.LONGEST_SECONDS)
+          .mapToObj(ResponseWriter::rejection)
+          .toList();
 
   private final AllowedOrigins origins;
 
@@ -171,19 +188,23 @@ public final class ResponseWriter {
   /** Tells somebody to come back who wants to begin a purchase, before a request is made of it. */
   FullHttpResponse comeBack(HttpRequest asked, int seconds) {
     String requestId = RequestId.of(asked.headers().get(RequestId.HEADER));
-    byte[] body = FixedRateAdmission.comeBack(seconds).problem().ofRequest(requestId).toJson();
-    MultiMap headers = HttpHeaders.headers();
+    byte[] body = REJECTIONS.get(seconds - 1).replace(REQUEST_ID_MARK, requestId).getBytes(UTF_8);
+    Http1xHeaders headers = Http1xHeaders.httpHeaders();
     usualHeaders(headers, requestId, true, asked.headers().get(HttpHeaders.ORIGIN));
     headers.set(HttpHeaders.RETRY_AFTER, Integer.toString(seconds));
-    headers.set(HttpHeaders.CONTENT_TYPE, PROBLEM);
+    headers.set(HttpHeaders.CONTENT_TYPE, PROBLEM_TYPE);
     headers.set(HttpHeaders.CONTENT_LENGTH, Integer.toString(body.length));
-    FullHttpResponse response =
-        new DefaultFullHttpResponse(
-            HttpVersion.HTTP_1_1,
-            HttpResponseStatus.SERVICE_UNAVAILABLE,
-            Unpooled.wrappedBuffer(body));
-    headers.forEach((name, value) -> response.headers().add(name, value));
-    return response;
+    return new DefaultFullHttpResponse(
+        HttpVersion.HTTP_1_1,
+        HttpResponseStatus.SERVICE_UNAVAILABLE,
+        Unpooled.wrappedBuffer(body),
+        headers,
+        EmptyHttpHeaders.INSTANCE);
+  }
+
+  private static String rejection(int seconds) {
+    Problem problem = FixedRateAdmission.comeBack(seconds).problem().ofRequest(REQUEST_ID_MARK);
+    return new String(problem.toJson(), UTF_8);
   }
 
   /** The headers of every answer; an answer's own replace them. */

@@ -3,6 +3,12 @@ package io.seatkeeper.server.exchange;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.netty.buffer.ByteBufUtil;
+import io.netty.handler.codec.http.DefaultHttpRequest;
+import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpVersion;
 import io.seatkeeper.server.exchange.AdaptiveAdmission.Ended;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -116,6 +122,21 @@ class AdmissionQueueTest {
       assertThat(caller.answer()).isEqualTo("503 later");
     }
     assertThat(turnedAway).hasValue(20);
+  }
+
+  @Test
+  void shouldRejectWithTheSameProblemAsAdmissionControl() {
+    HttpRequest request = new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.POST, "/");
+    request.headers().set("x-request-id", "mine-1");
+    ResponseWriter writer = new ResponseWriter(AllowedOrigins.ALL);
+
+    for (int seconds = 1; seconds <= RetryAfterSpreader.LONGEST_SECONDS; seconds++) {
+      FullHttpResponse response = writer.comeBack(request, seconds);
+
+      assertThat(ByteBufUtil.getBytes(response.content()))
+          .isEqualTo(FixedRateAdmission.comeBack(seconds).problem().ofRequest("mine-1").toJson());
+      assertThat(response.headers().get("retry-after")).isEqualTo(String.valueOf(seconds));
+    }
   }
 
   @Test
