@@ -89,7 +89,8 @@ class Buyer {
       // The name replaces the URL, which has the order's key and would make a time series for each order.
       const response = http.request(method, URL + path, body ? JSON.stringify(body) : null, { headers, tags: { name: step } });
       if (response.status === 200 || response.status === 201) {
-        stepDuration.add(Date.now() - began, { step });
+        // The clock has only whole milliseconds.
+        stepDuration.add(attempt === 1 ? response.timings.blocked + response.timings.duration : Date.now() - began, { step });
         this.causalToken = response.headers['Seatkeeper-Token'] ?? this.causalToken;
         return response.json();
       }

@@ -2,6 +2,7 @@ package io.seatkeeper.systemtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.testsupport.Repository;
 import io.seatkeeper.testsupport.RequiredProgram;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,6 +24,7 @@ class PurchaseBenchTest {
   void shouldCompletePurchasesOnEachSystem() throws Exception {
     RequiredProgram.postgres().path();
     RequiredProgram.haproxy().path();
+    RequiredProgram.k6().path();
     try (Program bench =
         Program.start(
             folder,
@@ -30,7 +32,8 @@ class PurchaseBenchTest {
             "purchase",
             "--purchases=100",
             "--turns=1",
-            "--warm=0",
+            "--warm=1",
+            "--k6=" + Repository.path("deploy/k6/purchase.js"),
             "--pending-mails=200")) {
       bench.awaitEnd(0, Duration.ofMinutes(6));
 
@@ -40,6 +43,7 @@ class PurchaseBenchTest {
           .containsPattern("seatkeeper1" + NUMBER.repeat(4))
           .containsPattern("haproxy3" + NUMBER.repeat(4))
           .containsPattern("gateway3" + NUMBER.repeat(4))
+          .containsPattern("k6" + NUMBER.repeat(8))
           .contains("ms without pending emails");
     }
   }

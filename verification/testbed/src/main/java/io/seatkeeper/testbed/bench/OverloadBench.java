@@ -2,17 +2,22 @@ package io.seatkeeper.testbed.bench;
 
 import io.seatkeeper.server.charts.BenchmarkVenue;
 import io.seatkeeper.server.cli.NodeProcess;
+import io.seatkeeper.testbed.bench.OverloadReport.Storm;
 import io.seatkeeper.testbed.cluster.KeysFile;
 import io.seatkeeper.testbed.cluster.ShutdownCleanup;
+import io.seatkeeper.testbed.comparison.ThreadStatistics;
 import io.seatkeeper.testbed.load.EventSetup;
 import io.seatkeeper.testbed.load.OnSaleException;
 import io.seatkeeper.testbed.load.OpenLoopLoadGenerator;
 import io.seatkeeper.testbed.load.OpenLoopStatistics;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.DoubleSupplier;
 
@@ -31,6 +36,12 @@ final class OverloadBench {
   private static final int[] AT_ONCE = {64, 256, 1024};
 
   private static final int WARM_AT_ONCE = 256;
+  private static final int FEW_AT_ONCE = 4;
+  private static final int WARM_SECONDS = 4;
+
+  /** The node is warm when its JIT compilers take less than this share of its core. */
+  private static final double WARM_SHARE = 0.05;
+
   private static final int BEST_SECONDS = 5;
   private static final int CALM_SECONDS = 10;
   private static final double CALM = 0.25;
@@ -45,13 +56,20 @@ final class OverloadBench {
    *
    * @param nodeCore where the node runs
    * @param loadCore where this process runs
-   * @param warmSeconds before the measurement
+   * @param warmSeconds the longest warm-up
    * @param seconds how long a storm lasts
+   * @param turns measurements of each storm
    * @param connections that the load has
    * @param compete whether another program takes half of the node's core
    */
   record Options(
-      int nodeCore, int loadCore, int warmSeconds, int seconds, int connections, boolean compete) {}
+      int nodeCore,
+      int loadCore,
+      int warmSeconds,
+      int seconds,
+      int turns,
+      int connections,
+      boolean compete) {}
 
   /**
    * A measurement.
@@ -94,8 +112,7 @@ final class OverloadBench {
     }
     try (OpenLoopLoadGenerator generator =
         OpenLoopLoadGenerator.open(node.url(), CHART, key, options.connections())) {
-      progress.accept("Warming up for " + options.warmSeconds() + " s ...");
-      generator.serve(WARM_AT_ONCE, options.warmSeconds());
+      warm(node, generator);
       int atOnce = 0;
       double best = 0;
       for (int people : AT_ONCE) {
@@ -105,10 +122,36 @@ final class OverloadBench {
         atOnce = seats > best ? people : atOnce;
         best = Math.max(best, seats);
       }
-      OverloadReport.Storm three = storm(node, generator, atOnce, 3);
-      OverloadReport.Storm ten = storm(node, generator, atOnce, 10);
-      return new OverloadReport(cores, competingShare.getAsDouble(), three, ten);
+      List<Storm> three = new ArrayList<>();
+      List<Storm> ten = new ArrayList<>();
+      for (int turn = 0; turn < options.turns(); turn++) {
+        three.add(storm(node, generator, atOnce, 3));
+        ten.add(storm(node, generator, atOnce, 10));
+      }
+      return new OverloadReport(
+          cores, competingShare.getAsDouble(), Storm.median(three), Storm.median(ten));
     }
+  }
+
+  /** Includes overload: its first occurrence makes the JIT compilers redo much of their work. */
+  private void warm(NodeProcess node, OpenLoopLoadGenerator generator)
+      throws OnSaleException, IOException, InterruptedException {
+    progress.accept("Warming up for at most " + options.warmSeconds() + " s ...");
+    long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(options.warmSeconds());
+    double compiling = 1;
+    while (compiling > WARM_SHARE && System.nanoTime() - endNanos < 0) {
+      long beganNanos = System.nanoTime();
+      ThreadStatistics before = new ThreadStatistics(List.of(node.pid()));
+      generator.serve(FEW_AT_ONCE, WARM_SECONDS);
+      double best = generator.serve(WARM_AT_ONCE, WARM_SECONDS).seatsPerSecond();
+      generator.come(3 * best / SEATS_EACH, WARM_SECONDS, seats(best, WARM_SECONDS));
+      generator.settle();
+      generator.endShows();
+      Duration compiled = new ThreadStatistics(List.of(node.pid())).compilingSince(before);
+      compiling = (double) compiled.toNanos() / (System.nanoTime() - beganNanos);
+    }
+    progress.accept(
+        "The JIT compilers last took " + Math.round(100 * compiling) + " % of the node's core.");
   }
 
   private static double best(OpenLoopLoadGenerator generator, int atOnce) throws IOException {
@@ -116,8 +159,7 @@ final class OverloadBench {
   }
 
   /** The most is measured before and after: machines, too, are quicker at one time than another. */
-  private OverloadReport.Storm storm(
-      NodeProcess node, OpenLoopLoadGenerator generator, int atOnce, int times)
+  private Storm storm(NodeProcess node, OpenLoopLoadGenerator generator, int atOnce, int times)
       throws OnSaleException, IOException, InterruptedException {
     double best = best(generator, atOnce);
     double people = best / SEATS_EACH;
@@ -136,12 +178,15 @@ final class OverloadBench {
     generator.settle();
     generator.endShows();
     long heapAfter = NodeMemoryProbe.liveHeapBytes(node.pid());
-    return new OverloadReport.Storm(
-        (best + best(generator, atOnce)) / 2,
-        before,
-        during,
-        after,
-        new OverloadReport.Memory(heapBefore, heapAfter, rssBefore, rssAfter));
+    Storm storm =
+        new Storm(
+            (best + best(generator, atOnce)) / 2,
+            before,
+            during,
+            after,
+            new OverloadReport.Memory(heapBefore, heapAfter, rssBefore, rssAfter));
+    progress.accept(storm.summary());
+    return storm;
   }
 
   private static long seats(double perSecond, int seconds) {

@@ -51,8 +51,10 @@ public final class OverloadBenchCommand implements Callable<Integer> {
   @Option(
       names = "--warm",
       paramLabel = "SECONDS",
-      defaultValue = "25",
-      description = "Warm-up time (default: ${DEFAULT-VALUE}).")
+      defaultValue = "240",
+      description =
+          "The longest warm-up (default: ${DEFAULT-VALUE}). It ends earlier once the node has"
+              + " stopped compiling.")
   private int warmSeconds;
 
   @Option(
@@ -60,6 +62,14 @@ public final class OverloadBenchCommand implements Callable<Integer> {
       defaultValue = "20",
       description = "Duration of an overload phase (default: ${DEFAULT-VALUE}).")
   private int seconds;
+
+  @Option(
+      names = "--turns",
+      defaultValue = "1",
+      description =
+          "Measurements of each overload phase, alternating (default: ${DEFAULT-VALUE}). The one"
+              + " with the median share of the peak is reported.")
+  private int turns;
 
   @Option(
       names = "--connections",
@@ -85,12 +95,14 @@ public final class OverloadBenchCommand implements Callable<Integer> {
     NumberBounds.check("--load-core", loadCore, 0, 1_023);
     NumberBounds.check("--warm", warmSeconds, 1, 3_600);
     NumberBounds.check("--seconds", seconds, 1, 3_600);
+    NumberBounds.check("--turns", turns, 1, 100);
     NumberBounds.check("--connections", connections, 1, 1_000_000);
     Consumer<String> progress = json ? System.err::println : System.out::println;
     try (ShutdownCleanup cleanup = ShutdownCleanup.atExit()) {
       TemporaryFolder folder = cleanup.add(TemporaryFolder.create("seatkeeper-overload-"));
       OverloadBench.Options options =
-          new OverloadBench.Options(nodeCore, loadCore, warmSeconds, seconds, connections, compete);
+          new OverloadBench.Options(
+              nodeCore, loadCore, warmSeconds, seconds, turns, connections, compete);
       OverloadReport report = new OverloadBench(options, folder.path(), progress).measure(cleanup);
       System.out.println(json ? report.json() : report.text());
       return report.ok() ? ExitCode.WELL : ExitCode.NOT_VERIFIED;

@@ -2,6 +2,7 @@ package io.seatkeeper.testbed.bench;
 
 import io.seatkeeper.testbed.load.OpenLoopStatistics;
 import io.vertx.core.json.JsonObject;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
@@ -45,6 +46,24 @@ record OverloadReport(int cores, double competingShare, Storm three, Storm ten) 
     private static final int IN_A_ROW = 3;
 
     private static final double AS_MANY = 0.9;
+
+    /** The one with the median share of the peak; of an even number, the lower one. */
+    static Storm median(List<Storm> turns) {
+      return turns.stream()
+          .sorted(Comparator.comparingDouble(Storm::share))
+          .toList()
+          .get((turns.size() - 1) / 2);
+    }
+
+    String summary() {
+      return String.format(
+          Locale.ROOT,
+          "  sold %.0f %% of %,.0f seats/s, rejected %,.0f/s (p99 %,.0f ms)",
+          100 * share(),
+          best,
+          during.refusals().perSecond(),
+          during.refusals().p99Millis());
+    }
 
     /**
      * How long after the storm's end the node did again what it did before: let as many in, as
@@ -108,6 +127,7 @@ record OverloadReport(int cores, double competingShare, Storm three, Storm ten) 
           .put("preparedP99Ms", during.preparedHoldP99Millis())
           .put("bookingP99Ms", during.bookings().p99Millis())
           .put("refusedP99Ms", during.refusals().p99Millis())
+          .put("refusedOnceSentP99Ms", during.refusals().onceSentP99Millis())
           .put("normalAfterSeconds", normalAfterSeconds())
           .put("heapMegabytesBefore", megabytes(memory.heapBytesBefore()))
           .put("heapMegabytesAfter", megabytes(memory.heapBytesAfter()))
@@ -134,7 +154,7 @@ record OverloadReport(int cores, double competingShare, Storm three, Storm ten) 
               %,d lost their hold before they could pay, %,d still waited for a connection
                 held %,.0f/s (p50 %.1f ms, p99 %.1f ms; p99 %.1f ms once they had a token), \
               booked %,.0f/s (p99 %.1f ms)
-                refused %,.0f/s (p99 %.1f ms), %,d without Retry-After; %,d who wanted to pay
+                refused %,.0f/s (p99 %.1f ms; %.1f ms once sent), %,d without Retry-After; %,d who wanted to pay
                 %,d requests ended otherwise
                 calm p99 before %.1f ms, back to normal %d s after the storm
                 heap after a collection %,d MB, then %,d MB; resident %,d MB, then %,d MB
@@ -157,6 +177,7 @@ record OverloadReport(int cores, double competingShare, Storm three, Storm ten) 
               during.bookings().p99Millis(),
               refusals.perSecond(),
               refusals.p99Millis(),
+              refusals.onceSentP99Millis(),
               refusals.silent(),
               refusals.ofBookings(),
               during.otherwise(),

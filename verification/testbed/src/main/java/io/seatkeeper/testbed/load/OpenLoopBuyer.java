@@ -22,6 +22,9 @@ final class OpenLoopBuyer {
   /** Since when they want to ask what they ask next. */
   long wantedNanos;
 
+  /** When their latest request was sent. */
+  long sentNanos;
+
   /** Since when they have a hold token. */
   long preparedNanos;
 

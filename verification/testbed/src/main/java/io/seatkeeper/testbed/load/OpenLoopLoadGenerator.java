@@ -194,6 +194,7 @@ public final class OpenLoopLoadGenerator implements AutoCloseable {
   }
 
   private void ask(OpenLoopBuyer openLoopBuyer) throws IOException {
+    openLoopBuyer.sentNanos = System.nanoTime();
     if (openLoopBuyer.step == OpenLoopBuyer.Step.TOKEN) {
       connections.ask(openLoopBuyer, requests.token());
       return;
@@ -302,7 +303,8 @@ public final class OpenLoopLoadGenerator implements AutoCloseable {
       int status = answer.status();
       boolean booking = openLoopBuyer.step == OpenLoopBuyer.Step.BOOKING;
       if (status == UNAVAILABLE || status == TOO_MANY) {
-        recorder.refused(booking, answer.retryAfterSeconds() < 0, takenNanos, nowNanos);
+        recorder.refused(
+            booking, answer.retryAfterSeconds() < 0, takenNanos, openLoopBuyer.sentNanos, nowNanos);
         OverloadTestEvent.Pair seats = openLoopBuyer.seats;
         if (!booking && seats != null) {
           loadEventSupply.giveBack(seats);

@@ -17,6 +17,7 @@ final class OpenLoopRecorder {
   private final Histogram preparedHolds = histogram();
   private final Histogram bookings = histogram();
   private final Histogram refusals = histogram();
+  private final Histogram sentRefusals = histogram();
   private final Histogram late = histogram();
   private final List<Histogram> holdsBySecond = new ArrayList<>();
   private final long[] refusedBySecond;
@@ -72,7 +73,8 @@ final class OpenLoopRecorder {
     bookings.recordValue(micros(takenNanos));
   }
 
-  void refused(boolean booking, boolean silently, long takenNanos, long nowNanos) {
+  void refused(boolean booking, boolean silently, long takenNanos, long sentNanos, long nowNanos) {
+    sentRefusals.recordValue(micros(nowNanos - sentNanos));
     refusals.recordValue(micros(takenNanos));
     refusedBySecond[second(nowNanos)]++;
     refusedSilently += silently ? 1 : 0;
@@ -127,6 +129,7 @@ final class OpenLoopRecorder {
         new OpenLoopStatistics.Refusals(
             refusals.getTotalCount() / takenSeconds,
             millis(refusals, 99),
+            millis(sentRefusals, 99),
             refusedSilently,
             bookingsRefused),
         otherwise,

@@ -53,10 +53,12 @@ public record OpenLoopStatistics(
   /**
    * Requests answered 503 or 429.
    *
+   * @param onceSentP99Millis without the wait for a connection
    * @param silent those without {@code Retry-After}
    * @param ofBookings those of people who wanted to pay
    */
-  public record Refusals(double perSecond, double p99Millis, long silent, long ofBookings) {}
+  public record Refusals(
+      double perSecond, double p99Millis, double onceSentP99Millis, long silent, long ofBookings) {}
 
   /**
    * One second.

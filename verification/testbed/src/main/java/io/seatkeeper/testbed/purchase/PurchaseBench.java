@@ -20,6 +20,8 @@ final class PurchaseBench {
   /** Holds in a measurement, for each purchase of a turn. */
   private static final int HOLDS_PER_PURCHASE = 10;
 
+  private static final int FEW_CLIENTS = 4;
+
   /** A system is warm when its JIT compilers take less than this share of a core. */
   private static final double WARM_SHARE = 0.1;
 
@@ -100,6 +102,9 @@ final class PurchaseBench {
     double share = 1;
     while (share > WARM_SHARE && System.nanoTime() - endNanos < 0) {
       CpuMeter meter = new CpuMeter(target);
+      if (target.deployment() instanceof SeatkeeperDeployment nodes) {
+        warmLog(target, nodes);
+      }
       measurePurchases(target, new PurchaseReport(options));
       share = meter.compiling().toNanos() / NANOS_PER_SECOND / meter.seconds();
     }
@@ -108,6 +113,16 @@ final class PurchaseBench {
           "%s still compiles with %d %% of a core: a longer --warm is fairer."
               .formatted(target.system(), Math.round(100 * share)));
     }
+  }
+
+  /** Many clients share few log entries, so the code that runs once per entry would stay cold. */
+  private void warmLog(PurchaseTarget target, SeatkeeperDeployment nodes)
+      throws IOException, OnSaleException, InterruptedException {
+    try (PurchaseLoad load = new PurchaseLoad(target, FEW_CLIENTS)) {
+      load.run(nodes.prepare(options.purchases() / FEW_CLIENTS), nodes.stepsUpToPayment());
+      load.run(nodes.prepareHolds(options.purchases() / FEW_CLIENTS), HOLD_AND_RELEASE);
+    }
+    nodes.awaitMessages();
   }
 
   /** Clients pay for one purchase after another, with the node's background work beside them. */
@@ -123,17 +138,11 @@ final class PurchaseBench {
       report.addLatencies(system, latencies);
       if (target.deployment() instanceof SeatkeeperDeployment nodes) {
         report.addLatencies(system, load.run(purchases, List.of(PurchaseStep.TICKETS)));
-        awaitMessages(nodes);
+        nodes.awaitMessages();
         report.add(system, Figure.COMPLETE_PER_SECOND, purchases.size() / meter.seconds());
       }
       report.add(system, Figure.CPU_MICROS, meter.microsEach(purchases.size()));
     }
-  }
-
-  private static void awaitMessages(SeatkeeperDeployment nodes)
-      throws IOException, InterruptedException {
-    nodes.webhooks().await(nodes.purchases());
-    nodes.mails().await(nodes.purchases());
   }
 
   /** All purchases take one step before any takes the next, which separates the steps' costs. */
@@ -200,7 +209,7 @@ final class PurchaseBench {
           Figure.BACKLOG_LEFT,
           (double) (nodes.purchases() - nodes.mails().received()));
     }
-    awaitMessages(nodes);
+    nodes.awaitMessages();
   }
 
   private double holdP99Millis(PurchaseLoad load, SeatkeeperDeployment nodes) throws IOException {

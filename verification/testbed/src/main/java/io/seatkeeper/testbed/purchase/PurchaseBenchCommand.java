@@ -4,11 +4,13 @@ import io.seatkeeper.server.cli.CommandException;
 import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.server.cli.NumberBounds;
 import io.seatkeeper.server.cli.ProgramClasspath;
+import io.seatkeeper.testbed.cluster.ExecutableFinder;
 import io.seatkeeper.testbed.cluster.FsyncProbe;
 import io.seatkeeper.testbed.cluster.ShutdownCleanup;
 import io.seatkeeper.testbed.cluster.TemporaryFolder;
 import io.seatkeeper.testbed.load.OnSaleException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -91,6 +93,14 @@ public final class PurchaseBenchCommand implements Callable<Integer> {
       description = "Also benchmarks one node of another build, to show the effect of a change.")
   private @Nullable Path earlier;
 
+  @Option(
+      names = "--k6",
+      paramLabel = "SCRIPT",
+      description =
+          "Also cross-checks the load generator on seatkeeper1 with k6, which runs this scenario"
+              + " (deploy/k6/purchase.js).")
+  private @Nullable Path k6Script;
+
   @Override
   public Integer call() throws InterruptedException {
     NumberBounds.check("--clients", clients, 1, MAX_CLIENTS);
@@ -107,13 +117,21 @@ public final class PurchaseBenchCommand implements Callable<Integer> {
     PurchaseBench.Options options =
         new PurchaseBench.Options(
             clients, purchases, turns, Duration.ofSeconds(warmSeconds), pendingMails);
+    K6CrossCheck crossCheck = k6Script == null ? null : crossCheck(k6Script, options);
     try (ShutdownCleanup cleanup = ShutdownCleanup.atExit()) {
       Path disk = cleanup.add(TemporaryFolder.create("seatkeeper-disk-")).path();
       long before = FsyncProbe.durableWritesPerSecond(disk);
-      PurchaseReport report =
-          new PurchaseBench(options, System.out::println).measure(start(wanted, cleanup));
+      List<PurchaseTarget> targets = start(wanted, cleanup);
+      PurchaseReport report = new PurchaseBench(options, System.out::println).measure(targets);
       long after = FsyncProbe.durableWritesPerSecond(disk);
       System.out.println(report.text());
+      for (PurchaseTarget target : targets) {
+        if (crossCheck != null
+            && target.system() == PurchaseSystem.SEATKEEPER1
+            && target.deployment() instanceof SeatkeeperDeployment node) {
+          System.out.println(crossCheck.measure(target, node));
+        }
+      }
       System.out.printf(
           Locale.ROOT,
           "%n%d cores, shared with the clients; the disk does %,d to %,d fsyncs per second%n",
@@ -124,6 +142,17 @@ public final class PurchaseBenchCommand implements Callable<Integer> {
     } catch (OnSaleException | IOException e) {
       throw new CommandException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
     }
+  }
+
+  private K6CrossCheck crossCheck(Path script, PurchaseBench.Options options) {
+    if (!systems.contains(PurchaseSystem.SEATKEEPER1) || !Files.isRegularFile(script)) {
+      throw new CommandException(
+          ExitCode.USAGE, "--k6 needs an existing scenario file and the system seatkeeper1.");
+    }
+    Path k6 =
+        ExecutableFinder.find("k6")
+            .orElseThrow(() -> new CommandException(ExitCode.USAGE, "k6 is not on the PATH."));
+    return new K6CrossCheck(k6, script, options);
   }
 
   private List<PurchaseTarget> start(Set<PurchaseSystem> wanted, ShutdownCleanup cleanup)

@@ -131,7 +131,7 @@ final class PurchaseReport {
     return Double.isFinite(value) ? String.format(Locale.ROOT, "%,." + decimals + "f", value) : "-";
   }
 
-  private static String row(String name, String... cells) {
+  static String row(String name, String... cells) {
     StringBuilder row = new StringBuilder("%-12s".formatted(name));
     for (String cell : cells) {
       row.append("%12s".formatted(cell));

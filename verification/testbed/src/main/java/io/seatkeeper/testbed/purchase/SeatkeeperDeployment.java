@@ -98,9 +98,12 @@ final class SeatkeeperDeployment implements Deployment {
   /** The deployment as reached at an address. */
   PurchaseTarget at(PurchaseSystem system, URI url, List<Long> proxies) throws IOException {
     InetSocketAddress address = new InetSocketAddress(url.getHost(), url.getPort());
-    PurchaseProtocol protocol =
-        new HttpPurchaseProtocol(address, KeysFile.publicKey(cluster.keysFile()));
+    PurchaseProtocol protocol = new HttpPurchaseProtocol(address, publicKey());
     return new PurchaseTarget(system, this, address, protocol, Integer.MAX_VALUE, proxies);
+  }
+
+  String publicKey() throws IOException {
+    return KeysFile.publicKey(cluster.keysFile());
   }
 
   List<URI> urls() {
@@ -126,6 +129,11 @@ final class SeatkeeperDeployment implements Deployment {
   /** The number of prepared purchases. Each ends with one email and one webhook. */
   long purchases() {
     return nextPair - Purchase.PER_EVENT;
+  }
+
+  void awaitMessages() throws IOException, InterruptedException {
+    webhooks.await(purchases());
+    mails.await(purchases());
   }
 
   void pauseWebhook(boolean paused) throws IOException, OnSaleException, InterruptedException {
@@ -155,6 +163,13 @@ final class SeatkeeperDeployment implements Deployment {
       putOnSale(HttpPurchaseProtocol.event(pairsOnSale));
     }
     return prepared;
+  }
+
+  /** Puts an event on sale for another program, whose purchases count as prepared. */
+  String prepareEvent(int purchases) throws IOException, OnSaleException, InterruptedException {
+    String event = "other-" + prepare(purchases).getFirst().number;
+    putOnSale(event);
+    return event;
   }
 
   /** Buyers who release their seats again. Call it after {@link #prepare}. */

@@ -12,6 +12,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.Test;
 
 class OverloadReportTest {
@@ -19,7 +20,7 @@ class OverloadReportTest {
   private static final long MEGABYTE = 1024 * 1024;
   private static final Second AS_ALWAYS = new Second(1_000, 0, 3);
   private static final OpenLoopStatistics CALM = calm(Collections.nCopies(10, AS_ALWAYS));
-  private static final Refusals QUICK = new Refusals(9_000, 90, 0, 0);
+  private static final Refusals QUICK = new Refusals(9_000, 90, 0, 0, 0);
 
   @Test
   void shouldBeContentWithANodeThatSellsAsMuchInAStorm() {
@@ -38,8 +39,8 @@ class OverloadReportTest {
 
   @Test
   void shouldFailANodeThatIsSlowToRefuseOrDoesNotSayWhenToComeBack() {
-    Refusals slow = new Refusals(9_000, 110, 0, 0);
-    Refusals silent = new Refusals(9_000, 90, 1, 0);
+    Refusals slow = new Refusals(9_000, 110, 0, 0, 0);
+    Refusals silent = new Refusals(9_000, 90, 0, 1, 0);
 
     assertThat(report(storm(9_100, 900, slow), CALM, 100).ok()).isFalse();
     assertThat(report(storm(9_100, 900, silent), CALM, 100).ok()).isFalse();
@@ -90,6 +91,16 @@ class OverloadReportTest {
         .doesNotContain("it could not send more");
   }
 
+  @Test
+  void shouldReportTheTurnWithTheMedianShareOfThePeak() {
+    List<OverloadReport.Storm> turns =
+        DoubleStream.of(9_900, 7_000, 8_000, 9_500, 9_100)
+            .mapToObj(seats -> report(storm(seats, 900, QUICK), CALM, 100).three())
+            .toList();
+
+    assertThat(OverloadReport.Storm.median(turns).during().seatsPerSecond()).isEqualTo(9_100);
+  }
+
   private static OverloadReport report(
       OpenLoopStatistics during, OpenLoopStatistics after, long heapMegabytes) {
     OverloadReport.Memory memory =
@@ -99,7 +110,7 @@ class OverloadReportTest {
   }
 
   private static OpenLoopStatistics calm(List<Second> seconds) {
-    return figures(2_000, 3, new Refusals(0, 0, 0, 0), seconds, 1_000);
+    return figures(2_000, 3, new Refusals(0, 0, 0, 0, 0), seconds, 1_000);
   }
 
   private static OpenLoopStatistics storm(
