@@ -7,6 +7,7 @@ import io.seatkeeper.testbed.purchase.PurchaseReport.Figure;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -198,12 +199,17 @@ final class PurchaseBench {
       PurchaseTarget target, SeatkeeperDeployment nodes, PurchaseReport report)
       throws IOException, OnSaleException, InterruptedException {
     try (PurchaseLoad load = new PurchaseLoad(target, options.clients())) {
-      report.add(target.system(), Figure.HOLD_P99_MILLIS, holdP99Millis(load, nodes));
+      double without = holdP99Millis(load, nodes);
+      report.add(target.system(), Figure.HOLD_P99_MILLIS, without);
       nodes.mails().pause(true);
       load.run(nodes.prepare(options.pendingMails()), nodes.stepsUpToPayment());
       nodes.webhooks().await(nodes.purchases());
       nodes.mails().pause(false);
-      report.add(target.system(), Figure.BACKLOG_HOLD_P99_MILLIS, holdP99Millis(load, nodes));
+      double with = holdP99Millis(load, nodes);
+      report.add(target.system(), Figure.BACKLOG_HOLD_P99_MILLIS, with);
+      progress.accept(
+          String.format(
+              Locale.ROOT, "  hold p99: %.1f ms, and %.1f ms with pending emails", without, with));
       report.add(
           target.system(),
           Figure.BACKLOG_LEFT,
