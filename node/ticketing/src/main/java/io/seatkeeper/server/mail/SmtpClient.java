@@ -68,7 +68,10 @@ public final class SmtpClient implements AutoCloseable {
   public SmtpClient(MailSettings settings) {
     this.settings = settings;
     this.vertx =
-        Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1).setInternalBlockingPoolSize(2));
+        Vertx.builder()
+            .with(new VertxOptions().setEventLoopPoolSize(1).setInternalBlockingPoolSize(2))
+            .withTransport(new CoalescingTransport())
+            .build();
     // The client fails in a callback when a server leaves in the middle; its answer says so, too.
     vertx.exceptionHandler(e -> LOG.debug("The SMTP client failed", e));
     MailClientBuilder builder = MailClient.builder(vertx).with(config(settings));
