@@ -107,7 +107,7 @@ class Buyer {
     this.send('hold', 'POST', `${EVENT}/holds`, { holdToken, bestAvailable: { count: SEATS } });
     const { order, key } = this.send('order', 'POST', `${EVENT}/orders`, { holdToken });
     const path = `${EVENT}/orders/${order}`;
-    const mail = MAIL.replace('@', `+${order}@`);
+    const mail = MAIL.replace('*', order);
     this.send('buyer', 'PUT', `${path}/buyer`, { key, name: 'Load Test', ...(mail ? { mail } : {}) });
     this.send('payment', 'POST', `${path}/payment`, { key, card: { number: '4242424242424242' } });
     const { tickets } = this.send('tickets', 'GET', `${path}/tickets?key=${key}`);

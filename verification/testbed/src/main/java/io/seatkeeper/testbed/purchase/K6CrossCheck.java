@@ -99,7 +99,7 @@ final class K6CrossCheck {
             "--env=EVENT=" + nodes.prepareEvent(purchases),
             "--env=CLIENTS=" + clients,
             "--env=PURCHASES=" + purchases,
-            "--env=MAIL=buyer@example.org",
+            "--env=MAIL=buyer-*@example.org",
             script.toString());
     try (AttachedProcess process =
         AttachedProcess.start(command, nodes.folder().resolve("k6.log"))) {
