@@ -15,7 +15,8 @@ import java.util.concurrent.TimeUnit;
 
 /** A certificate for localhost that all of a test's nodes share, and the CA that signed it. */
 public final class TestCertificates {
-  private static final String PASSWORD = "for tests";
+  /** Of the file keys.p12, which is in the same folder as the others. */
+  public static final String PASSWORD = "for tests";
 
   private TestCertificates() {}
 
