@@ -23,8 +23,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -41,6 +43,9 @@ class HaproxyLeaderTest {
   private static final String HOLDS = "/v1/events/gala/holds";
   private static final String TOKENS = "/v1/hold-tokens";
   private static final String SLOW = "/v1/events/other/orders/A1/payment";
+  private static final String PAYMENT = "/v1/events/gala/orders/A1/payment";
+  private static final String BUYER = "/v1/events/gala/orders/A1/buyer";
+  private static final int BUSY_REQUESTS = 48;
   private static final int IN_A_ROW = 12;
   private static final int NODE_CONNECTIONS = 4;
 
@@ -53,18 +58,26 @@ class HaproxyLeaderTest {
 
   @AutoClose private Haproxy haproxy;
   private final Map<String, HttpServer> nodes = new HashMap<>();
+  private final AtomicInteger paymentsAtLeader = new AtomicInteger();
+  private List<URI> urls;
   private volatile String leader = "n2";
   private volatile boolean refuses;
   private final CompletableFuture<Void> paid = new CompletableFuture<>();
 
   @BeforeEach
   void learnTheLeader() throws IOException {
-    List<URI> urls = Stream.of("n1", "n2", "n3").map(this::play).toList();
-    haproxy =
-        Haproxy.start(
-            folder.resolve("log"),
-            urls,
-            Map.of("SEATKEEPER_LB_NODE_CONNECTIONS", String.valueOf(NODE_CONNECTIONS)));
+    urls = Stream.of("n1", "n2", "n3").map(this::play).toList();
+    start(Map.of());
+  }
+
+  /** The client waits for its requests when it closes. */
+  @AfterEach
+  void answerPayments() {
+    paid.complete(null);
+  }
+
+  private void start(Map<String, String> settings) throws IOException {
+    haproxy = Haproxy.start(folder.resolve("log"), urls, settings);
     haproxy.awaitNodes();
     awaitChangesAt("n2");
   }
@@ -97,7 +110,10 @@ class HaproxyLeaderTest {
   }
 
   @Test
-  void shouldRejectNewPurchasesButQueueThoseInProgressWhileAllConnectionsAreInUse() {
+  void shouldRejectNewPurchasesButQueueThoseInProgressWhileAllConnectionsAreInUse()
+      throws IOException {
+    haproxy.close();
+    start(Map.of("SEATKEEPER_LB_NODE_CONNECTIONS", String.valueOf(NODE_CONNECTIONS)));
     List<CompletableFuture<HttpResponse<String>>> payments =
         IntStream.rangeClosed(0, 3 * NODE_CONNECTIONS).mapToObj(_ -> send("POST", SLOW)).toList();
     Until.holds("a payment is queued", () -> haproxy.queued() > 0);
@@ -110,6 +126,25 @@ class HaproxyLeaderTest {
     assertThat(token.headers().firstValueAsLong("Retry-After").orElse(0)).isBetween(1L, 10L);
     assertThat(payments).allMatch(payment -> payment.join().statusCode() == 200);
     assertThat(send("POST", TOKENS).join().statusCode()).isEqualTo(200);
+  }
+
+  @Test
+  void shouldSendOrdersButNoHoldsToABusyLeader() {
+    Until.holds(
+        "the leader is busy",
+        PATIENCE,
+        () -> {
+          ask("PUT", BUYER);
+          var _ = send("POST", PAYMENT);
+          return paymentsAtLeader.get() >= BUSY_REQUESTS;
+        });
+
+    Until.holds(
+        "orders go to the leader, and holds to the others",
+        PATIENCE,
+        () ->
+            IntStream.range(0, IN_A_ROW)
+                .allMatch(_ -> ask("PUT", BUYER).equals("n2") && !ask("POST", HOLDS).equals("n2")));
   }
 
   private void awaitChangesAt(String node) {
@@ -153,10 +188,13 @@ class HaproxyLeaderTest {
   }
 
   private void answer(String name, HttpServerRequest request) {
-    if (name.equals(leader) && request.path().equals(HOLDS)) {
+    if (name.equals(leader) && List.of(HOLDS, BUYER).contains(request.path())) {
       request.response().putHeader("seatkeeper-leader", "true").setStatusCode(refuses ? 503 : 200);
     }
-    if (request.path().equals(SLOW)) {
+    if (name.equals(leader) && request.path().equals(PAYMENT)) {
+      paymentsAtLeader.incrementAndGet();
+    }
+    if (List.of(SLOW, PAYMENT).contains(request.path())) {
       var _ = paid.thenRun(() -> request.response().end(name));
     } else {
       request.response().end(name);

@@ -37,10 +37,7 @@ public final class AdmissionQueue {
   /** When the first in line has waited for longer, too many wait. */
   private static final long LONG_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
-  /**
-   * Rejections get a twentieth of a busy loop's time. Reading them costs half as much again, which
-   * leaves more than nine tenths for sales.
-   */
+  /** Rejections get a twentieth of a busy loop's time, not counting reading the requests. */
   private static final int SHARE = 20;
 
   /** They get a quarter while nobody can be admitted and the loop has little else to do. */

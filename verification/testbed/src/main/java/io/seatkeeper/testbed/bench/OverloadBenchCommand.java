@@ -68,7 +68,7 @@ public final class OverloadBenchCommand implements Callable<Integer> {
       defaultValue = "1",
       description =
           "Measurements of each overload phase, alternating (default: ${DEFAULT-VALUE}). The one"
-              + " with the median share of the peak is reported.")
+              + " with the median share of the peak is reported, and decides the exit code.")
   private int turns;
 
   @Option(

@@ -19,8 +19,6 @@ final class MailBackoff {
   private static final RetryPolicy DEFERRED_RETRIES =
       new RetryPolicy(RETRIES.first(), Duration.ofMinutes(30));
 
-  private static final long NEVER_NANOS = Duration.ofDays(50_000).toNanos();
-
   private final TimeSource time;
   private final Map<Name, Delay> delays = new ConcurrentHashMap<>();
 
@@ -69,7 +67,8 @@ final class MailBackoff {
   }
 
   boolean isDue(Waiting mail) {
-    return delayOf(mail).isOver(time.nanos()) && !busyOrders.contains(orderOf(mail));
+    // In this order, because end() stores the delay before it frees the order.
+    return !busyOrders.contains(orderOf(mail)) && delayOf(mail).isOver(time.nanos());
   }
 
   boolean isDeferred(Waiting mail) {
@@ -79,10 +78,7 @@ final class MailBackoff {
   /** Marks an email as in flight until {@link #end}, and returns its previous delay. */
   Delay begin(Waiting mail) {
     busyOrders.add(orderOf(mail));
-    Delay before = delayOf(mail);
-    delays.put(
-        Name.of(mail), new Delay(time.nanos() + NEVER_NANOS, before.failures, before.deferred));
-    return before;
+    return delayOf(mail);
   }
 
   void end(Waiting mail, Delay next) {

@@ -10,7 +10,7 @@ import java.util.Map;
  * same code soon after the purchase. Thread-safe.
  */
 public final class TicketSigner {
-  /** An arena's tickets, in 7 MB. */
+  /** An arena's tickets. Behind a longer email backlog, each ticket is signed twice. */
   private static final int CACHED_CODES = 20_000;
 
   private final Map<Signed, String> codes =
