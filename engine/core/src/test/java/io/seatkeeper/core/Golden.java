@@ -3,6 +3,7 @@ package io.seatkeeper.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.EventSettings;
+import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.command.SettingsChange;
 import java.io.IOException;
 import java.io.InputStream;
@@ -100,6 +101,7 @@ public final class Golden {
     for (String unset : UNSET) {
       all = all.replace(unset, "");
     }
+    all = all.replace(", tier=" + Prices.Tier.NONE, "").replace(", typeName=]", "]");
     all = all.replaceAll(", (by|beacon|beaconValue)=]", "]");
     StringBuilder text = new StringBuilder();
     for (int at = 0; at < all.length(); at++) {

@@ -240,6 +240,7 @@ final class OrderWire {
         .setTicketType(line.ticketType())
         .setPrice(line.price())
         .setFee(line.fee())
+        .setTypeName(line.typeName())
         .build();
   }
 
@@ -254,7 +255,8 @@ final class OrderWire {
               line.getQuantity(),
               line.getTicketType(),
               line.getPrice(),
-              line.getFee()));
+              line.getFee(),
+              line.getTypeName()));
     }
     return lines;
   }

@@ -22,12 +22,14 @@ import io.seatkeeper.core.codec.wire.SetSaleStateMessage;
 import io.seatkeeper.core.codec.wire.SettingsChangeMessage;
 import io.seatkeeper.core.codec.wire.StopSaleMessage;
 import io.seatkeeper.core.codec.wire.TicketTypeMessage;
+import io.seatkeeper.core.codec.wire.TierMessage;
 import io.seatkeeper.core.command.Caller;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.EventSettings;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.command.Prices.Price;
 import io.seatkeeper.core.command.Prices.TicketType;
+import io.seatkeeper.core.command.Prices.Tier;
 import io.seatkeeper.core.command.SaleSchedule;
 import io.seatkeeper.core.command.SaleSchedule.PresaleWindow;
 import io.seatkeeper.core.command.SaleState;
@@ -112,8 +114,7 @@ final class SaleWire {
             .setFeePerTicket(prices.feePerTicket())
             .setFeePerOrder(prices.feePerOrder());
     for (TicketType type : prices.ticketTypes()) {
-      message.addTicketTypes(
-          TicketTypeMessage.newBuilder().setKey(text(type.key())).setName(text(type.name())));
+      message.addTicketTypes(write(type));
     }
     for (Price price : prices.prices()) {
       message.addPrices(
@@ -125,12 +126,33 @@ final class SaleWire {
     return message.build();
   }
 
+  private static TicketTypeMessage write(TicketType type) {
+    TicketTypeMessage.Builder message =
+        TicketTypeMessage.newBuilder().setKey(text(type.key())).setName(text(type.name()));
+    Tier tier = type.tier();
+    if (!tier.isNone()) {
+      message.setTier(
+          TierMessage.newBuilder()
+              .setQuantity(tier.quantity())
+              .setFromWallMillis(tier.fromWallMillis())
+              .setUntilWallMillis(tier.untilWallMillis())
+              .setAfter(text(tier.after())));
+    }
+    return message.build();
+  }
+
+  private static Tier read(TierMessage tier) {
+    known(tier);
+    return new Tier(
+        tier.getQuantity(), tier.getFromWallMillis(), tier.getUntilWallMillis(), tier.getAfter());
+  }
+
   static Prices read(PricesMessage message) {
     known(message);
     List<TicketType> types = new ArrayList<>(message.getTicketTypesCount());
     for (TicketTypeMessage type : message.getTicketTypesList()) {
       known(type);
-      types.add(new TicketType(type.getKey(), type.getName()));
+      types.add(new TicketType(type.getKey(), type.getName(), read(type.getTier())));
     }
     List<Price> prices = new ArrayList<>(message.getPricesCount());
     for (PriceMessage price : message.getPricesList()) {

@@ -16,6 +16,12 @@ public record OrderCode(
   /** No code. */
   public static final OrderCode NONE = new OrderCode("", 0, 0, 0, List.of());
 
+  /**
+   * For guests and for tickets paid elsewhere, which are outside the price tiers. No organiser's
+   * code has so short a name.
+   */
+  public static final OrderCode COMPLIMENTARY = new OrderCode("-", 0, 100, 0, List.of());
+
   public OrderCode {
     ticketTypes = List.copyOf(ticketTypes);
   }

@@ -33,7 +33,54 @@ public record Prices(
    * @param key {@code [A-Za-z0-9_-]{1,64}}
    * @param name for people
    */
-  public record TicketType(String key, String name) {}
+  public record TicketType(String key, String name, Tier tier) {
+    /** A type that is on sale whenever its event is. */
+    public TicketType(String key, String name) {
+      this(key, name, Tier.NONE);
+    }
+  }
+
+  /**
+   * Limits on the sale of a ticket type.
+   *
+   * @param quantity the most tickets that open and booked orders may have; 0 for no limit
+   * @param fromWallMillis when its sale starts; 0 for no start
+   * @param untilWallMillis when its sale ends; 0 for no end
+   * @param after the key of an earlier type that must first sell out or end; empty for none
+   */
+  public record Tier(int quantity, long fromWallMillis, long untilWallMillis, String after) {
+    /** No limits. */
+    public static final Tier NONE = new Tier(0, 0, 0, "");
+
+    public boolean isNone() {
+      return equals(NONE);
+    }
+  }
+
+  /** Whether any ticket type has limits. */
+  public boolean hasTiers() {
+    for (TicketType type : ticketTypes) {
+      if (!type.tier().isNone()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** The ticket type with a key; null for none. */
+  public @Nullable TicketType ticketType(String key) {
+    for (TicketType type : ticketTypes) {
+      if (type.key().equals(key)) {
+        return type;
+      }
+    }
+    return null;
+  }
+
+  /** The same prices with other ticket types. */
+  public Prices withTicketTypes(List<TicketType> types) {
+    return new Prices(currency, feePerTicket, feePerOrder, types, prices);
+  }
 
   /**
    * What a ticket costs.
@@ -57,5 +104,10 @@ public record Prices(
       }
     }
     return null;
+  }
+
+  /** What an order of one ticket at this price costs. Free tickets carry no fees. */
+  public long withFees(long amount) {
+    return amount > 0 ? amount + feePerTicket + feePerOrder : amount;
   }
 }

@@ -44,7 +44,15 @@ final class AddedSeatPricer {
       return new Refused(
           Rejection.TICKET_TYPE_NOT_OFFERED, SelectionCheck.label(event, item.object()));
     }
-    line = new OrderLine(item.event(), item.object(), item.quantity(), type, place.price(), 0);
+    line =
+        new OrderLine(
+            item.event(),
+            item.object(),
+            item.quantity(),
+            type,
+            place.price(),
+            0,
+            OrderPricer.typeName(selectionCheck, item.event(), type));
     return null;
   }
 

@@ -4,13 +4,17 @@ import io.seatkeeper.core.command.Caller;
 import io.seatkeeper.core.command.OrderCommand.CorrectOrder;
 import io.seatkeeper.core.command.OrderCommand.NewPlace;
 import io.seatkeeper.core.command.OrderItem;
+import io.seatkeeper.core.command.Prices.TicketType;
 import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.order.TicketCounts;
+import io.seatkeeper.core.order.TierStatus;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.OrderCorrected;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventState;
+import io.seatkeeper.core.state.OrderTable;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardState;
 import io.seatkeeper.core.version.VersionedFeature;
@@ -211,7 +215,25 @@ final class CorrectionHandler {
       if (left.size() + taken.size() > Limits.OBJECTS_PER_COMMAND) {
         return tooMany();
       }
-      return money();
+      Refused refused = tiers();
+      return refused == null ? money() : refused;
+    }
+
+    /** Staff may exchange a ticket after its tier has ended, but not exceed a tier's quantity. */
+    private @Nullable Refused tiers() {
+      TicketCounts more = new TicketCounts();
+      more.add(taken);
+      more.subtract(returned);
+      for (OrderLine line :
+          OrderTable.tieredLines(order).isEmpty() ? List.<OrderLine>of() : taken) {
+        TicketType type = selectionCheck.event(line.event()).prices().ticketType(line.ticketType());
+        int ordered = state.orders().ticketsOrdered(line.event(), line.ticketType());
+        if (type != null
+            && more.of(line.event(), type.key()) > TierStatus.remaining(type.tier(), ordered)) {
+          return new Refused(Rejection.TICKET_TYPE_SOLD_OUT, type.key());
+        }
+      }
+      return null;
     }
 
     private boolean giveBack(OrderItem item) {

@@ -7,6 +7,8 @@ import io.seatkeeper.core.command.OrderItem;
 import io.seatkeeper.core.order.OrderAnnotations;
 import io.seatkeeper.core.order.OrderLedger;
 import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.order.TierAllocation;
+import io.seatkeeper.core.order.TierStatus;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.OrderOpened;
@@ -168,13 +170,17 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
   }
 
   /** What an order that is there already makes of being opened once more. */
-  private static Outcome again(OrderView known, OpenOrder command) {
+  private Outcome again(OrderView known, OpenOrder command) {
     boolean same =
         known.token() == command.token()
             && known.isIn(command.event())
             && known.idempotencyId().equals(command.idempotencyId())
             && known.code().equals(command.code().code())
-            && (command.items().isEmpty() || Quote.isOf(known.lines(), command.items()));
+            && (command.items().isEmpty()
+                || Quote.isOf(
+                    known.lines(),
+                    command.items(),
+                    VersionedFeature.PRICE_TIERS.isIn(state.behaviourVersion())));
     if (!same) {
       return new Refused(Rejection.ORDER_EXISTS, command.order());
     }
@@ -295,7 +301,7 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
   private @Nullable Refused quoted(List<OrderItem> items, OpenOrder command) {
     OrderPricer maker =
         new OrderPricer(selectionCheck, command.code(), command.event(), command.withoutFees());
-    Refused refused = maker.add(items);
+    Refused refused = price(maker, items, command);
     if (refused != null) {
       return refused;
     }
@@ -319,6 +325,38 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
     return null;
   }
 
+  private @Nullable Refused price(OrderPricer pricer, List<OrderItem> items, OpenOrder command) {
+    if (command.code().code().equals(OrderCode.COMPLIMENTARY.code()) || !hasTiers(items)) {
+      return pricer.add(items);
+    }
+    TierAllocation tiers =
+        new TierAllocation(
+            items,
+            event -> selectionCheck.event(event).prices(),
+            state.orders()::ticketsOrdered,
+            state.wallMillis());
+    TierAllocation.Unavailable unavailable = tiers.unavailable();
+    if (unavailable != null) {
+      return new Refused(
+          unavailable.status() == TierStatus.SOLD_OUT
+              ? Rejection.TICKET_TYPE_SOLD_OUT
+              : Rejection.TICKET_TYPE_NOT_ON_SALE,
+          unavailable.ticketType());
+    }
+    return tiers.items().size() > Limits.OBJECTS_PER_COMMAND
+        ? tooMany()
+        : pricer.add(tiers.items());
+  }
+
+  private boolean hasTiers(List<OrderItem> items) {
+    for (OrderItem item : items) {
+      if (selectionCheck.event(item.event()).prices().hasTiers()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** The answer about an order that is open. */
   static Outcome opened(OrderView order) {
     return new OrderOpened(
@@ -333,19 +371,32 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
   record Quote(String currency, List<OrderLine> lines, long orderFee, long total, long saved) {
     static final Quote NOTHING = new Quote("", List.of(), 0, 0, 0);
 
-    /** Whether lines are of exactly these items; no ticket type stands for the first. */
-    static boolean isOf(List<OrderLine> lines, List<OrderItem> items) {
-      boolean same = lines.size() == items.size();
-      for (int at = 0; same && at < items.size(); at++) {
-        OrderLine line = lines.get(at);
-        OrderItem item = items.get(at);
-        same =
-            line.event() == item.event()
-                && line.object() == item.object()
-                && line.quantity() == item.quantity()
-                && (item.ticketType().isEmpty() || item.ticketType().equals(line.ticketType()));
+    /**
+     * Whether lines are of exactly these items; an item without a ticket type matches any.
+     *
+     * @param split whether such an item may have been split over several tiers
+     */
+    static boolean isOf(List<OrderLine> lines, List<OrderItem> items, boolean split) {
+      int at = 0;
+      for (OrderItem item : items) {
+        int missing = item.quantity();
+        do {
+          if (at == lines.size() || !matches(lines.get(at), item)) {
+            return false;
+          }
+          missing -= lines.get(at++).quantity();
+        } while (missing > 0 && split && item.ticketType().isEmpty());
+        if (missing != 0) {
+          return false;
+        }
       }
-      return same;
+      return at == lines.size();
+    }
+
+    private static boolean matches(OrderLine line, OrderItem item) {
+      return line.event() == item.event()
+          && line.object() == item.object()
+          && (item.ticketType().isEmpty() || item.ticketType().equals(line.ticketType()));
     }
   }
 }

@@ -97,9 +97,25 @@ final class OrderPricer {
   }
 
   private void add(OrderItem item, String type, long price, long fee) {
-    OrderLine line = new OrderLine(item.event(), item.object(), item.quantity(), type, price, fee);
+    OrderLine line =
+        new OrderLine(
+            item.event(),
+            item.object(),
+            item.quantity(),
+            type,
+            price,
+            fee,
+            typeName(selectionCheck, item.event(), type));
     lines.add(line);
     total += line.amount();
+  }
+
+  /** The name that an order keeps of a ticket type. */
+  static String typeName(SelectionCheck selectionCheck, int event, String key) {
+    Prices.TicketType type = selectionCheck.event(event).prices().ticketType(key);
+    return type == null || selectionCheck.behaviour(VersionedFeature.PRICE_TIERS) != null
+        ? ""
+        : type.name();
   }
 
   private static Refused notOffered(EventState event, OrderItem item) {

@@ -4,6 +4,7 @@ import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.command.Prices.Price;
 import io.seatkeeper.core.command.Prices.TicketType;
+import io.seatkeeper.core.command.Prices.Tier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -37,6 +38,9 @@ final class PriceCheck {
           || types.contains(type.key())) {
         return "the ticket type " + type.key();
       }
+      if (!isPossible(type.tier(), types)) {
+        return "the tier of " + type.key();
+      }
       types.add(type.key());
     }
     return amounts(prices, types, venue);
@@ -58,6 +62,14 @@ final class PriceCheck {
     return prices.prices().stream().distinct().count() == prices.prices().size()
         ? null
         : "a price that is named twice";
+  }
+
+  /** A tier follows only an earlier type, so tiers cannot form a cycle. */
+  private static boolean isPossible(Tier tier, List<String> earlier) {
+    return tier.quantity() >= 0
+        && tier.fromWallMillis() >= 0
+        && (tier.untilWallMillis() == 0 || tier.untilWallMillis() > tier.fromWallMillis())
+        && (tier.after().isEmpty() || earlier.contains(tier.after()));
   }
 
   private static boolean isPossible(long amount) {

@@ -38,7 +38,11 @@ final class SaleSettingsHandler {
   final class Price implements Handler<SetPrices> {
     @Override
     public @Nullable Outcome check(SetPrices command) {
-      Refused refused = event(command.event());
+      Refused refused =
+          command.prices().hasTiers()
+              ? selectionCheck.behaviour(VersionedFeature.PRICE_TIERS)
+              : null;
+      refused = refused == null ? event(command.event()) : refused;
       if (refused != null) {
         return refused;
       }

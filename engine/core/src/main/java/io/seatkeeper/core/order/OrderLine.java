@@ -1,5 +1,8 @@
 package io.seatkeeper.core.order;
 
+import io.seatkeeper.core.command.Prices;
+import io.seatkeeper.core.command.Prices.TicketType;
+
 /**
  * Tickets of an order that have the same price.
  *
@@ -8,12 +11,19 @@ package io.seatkeeper.core.order;
  * @param ticketType the ticket type's key; empty in a free event
  * @param price of one ticket when the order was opened, in minor units
  * @param fee the booking fee for one ticket, in minor units
+ * @param typeName the ticket type's name when the ticket was ordered; empty before feature version
+ *     20, and in a free event
  */
 public record OrderLine(
-    int event, int object, int quantity, String ticketType, long price, long fee) {
+    int event, int object, int quantity, String ticketType, long price, long fee, String typeName) {
+  /** A line without the name of its ticket type. */
+  public OrderLine(int event, int object, int quantity, String ticketType, long price, long fee) {
+    this(event, object, quantity, ticketType, price, fee, "");
+  }
+
   /** So many of its tickets. */
   public OrderLine of(int tickets) {
-    return new OrderLine(event, object, tickets, ticketType, price, fee);
+    return new OrderLine(event, object, tickets, ticketType, price, fee, typeName);
   }
 
   /** What the line costs. */
@@ -23,6 +33,15 @@ public record OrderLine(
 
   /** The same tickets without a price. */
   public OrderLine unpaid() {
-    return new OrderLine(event, object, quantity, ticketType, 0, 0);
+    return new OrderLine(event, object, quantity, ticketType, 0, 0, typeName);
+  }
+
+  /** The ticket type's name as it was sold, or else its current name, or else its key. */
+  public String typeNameIn(Prices current) {
+    if (!typeName.isEmpty()) {
+      return typeName;
+    }
+    TicketType type = current.ticketType(ticketType);
+    return type == null ? ticketType : type.name();
   }
 }

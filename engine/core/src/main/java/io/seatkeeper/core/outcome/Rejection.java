@@ -370,7 +370,15 @@ public enum Rejection {
   CHART_VERSION_IN_USE(
       153,
       Kind.CONFLICT,
-      "Chart %s is the newest version, or an event uses it. Remove only older, unused versions.");
+      "Chart %s is the newest version, or an event uses it. Remove only older, unused versions."),
+  TICKET_TYPE_SOLD_OUT(
+      154,
+      Kind.CONFLICT,
+      "Not enough tickets of the type %s are left. Read the prices, and order what is available."),
+  TICKET_TYPE_NOT_ON_SALE(
+      155,
+      Kind.CONFLICT,
+      "The ticket type %s is not on sale now. Read the prices, and order what is available.");
 
   private final int number;
   private final Kind kind;

@@ -4,6 +4,7 @@ import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.command.EventSettings;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.order.PromoCodeUsage;
+import io.seatkeeper.core.order.TicketCounts;
 import io.seatkeeper.core.state.EventView.AllotmentView;
 import io.seatkeeper.core.state.EventView.AreaShareView;
 import java.util.List;
@@ -19,6 +20,7 @@ final class ArchivedEventView implements EventView {
   private ArchiveSource.@Nullable EventHeader header;
   private @Nullable EventView content;
   private @Nullable List<PromoCodeUsage> codesUsed;
+  private @Nullable TicketCounts tickets;
 
   ArchivedEventView(
       ArchivedGroup group,
@@ -228,5 +230,16 @@ final class ArchivedEventView implements EventView {
       codesUsed = codes.of(summary.number());
     }
     return codesUsed;
+  }
+
+  @Override
+  public int ticketsOrdered(String ticketType) {
+    if (tickets == null) {
+      tickets = new TicketCounts();
+      for (OrderView order : source.get().orders(group)) {
+        tickets.add(OrderTable.tieredLines(order));
+      }
+    }
+    return tickets.of(summary.number(), ticketType);
   }
 }

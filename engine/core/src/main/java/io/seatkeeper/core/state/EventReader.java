@@ -232,4 +232,9 @@ final class EventReader implements EventView {
         ? event.areaBookedBy(object, reference)
         : EventView.super.bookedBy(object, reference);
   }
+
+  @Override
+  public int ticketsOrdered(String ticketType) {
+    return orders.ticketsOrdered(event.number(), ticketType);
+  }
 }

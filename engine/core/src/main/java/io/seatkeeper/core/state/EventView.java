@@ -164,6 +164,9 @@ public interface EventView {
   /** The codes that orders use now, by name, with how many and what they saved. */
   List<PromoCodeUsage> codesUsed();
 
+  /** The tickets of a type in open and booked orders, without complimentary ones. */
+  int ticketsOrdered(String ticketType);
+
   /** How many orders use a code now: open, confirmed and paid ones. */
   default int usesOf(String code) {
     for (PromoCodeUsage use : codesUsed()) {

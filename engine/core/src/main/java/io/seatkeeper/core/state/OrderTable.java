@@ -1,8 +1,11 @@
 package io.seatkeeper.core.state;
 
 import io.seatkeeper.core.command.GroupState;
+import io.seatkeeper.core.command.OrderCode;
 import io.seatkeeper.core.log.ChangeJournal;
+import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.order.PromoCodeUsage;
+import io.seatkeeper.core.order.TicketCounts;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.ShardView.OrderKey;
 import java.util.ArrayList;
@@ -36,6 +39,7 @@ public final class OrderTable {
   private final TreeSet<OrderView> refundsDue = new TreeSet<>(byReference);
   private final Int2ObjectHashMap<EventRevenueView> money = new Int2ObjectHashMap<>();
   private final PromoCodeUsageTable codes = new PromoCodeUsageTable();
+  private final TicketCounts tickets = new TicketCounts();
   private final Receipts receipts = new Receipts();
   private final TreeMap<String, TreeSet<OrderView>> baskets = new TreeMap<>();
   private final ChangeJournal<OrderKey> journal = new ChangeJournal<>();
@@ -143,6 +147,19 @@ public final class OrderTable {
   /** The codes of an event that orders use, by name. */
   List<PromoCodeUsage> codesUsed(int event) {
     return codes.of(event);
+  }
+
+  /** The tickets of an event and type that count towards its tier. */
+  public int ticketsOrdered(int event, String ticketType) {
+    return tickets.of(event, ticketType);
+  }
+
+  /** The lines that count towards their tiers. */
+  public static List<OrderLine> tieredLines(OrderView order) {
+    boolean active = order.state() == OrderState.OPEN || order.state().isBooked();
+    return active && !order.code().equals(OrderCode.COMPLIMENTARY.code())
+        ? order.lines()
+        : List.of();
   }
 
   public Receipts receipts() {
@@ -269,6 +286,7 @@ public final class OrderTable {
       money.put(event, money(event).plus(order, event));
     }
     codes.enter(order);
+    tickets.add(tieredLines(order));
     receipts.enter(order);
     if (order.refundDue() > 0) {
       refundsDue.add(order);
@@ -292,6 +310,7 @@ public final class OrderTable {
       money.put(event, money(event).minus(order, event));
     }
     codes.leave(order);
+    tickets.subtract(tieredLines(order));
     refundsDue.remove(order);
     close(order);
   }

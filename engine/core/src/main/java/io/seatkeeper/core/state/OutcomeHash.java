@@ -1,6 +1,8 @@
 package io.seatkeeper.core.state;
 
+import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.command.Selection;
+import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.BehaviourSwitched;
 import io.seatkeeper.core.outcome.Outcome.ChartChanged;
@@ -90,9 +92,8 @@ final class OutcomeHash {
       case GroupForgotten forgotten -> group(27, forgotten.group(), "", forgotten.epoch());
       case TokenExtended extended -> hash(28, extended.token(), extended.deadlineLogMillis());
       case PricesSet set -> hash(29, set.event(), 0);
-      case SaleScheduled scheduled ->
-          hash(30, scheduled.event(), StateHashTerms.number(scheduled.state()));
-      case SaleStateSet set -> hash(31, set.event(), StateHashTerms.number(set.state()));
+      case SaleScheduled scheduled -> hash(30, scheduled.event(), number(scheduled.state()));
+      case SaleStateSet set -> hash(31, set.event(), number(set.state()));
       case OrderOpened opened ->
           StateHash.fold(
               hash(32, StateHash.of(opened.order()), opened.payByLogMillis()),
@@ -103,19 +104,19 @@ final class OutcomeHash {
       case OrderCancelled cancelled ->
           StateHash.fold(
               hash(35, StateHash.of(cancelled.order()), cancelled.objects()),
-              StateHashTerms.number(cancelled.state()));
+              number(cancelled.state()));
       case OrderVoided voided -> hash(36, StateHash.of(voided.order()), voided.objects());
       case PaymentRecorded recorded ->
-          hash(37, StateHash.of(recorded.order()), StateHashTerms.number(recorded.state()));
+          hash(37, StateHash.of(recorded.order()), number(recorded.state()));
       case RefundRecorded recorded -> hash(38, StateHash.of(recorded.order()), 0);
       case OrderCorrected corrected ->
           StateHash.fold(
               StateHash.fold(
                   hash(70, StateHash.of(corrected.order()), corrected.objects()),
-                  16 * corrected.total() + StateHashTerms.number(corrected.state())),
+                  16 * corrected.total() + number(corrected.state())),
               corrected.refundDue() - corrected.owed());
       case RefundFailureRecorded recorded ->
-          hash(71, StateHash.of(recorded.order()), StateHashTerms.number(recorded.state()));
+          hash(71, StateHash.of(recorded.order()), number(recorded.state()));
       case KeyAdded added -> hash(39, StateHash.of(added.name()), 0);
       case PaperStored stored -> hash(50, StateHash.of(stored.name()), stored.revision());
       case PaperRemoved removed -> hash(51, StateHash.of(removed.name()), 0);
@@ -158,5 +159,29 @@ final class OutcomeHash {
 
   private static long hash(int kind, long first, long second) {
     return StateHash.mix(StateHash.fold(StateHash.fold(kind, first), second));
+  }
+
+  static int number(SaleState state) {
+    return switch (state) {
+      case DRAFT -> 0;
+      case SCHEDULED -> 1;
+      case ON_SALE -> 2;
+      case PAUSED -> 3;
+      case CLOSED -> 4;
+    };
+  }
+
+  static int number(OrderState state) {
+    return switch (state) {
+      case OPEN -> 0;
+      case CONFIRMED -> 1;
+      case CAPTURED -> 2;
+      case FAILED -> 3;
+      case EXPIRED -> 4;
+      case CANCELLED -> 5;
+      case VOIDED -> 6;
+      case REFUND_DUE -> 7;
+      case REFUNDED -> 8;
+    };
   }
 }

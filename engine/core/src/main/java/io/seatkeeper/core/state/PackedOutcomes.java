@@ -76,11 +76,11 @@ final class PackedOutcomes {
       case OrderFailed failed -> add(10, failed.order(), 0);
       case OrderCancelled cancelled -> {
         add(11, cancelled.order(), cancelled.objects());
-        numbers.add(StateHashTerms.number(cancelled.state()));
+        numbers.add(OutcomeHash.number(cancelled.state()));
       }
       case OrderVoided voided -> add(12, voided.order(), voided.objects());
       case PaymentRecorded recorded ->
-          add(13, recorded.order(), StateHashTerms.number(recorded.state()));
+          add(13, recorded.order(), OutcomeHash.number(recorded.state()));
       case RefundRecorded recorded -> add(14, recorded.order(), 0);
       default -> {
         add(0, others.size());
@@ -165,7 +165,7 @@ final class PackedOutcomes {
 
   private static OrderState orderState(int number) {
     for (OrderState state : ORDER_STATES) {
-      if (StateHashTerms.number(state) == number) {
+      if (OutcomeHash.number(state) == number) {
         return state;
       }
     }

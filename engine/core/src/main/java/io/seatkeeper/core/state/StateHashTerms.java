@@ -8,14 +8,13 @@ import io.seatkeeper.core.command.OrderCommand.ShopNote;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.command.Prices.Price;
 import io.seatkeeper.core.command.Prices.TicketType;
+import io.seatkeeper.core.command.Prices.Tier;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.command.SaleSchedule.PresaleWindow;
-import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.order.OrderAnnotations;
 import io.seatkeeper.core.order.OrderCorrectionHistory;
 import io.seatkeeper.core.order.OrderLedger;
 import io.seatkeeper.core.order.OrderLine;
-import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.workspace.WorkspaceKey;
 import io.seatkeeper.core.workspace.WorkspaceView;
 import java.util.List;
@@ -63,6 +62,7 @@ final class StateHashTerms {
   private static final long ORDER_MARKS = 0x71;
   private static final long DELETION = 0x72;
   private static final long SHOP_NOTE = 0x73;
+  private static final long TIER = 0x7A;
 
   private StateHashTerms() {}
 
@@ -229,7 +229,7 @@ final class StateHashTerms {
     if (sale.equals(EventSale.OPEN)) {
       return 0;
     }
-    long term = StateHash.fold(salt ^ SALE, number(sale.state()));
+    long term = StateHash.fold(salt ^ SALE, OutcomeHash.number(sale.state()));
     term = StateHash.fold(term, sale.opened() ? 1 : 0);
     term = StateHash.fold(term, sale.schedule().onSaleWallMillis());
     if (!sale.schedule().timeZone().isEmpty()) {
@@ -245,16 +245,6 @@ final class StateHashTerms {
       term = StateHash.fold(term, 1);
     }
     return StateHash.mix(term);
-  }
-
-  static int number(SaleState state) {
-    return switch (state) {
-      case DRAFT -> 0;
-      case SCHEDULED -> 1;
-      case ON_SALE -> 2;
-      case PAUSED -> 3;
-      case CLOSED -> 4;
-    };
   }
 
   /** The term of when an event was deleted. */
@@ -278,6 +268,7 @@ final class StateHashTerms {
     for (TicketType type : prices.ticketTypes()) {
       term = StateHash.fold(term, StateHash.of(type.key()));
       term = StateHash.fold(term, StateHash.of(type.name()));
+      term = type.tier().isNone() ? term : tier(term, type.tier());
     }
     for (Price price : prices.prices()) {
       term = StateHash.fold(term, StateHash.of(price.category()));
@@ -287,6 +278,12 @@ final class StateHashTerms {
     return StateHash.mix(term);
   }
 
+  private static long tier(long before, Tier tier) {
+    long term = StateHash.fold(before ^ TIER, tier.quantity());
+    term = StateHash.fold(StateHash.fold(term, tier.fromWallMillis()), tier.untilWallMillis());
+    return StateHash.fold(term, StateHash.of(tier.after()));
+  }
+
   /** The term of an order with all that is known of it. */
   static long order(OrderView order) {
     long term = StateHash.fold(ORDER, StateHash.of(order.workspace()));
@@ -294,7 +291,7 @@ final class StateHashTerms {
     term = StateHash.fold(term, StateHash.of(order.reference()));
     term = StateHash.fold(term, order.token());
     term = StateHash.fold(term, StateHash.of(order.buyer()));
-    term = StateHash.fold(term, number(order.state()));
+    term = StateHash.fold(term, OutcomeHash.number(order.state()));
     term = StateHash.fold(term, StateHash.of(order.currency()));
     term = lines(term, order.lines());
     term = StateHash.fold(StateHash.fold(term, order.orderFee()), order.total());
@@ -361,22 +358,9 @@ final class StateHashTerms {
       term = StateHash.fold(term, line.quantity());
       term = StateHash.fold(term, StateHash.of(line.ticketType()));
       term = StateHash.fold(StateHash.fold(term, line.price()), line.fee());
+      term = line.typeName().isEmpty() ? term : StateHash.fold(term, StateHash.of(line.typeName()));
     }
     return term;
-  }
-
-  static int number(OrderState state) {
-    return switch (state) {
-      case OPEN -> 0;
-      case CONFIRMED -> 1;
-      case CAPTURED -> 2;
-      case FAILED -> 3;
-      case EXPIRED -> 4;
-      case CANCELLED -> 5;
-      case VOIDED -> 6;
-      case REFUND_DUE -> 7;
-      case REFUNDED -> 8;
-    };
   }
 
   static long eventVersion(long salt, long version, boolean fenced) {

@@ -58,6 +58,7 @@ import io.seatkeeper.core.command.OrderCommand.RecordRefund;
 import io.seatkeeper.core.command.OrderCommand.RecordRefundFailure;
 import io.seatkeeper.core.command.OrderCommand.ShopNote;
 import io.seatkeeper.core.command.OrderCommand.VoidOrder;
+import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.command.RoomCommand;
 import io.seatkeeper.core.command.RoomCommand.AddTime;
 import io.seatkeeper.core.command.RoomCommand.CallMore;
@@ -92,6 +93,7 @@ public final class MinimumCommandVersion {
   private static final int SEVENTEENTH = 17;
   private static final int EIGHTEENTH = 18;
   private static final int NINETEENTH = 19;
+  private static final int TWENTIETH = 20;
 
   private MinimumCommandVersion() {}
 
@@ -133,7 +135,7 @@ public final class MinimumCommandVersion {
       case BringEventBack(_) -> ELEVENTH;
       case ForgetEvent(_) -> ELEVENTH;
       case UpdateObjects(_, _) -> FIRST;
-      case SetPrices(_, _) -> THIRD;
+      case SetPrices(_, Prices prices) -> prices.hasTiers() ? TWENTIETH : THIRD;
       case ScheduleSale(_, _) -> THIRD;
       case SetSaleState(_, _) -> THIRD;
       case StopSale(_) -> FIFTH;

@@ -113,7 +113,13 @@ public enum VersionedFeature {
   DOCUMENT_RESERVE(18),
 
   /** Placement groups and documents can be archived, and unused chart versions removed. */
-  ARCHIVE(19);
+  ARCHIVE(19),
+
+  /** Ticket types have quantities and dates, and orders keep the names of their types. */
+  PRICE_TIERS(20),
+
+  /** Checkout settings, messages to buyers and staff accounts, which older nodes would ignore. */
+  CHECKOUT_AND_STAFF(20);
 
   private final int since;
 

@@ -1,5 +1,6 @@
 package io.seatkeeper.simulation.check;
 
+import io.seatkeeper.core.command.Prices.TicketType;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.command.RoomCommand;
@@ -260,6 +261,14 @@ public final class ViewComparison {
     same("event", event, "sale", wanted.sale(), found.sale());
     same("event", event, "prices", wanted.prices(), found.prices());
     same("event", event, "codes", wanted.codesUsed(), found.codesUsed());
+    for (TicketType type : wanted.prices().ticketTypes()) {
+      same(
+          "event",
+          event,
+          "tickets of a type",
+          wanted.ticketsOrdered(type.key()),
+          found.ticketsOrdered(type.key()));
+    }
     same("event", event, "waiting room", room(wanted), room(found));
     same("event", event, "choosing", expected.choosing(event), actual.choosing(event));
     same("event", event, "version", wanted.version(), found.version());

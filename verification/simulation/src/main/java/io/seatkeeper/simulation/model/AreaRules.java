@@ -3,6 +3,7 @@ package io.seatkeeper.simulation.model;
 import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.command.ObjectUpdate.ChannelCapacity;
 import io.seatkeeper.simulation.model.NaiveObject.Share;
+import io.seatkeeper.simulation.model.SaleRules.NaiveSale;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

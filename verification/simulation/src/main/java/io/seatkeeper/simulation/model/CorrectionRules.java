@@ -82,6 +82,7 @@ final class CorrectionRules {
       value += cost(line);
     }
     String reference = order.reference();
+    new TierRules(shard).checkCorrection(order, returned, taken);
     boolean last = left.isEmpty() && taken.isEmpty();
     ModelRejection.when(
         command.kept() > value || (last && command.allowance() > 0),
@@ -201,7 +202,14 @@ final class CorrectionRules {
         !type.isEmpty() && !offered.contains(type),
         Rejection.TICKET_TYPE_NOT_OFFERED,
         event.objects.get(item.object()).drawn.label());
-    return new OrderLine(item.event(), item.object(), item.quantity(), type, place.price(), 0);
+    return new OrderLine(
+        item.event(),
+        item.object(),
+        item.quantity(),
+        type,
+        place.price(),
+        0,
+        new TierRules(shard).name(item.event(), type));
   }
 
   private OrderView changed(
@@ -215,7 +223,14 @@ final class CorrectionRules {
     for (OrderLine line : returned) {
       allReturned.add(
           isUnpaid(order)
-              ? new OrderLine(line.event(), line.object(), line.quantity(), line.ticketType(), 0, 0)
+              ? new OrderLine(
+                  line.event(),
+                  line.object(),
+                  line.quantity(),
+                  line.ticketType(),
+                  0,
+                  0,
+                  line.typeName())
               : line);
     }
     List<Adjustment> adjustments = new ArrayList<>(before.adjustments());
@@ -434,7 +449,13 @@ final class CorrectionRules {
 
   private static OrderLine tickets(OrderLine line, int quantity) {
     return new OrderLine(
-        line.event(), line.object(), quantity, line.ticketType(), line.price(), line.fee());
+        line.event(),
+        line.object(),
+        quantity,
+        line.ticketType(),
+        line.price(),
+        line.fee(),
+        line.typeName());
   }
 
   /** Books a further place for an order. */

@@ -5,6 +5,7 @@ import io.seatkeeper.core.chart.Section;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.command.Command.HoldBestAvailable;
 import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.simulation.model.SaleRules.NaiveSale;
 import io.seatkeeper.simulation.model.SelectionRules.Pick;
 import io.seatkeeper.simulation.rule.ModelRejection;
 import java.util.ArrayList;

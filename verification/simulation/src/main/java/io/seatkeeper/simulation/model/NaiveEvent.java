@@ -13,6 +13,7 @@ import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.WaitingRoomView;
 import io.seatkeeper.simulation.model.NaiveObject.Share;
+import io.seatkeeper.simulation.model.SaleRules.NaiveSale;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -101,6 +102,11 @@ public final class NaiveEvent implements EventView {
   @Override
   public List<PromoCodeUsage> codesUsed() {
     return new OrderAnnotationRules(shard).uses(number);
+  }
+
+  @Override
+  public int ticketsOrdered(String ticketType) {
+    return new TierRules(shard).ordered(number, ticketType);
   }
 
   /** Whether an index is that of an object, and not of one that is gone. */

@@ -28,12 +28,14 @@ final class OpenOrderRules {
   private final SaleRules saleRules;
   private final SelectionRules selectionRules;
   private final OrderAnnotationRules orderMarkRules;
+  private final TierRules tierRules;
 
   OpenOrderRules(NaiveShard shard, SaleRules saleRules) {
     this.shard = shard;
     this.saleRules = saleRules;
     this.selectionRules = new SelectionRules(shard);
     this.orderMarkRules = new OrderAnnotationRules(shard);
+    this.tierRules = new TierRules(shard);
   }
 
   /** The first behaviour version that has all of an opening. */
@@ -58,7 +60,7 @@ final class OpenOrderRules {
     checkItems(items, command, group);
     orderMarkRules.checkUses(command);
     List<OrderLine> lines = new ArrayList<>();
-    String currency = price(items, lines);
+    String currency = price(tierRules.allocate(items, command.code().code()), lines);
     if (command.withoutFees()) {
       lines.replaceAll(
           line ->
@@ -68,7 +70,8 @@ final class OpenOrderRules {
                   line.quantity(),
                   line.ticketType(),
                   line.price(),
-                  0));
+                  0,
+                  line.typeName()));
     }
     ModelRejection.when(
         command.payByLogMillis() <= shard.now, Rejection.MALFORMED_COMMAND, "payByLogMillis");
@@ -126,7 +129,7 @@ final class OpenOrderRules {
     }
   }
 
-  private static Outcome again(OrderView known, OpenOrder command) {
+  private Outcome again(OrderView known, OpenOrder command) {
     boolean same =
         known.token() == command.token()
             && known.events().contains(command.event())
@@ -134,14 +137,22 @@ final class OpenOrderRules {
             && known.marks().code().equals(command.code().code());
     List<OrderItem> items = command.items();
     if (!items.isEmpty()) {
-      same &= items.size() == known.lines().size();
-      for (int at = 0; same && at < items.size(); at++) {
-        OrderLine line = known.lines().get(at);
-        String type = items.get(at).ticketType();
-        same =
-            items.get(at).equals(new OrderItem(line.event(), line.object(), line.quantity(), type))
-                && (type.isEmpty() || type.equals(line.ticketType()));
+      List<OrderLine> left = new ArrayList<>(known.lines());
+      for (OrderItem item : items) {
+        boolean split =
+            item.ticketType().isEmpty() && shard.behaviourVersion >= TierRules.BEHAVIOUR;
+        int tickets = 0;
+        while (!left.isEmpty() && (tickets == 0 || (split && tickets < item.quantity()))) {
+          OrderLine line = left.removeFirst();
+          same &=
+              line.event() == item.event()
+                  && line.object() == item.object()
+                  && List.of("", line.ticketType()).contains(item.ticketType());
+          tickets += line.quantity();
+        }
+        same &= tickets == item.quantity();
       }
+      same &= left.isEmpty();
     }
     ModelRejection.when(!same, Rejection.ORDER_EXISTS, command.order());
     boolean stands =
@@ -243,7 +254,15 @@ final class OpenOrderRules {
         amount = price.amount();
         fee = hasFees(amount) ? prices.feePerTicket() : 0;
       }
-      lines.add(new OrderLine(item.event(), item.object(), item.quantity(), type, amount, fee));
+      lines.add(
+          new OrderLine(
+              item.event(),
+              item.object(),
+              item.quantity(),
+              type,
+              amount,
+              fee,
+              tierRules.name(item.event(), type)));
     }
     return currency;
   }

@@ -93,7 +93,8 @@ final class OrderAnnotationRules {
               line.quantity(),
               line.ticketType(),
               price,
-              price == 0 && line.price() > 0 ? 0 : line.fee()));
+              price == 0 && line.price() > 0 ? 0 : line.fee(),
+              line.typeName()));
     }
     return reduced;
   }

@@ -3,6 +3,7 @@ package io.seatkeeper.simulation.model;
 import io.seatkeeper.core.chart.Category;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.command.Caller;
+import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.command.Command.ScheduleSale;
 import io.seatkeeper.core.command.Command.SetPrices;
 import io.seatkeeper.core.command.Command.SetSaleState;
@@ -10,6 +11,7 @@ import io.seatkeeper.core.command.Command.StopSale;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.command.Prices.Price;
 import io.seatkeeper.core.command.Prices.TicketType;
+import io.seatkeeper.core.command.Prices.Tier;
 import io.seatkeeper.core.command.SaleSchedule;
 import io.seatkeeper.core.command.SaleSchedule.PresaleWindow;
 import io.seatkeeper.core.command.SaleState;
@@ -18,6 +20,7 @@ import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventSale;
 import io.seatkeeper.simulation.rule.ModelRejection;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -65,7 +68,9 @@ final class SaleRules {
   }
 
   Outcome setPrices(SetPrices command) {
-    shard.checkBehaviour(3);
+    boolean tiered =
+        command.prices().ticketTypes().stream().anyMatch(type -> !type.tier().equals(Tier.NONE));
+    shard.checkBehaviour(tiered ? TierRules.BEHAVIOUR : 3);
     NaiveEvent event = selectionRules.event(command.event());
     Prices prices = command.prices();
     if (!prices.equals(Prices.FREE)) {
@@ -93,6 +98,14 @@ final class SaleRules {
       possible(
           type.key().matches(KEY) && type.name().length() <= 128 && keys.add(type.key()),
           "the ticket type " + type.key());
+      Tier tier = type.tier();
+      boolean followsEarlier = keys.contains(tier.after()) && !tier.after().equals(type.key());
+      possible(
+          tier.quantity() >= 0
+              && tier.fromWallMillis() >= 0
+              && (tier.untilWallMillis() == 0 || tier.fromWallMillis() < tier.untilWallMillis())
+              && (tier.after().isEmpty() || followsEarlier),
+          "the tier of " + type.key());
     }
     possible(prices.prices().size() <= 1024, "more than 1024 prices");
     List<String> categories = venue.categories().stream().map(Category::key).toList();
@@ -239,5 +252,45 @@ final class SaleRules {
   static long opening(NaiveEvent event) {
     long announced = event.sale.schedule().onSaleWallMillis();
     return event.sale.state() == SaleState.SCHEDULED && announced > 0 ? announced : Long.MAX_VALUE;
+  }
+
+  /** The parts of an event that are on sale to a caller at a given wall time. */
+  record NaiveSale(boolean general, boolean everyChannel, List<String> channels) {
+    /** The windows that are open to a code. */
+    static List<PresaleWindow> windows(NaiveEvent event, long wallMillis, String codeHash) {
+      return running(event, wallMillis).stream()
+          .filter(window -> window.codeHash().equals(codeHash))
+          .toList();
+    }
+
+    static List<PresaleWindow> running(NaiveEvent event, long wallMillis) {
+      return event.sale.schedule().presales().stream()
+          .filter(
+              window ->
+                  wallMillis >= window.fromWallMillis() && wallMillis < window.untilWallMillis())
+          .toList();
+    }
+
+    static NaiveSale of(NaiveEvent event, ChannelAccess access, long wallMillis) {
+      boolean everybody = event.sale.state() == SaleState.ON_SALE;
+      if (!(access.caller() instanceof Caller.Buyer buyer)) {
+        return new NaiveSale(true, access.everyChannel(), access.channels());
+      }
+      boolean general = everybody;
+      List<String> channels = new ArrayList<>(everybody ? access.channels() : List.of());
+      for (PresaleWindow window : windows(event, wallMillis, buyer.codeHash())) {
+        if (window.channel().isEmpty()) {
+          general = true;
+        } else {
+          channels.add(window.channel());
+        }
+      }
+      return new NaiveSale(general, everybody && access.everyChannel(), channels);
+    }
+
+    /** Whether a seat, table or booth of a channel may be taken; the empty one is none. */
+    boolean opens(String channel) {
+      return channel.isEmpty() ? general : everyChannel || channels.contains(channel);
+    }
   }
 }

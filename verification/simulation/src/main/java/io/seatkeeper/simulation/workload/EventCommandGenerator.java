@@ -58,7 +58,7 @@ final class EventCommandGenerator {
     this.random = random;
     this.context = context;
     this.selectionGenerator = new SelectionGenerator(random);
-    this.saleRuleCommandGenerator = new SaleRuleCommandGenerator(random, clock);
+    this.saleRuleCommandGenerator = new SaleRuleCommandGenerator(random, context, clock);
     this.venueObjects = venueObjects;
   }
 

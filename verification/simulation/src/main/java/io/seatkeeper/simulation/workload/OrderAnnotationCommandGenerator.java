@@ -22,6 +22,9 @@ final class OrderAnnotationCommandGenerator {
     if (random.chance(65)) {
       return OrderCode.NONE;
     }
+    if (event.prices().hasTiers() && random.chance(30)) {
+      return OrderCode.COMPLIMENTARY;
+    }
     boolean percent = random.chance(60);
     List<TicketType> types = event.prices().ticketTypes();
     return new OrderCode(

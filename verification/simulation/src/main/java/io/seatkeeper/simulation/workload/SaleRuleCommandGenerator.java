@@ -8,10 +8,12 @@ import io.seatkeeper.core.command.Command.StopSale;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.command.Prices.Price;
 import io.seatkeeper.core.command.Prices.TicketType;
+import io.seatkeeper.core.command.Prices.Tier;
 import io.seatkeeper.core.command.SaleSchedule;
 import io.seatkeeper.core.command.SaleSchedule.PresaleWindow;
 import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.version.VersionedFeature;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -22,8 +24,10 @@ final class SaleRuleCommandGenerator {
 
   private final SeededRandom random;
   private final GeneratorClock clock;
+  private final GeneratorContext context;
 
-  SaleRuleCommandGenerator(SeededRandom random, GeneratorClock clock) {
+  SaleRuleCommandGenerator(SeededRandom random, GeneratorContext context, GeneratorClock clock) {
+    this.context = context;
     this.random = random;
     this.clock = clock;
   }
@@ -69,6 +73,11 @@ final class SaleRuleCommandGenerator {
     if (random.onceIn(30)) {
       types.add(new TicketType(random.oneOf("adult", "", "no key"), "Odd"));
     }
+    if (VersionedFeature.PRICE_TIERS.isIn(context.behaviourVersion())
+        ? random.chance(30)
+        : random.onceIn(100)) {
+      addTiers(types);
+    }
     List<Price> prices = new ArrayList<>();
     event
         .venue()
@@ -91,6 +100,28 @@ final class SaleRuleCommandGenerator {
         random.chance(60) ? 0 : random.between(0, 500),
         types,
         prices);
+  }
+
+  /** Limits the first type, and adds one or two tiers that follow it. */
+  private void addTiers(List<TicketType> types) {
+    types.set(0, new TicketType("adult", "Early bird", tier("")));
+    types.add(new TicketType("second", "Second release", tier("adult")));
+    if (random.chance(50)) {
+      types.add(
+          new TicketType(
+              "final",
+              "Final release",
+              tier(random.onceIn(20) ? "final" : random.oneOf("second", "second", "adult"))));
+    }
+  }
+
+  private Tier tier(String after) {
+    long now = clock.announcedMillis();
+    return new Tier(
+        random.chance(80) ? random.between(1, 4) : random.onceIn(15) ? -1 : 0,
+        random.chance(85) ? 0 : now + random.between(-5000, 5000),
+        random.chance(70) ? 0 : now + random.between(-1000, 20_000),
+        after);
   }
 
   private SaleSchedule schedule() {

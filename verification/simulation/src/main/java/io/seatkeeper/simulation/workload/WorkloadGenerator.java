@@ -155,7 +155,7 @@ public final class WorkloadGenerator {
       boolean tooMuch = again.command() instanceof CreateEvent && !eventCommandGenerator.hasRoom();
       return tooMuch ? Request.unkeyed(new Tick()) : again;
     }
-    if (kind > 205 && kind <= 260) {
+    if (kind > 205 && kind <= 252) {
       return generator.fresh(waitingRoomCommandGenerator.next());
     }
     if (kind == 1000 && random.chance(40)) {

@@ -1,0 +1,160 @@
+package io.seatkeeper.simulation.model;
+
+import io.seatkeeper.core.command.OrderItem;
+import io.seatkeeper.core.command.Prices.TicketType;
+import io.seatkeeper.core.command.Prices.Tier;
+import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.simulation.rule.ModelRejection;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Model rules for price tiers. Every count is taken anew from all orders. */
+final class TierRules {
+  static final int BEHAVIOUR = 20;
+
+  private static final String COMPLIMENTARY = "-";
+
+  private final NaiveShard shard;
+  private final SelectionRules selectionRules;
+
+  TierRules(NaiveShard shard) {
+    this.shard = shard;
+    this.selectionRules = new SelectionRules(shard);
+  }
+
+  int ordered(int event, String type) {
+    int tickets = 0;
+    for (OrderView order : shard.orders) {
+      boolean active =
+          List.of(OrderState.OPEN, OrderState.CONFIRMED, OrderState.CAPTURED)
+              .contains(order.state());
+      if (active && !order.code().equals(COMPLIMENTARY)) {
+        tickets += inLines(order.lines(), event, type);
+      }
+    }
+    return tickets;
+  }
+
+  /** The name that a new line keeps of its type. */
+  String name(int event, String key) {
+    for (TicketType type : types(event)) {
+      if (type.key().equals(key) && shard.behaviourVersion >= BEHAVIOUR) {
+        return type.name();
+      }
+    }
+    return "";
+  }
+
+  /** The items of a new order, with the ticket types that the tiers give them. */
+  List<OrderItem> allocate(List<OrderItem> requested, String code) {
+    if (code.equals(COMPLIMENTARY)) {
+      return requested;
+    }
+    List<OrderItem> counted = new ArrayList<>(requested);
+    List<OrderItem> items = new ArrayList<>();
+    for (OrderItem item : requested) {
+      boolean tiered =
+          types(item.event()).stream().anyMatch(type -> !type.tier().equals(Tier.NONE));
+      if (!tiered || !item.ticketType().isEmpty()) {
+        items.add(item);
+        continue;
+      }
+      List<String> chosen = new ArrayList<>();
+      for (int ticket = 0; ticket < item.quantity(); ticket++) {
+        chosen.add(current(item.event(), types(item.event()).getFirst(), counted));
+        counted.add(new OrderItem(item.event(), item.object(), 1, chosen.getLast()));
+      }
+      for (String type : chosen.stream().distinct().toList()) {
+        int tickets = (int) chosen.stream().filter(type::equals).count();
+        items.add(new OrderItem(item.event(), item.object(), tickets, type));
+      }
+    }
+    items.forEach(item -> check(item, items));
+    ModelRejection.when(items.size() > 100, Rejection.TOO_MANY_OBJECTS, 100);
+    return items;
+  }
+
+  private String current(int event, TicketType type, List<OrderItem> counted) {
+    for (TicketType next : types(event)) {
+      if (next.tier().after().equals(type.key())) {
+        return isOver(event, type, counted) ? current(event, next, counted) : type.key();
+      }
+    }
+    return type.key();
+  }
+
+  private void check(OrderItem item, List<OrderItem> items) {
+    int event = item.event();
+    for (TicketType type : types(event)) {
+      if (!type.key().equals(item.ticketType())) {
+        continue;
+      }
+      Tier tier = type.tier();
+      int before = ordered(event, type.key());
+      ModelRejection.when(hasEnded(tier), Rejection.TICKET_TYPE_NOT_ON_SALE, type.key());
+      ModelRejection.when(
+          isOver(event, type, List.of()), Rejection.TICKET_TYPE_SOLD_OUT, type.key());
+      boolean waits =
+          before == 0
+              && types(event).stream()
+                  .anyMatch(
+                      other -> other.key().equals(tier.after()) && !isOver(event, other, items));
+      ModelRejection.when(
+          waits || shard.wallMillis < tier.fromWallMillis(),
+          Rejection.TICKET_TYPE_NOT_ON_SALE,
+          type.key());
+      ModelRejection.when(
+          tier.quantity() > 0 && before + inItems(items, event, type.key()) > tier.quantity(),
+          Rejection.TICKET_TYPE_SOLD_OUT,
+          type.key());
+    }
+  }
+
+  /** A correction adds no ticket to a tier beyond its quantity. */
+  void checkCorrection(OrderView order, List<OrderLine> returned, List<OrderLine> taken) {
+    for (OrderLine line : taken) {
+      int event = line.event();
+      for (TicketType type : types(event)) {
+        int more = inLines(taken, event, type.key()) - inLines(returned, event, type.key());
+        int quantity = type.tier().quantity();
+        boolean exceeds = quantity > 0 && more > 0 && ordered(event, type.key()) + more > quantity;
+        ModelRejection.when(
+            exceeds && type.key().equals(line.ticketType()) && !order.code().equals(COMPLIMENTARY),
+            Rejection.TICKET_TYPE_SOLD_OUT,
+            type.key());
+      }
+    }
+  }
+
+  private boolean isOver(int event, TicketType type, List<OrderItem> counted) {
+    int quantity = type.tier().quantity();
+    return hasEnded(type.tier())
+        || (quantity > 0
+            && ordered(event, type.key()) + inItems(counted, event, type.key()) >= quantity);
+  }
+
+  private boolean hasEnded(Tier tier) {
+    return tier.untilWallMillis() > 0 && tier.untilWallMillis() <= shard.wallMillis;
+  }
+
+  private List<TicketType> types(int event) {
+    return selectionRules.event(event).prices.ticketTypes();
+  }
+
+  private static int inLines(List<OrderLine> lines, int event, String type) {
+    return lines.stream()
+        .filter(line -> line.event() == event && line.ticketType().equals(type))
+        .mapToInt(OrderLine::quantity)
+        .sum();
+  }
+
+  private static int inItems(List<OrderItem> items, int event, String type) {
+    return items.stream()
+        .filter(item -> item.event() == event && item.ticketType().equals(type))
+        .mapToInt(OrderItem::quantity)
+        .sum();
+  }
+}
