@@ -96,6 +96,7 @@
     <pdfbox.version>3.0.8</pdfbox.version>
     <acme4j.version>4.0.0</acme4j.version>
     <jagged.version>1.0.0</jagged.version>
+    <java-otp.version>0.4.0</java-otp.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <!-- The last one that TeaVM compiles for the door's page. -->
     <zxing.version>3.4.1</zxing.version>
@@ -411,6 +412,11 @@
         <groupId>com.exceptionfactory.jagged</groupId>
         <artifactId>jagged-x25519</artifactId>
         <version>${jagged.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.eatthepath</groupId>
+        <artifactId>java-otp</artifactId>
+        <version>${java-otp.version}</version>
       </dependency>
       <!-- What acme4j needs, newer than it asks for. -->
       <dependency>

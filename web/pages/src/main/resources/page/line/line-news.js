@@ -13,7 +13,7 @@ import { pause, retryAfterMillis, waitMillis } from './patience.js';
  *   puzzle?: {value: string, bits: number, answers: number},
  *   draw?: Draw, laterDraws?: Draw[], name?: string, presale?: boolean, message?: string, calledOff?: string, registration?: string[],
  *   pace?: {least: number, most: number},
- *   free: number, held?: number, currency: string, left: {category: string, price?: number, free: number}[]
+ *   free: number, held?: number, currency: string, left: {category: string, price?: number, priceWithFees?: number, free: number}[]
  * }} Line
  */
 

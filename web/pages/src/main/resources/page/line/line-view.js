@@ -174,9 +174,9 @@ export class LineView {
     while (list.children.length > left.length) {
       list.lastElementChild?.remove();
     }
-    left.forEach(({ category, price, free }, at) => {
+    left.forEach(({ category, price, priceWithFees = price, free }, at) => {
       const row = list.children[at] ?? list.appendChild(rowOfStock());
-      const texts = [category, priceFrom(price, currency), free > 0 ? text('someLeft', { count: free }) : text('noneLeft')];
+      const texts = [category, priceFrom(priceWithFees, currency), free > 0 ? text('someLeft', { count: free }) : text('noneLeft')];
       texts.forEach((said, part) => {
         if (row.children[part].textContent !== said) {
           row.children[part].textContent = said;

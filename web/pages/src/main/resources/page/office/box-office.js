@@ -2,6 +2,7 @@ import { css, html, nothing } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
 import './cluster-view.js';
 import './language-choice.js';
+import './office-account.js';
 import './office-books.js';
 import './office-event.js';
 import './office-events.js';
@@ -11,9 +12,11 @@ import './office-webhooks.js';
 import './office-texts.js';
 import './office-login.js';
 import './office-new-event.js';
+import './office-password.js';
 import './office-payments.js';
 import './office-refunds.js';
 import './office-restore.js';
+import './office-staff.js';
 import './setup-card-test.js';
 import './setup-connections.js';
 import './setup-profile.js';
@@ -42,6 +45,7 @@ export class BoxOffice extends OfficePart {
     ended: { state: true },
     place: { state: true },
     said: { state: true },
+    keepsTesting: { state: true },
   };
 
   static styles = [office, css`
@@ -57,7 +61,8 @@ export class BoxOffice extends OfficePart {
     .who { position: fixed; z-index: 5; top: 11px; right: 26px; display: flex; gap: 10px; align-items: center; }
     .mode { padding: 2px 9px; border-radius: 6px; font-size: 12px; font-weight: 700; letter-spacing: .05em; text-transform: uppercase; color: var(--warn);
       box-shadow: inset 0 0 0 1px currentColor; text-decoration: none; }
-    .who button { min-height: 36px; }
+    .who :is(button, .button) { min-height: 36px; }
+    #gone-live { max-width: 560px; margin: 6vh auto 0; }
     main { width: 100%; max-width: 1480px; margin: 0 auto; padding: 26px 26px 22px; min-width: 0; }
     main[tabindex]:focus-visible { outline: none; }
     footer.drawing { padding: 0; }
@@ -99,6 +104,7 @@ export class BoxOffice extends OfficePart {
     this.moved = ({ oldURL }) => (hasUnsavedWork() ? this.askToLeave(oldURL) : this.go(placeHere()));
     this.leaving = (event) => hasUnsavedWork() && event.preventDefault();
     this.addEventListener('logged-in', ({ detail }) => this.loggedIn(detail));
+    this.addEventListener('password-set', ({ detail }) => this.passwordSet(detail));
     this.addEventListener('say', ({ detail }) => this.show(detail));
     this.addEventListener('turn-to', () => this.leaveUnsaid());
   }
@@ -136,7 +142,16 @@ export class BoxOffice extends OfficePart {
     this.ended = why;
   }
 
+  /** The new password logs its owner in, whoever was logged in before. */
+  passwordSet(login) {
+    this.desk.forget();
+    history.replaceState(null, '', '#/');
+    Object.assign(this, { login, session: null, ended: '', place: placeHere() });
+  }
+
   loggedIn(session) {
+    this.login = null;
+    this.keepsTesting = false;
     this.session = session;
     this.ended = '';
   }
@@ -208,15 +223,31 @@ export class BoxOffice extends OfficePart {
     return html`
       ${this.session ? html`<button class="skip go" @click=${() => this.renderRoot.querySelector('main').focus()}>${text('skip')}</button>` : nothing}
       ${this.renderHeader()}
-      <main tabindex="-1" aria-label=${text('title')} class=${drawing ? 'drawing' : ''}>${this.session ? html`${this.renderRestore()}${renderViews(this.place, this.session.role)}${this.renderView()}`
-        : html`<office-login .desk=${this.desk} .why=${this.ended}></office-login>`}</main>
+      <main tabindex="-1" aria-label=${text('title')} class=${drawing ? 'drawing' : ''}>${this.renderMain()}</main>
       <footer class=${drawing ? 'drawing' : ''}>${drawing ? nothing : html`<language-choice></language-choice>`}<div class="who">
         <button class="plain small" aria-label=${text('lightOrDark')} @click=${this.restyle}><span aria-hidden="true">◐</span><span class="wide">${text('light')}</span></button>
+        ${this.session?.account ? html`<a class="button small" id="account" href="/admin#/account">${text('account')}</a>` : nothing}
         ${this.session ? html`<button class="plain small" id="log-out" @click=${this.logOut}>${text('logOut')}</button>` : nothing}</div></footer>
       <dialog id="unsaved" aria-labelledby="leaving"><form method="dialog" class="stack"><h2 id="leaving">${text('unsaved')}</h2>
         <div class="line"><button class="go" id="stay" autofocus>${text('stay')}</button><button class="plain" id="leave-unsaved" @click=${this.leave}>${text('leave')}</button></div></form></dialog>
       <div aria-live="polite" role="status">${this.said?.tone === 'warn' ? nothing : this.renderTold()}</div>
       <div role="alert">${this.said?.tone === 'warn' ? this.renderTold() : nothing}</div>`;
+  }
+
+  renderMain() {
+    const { session, place } = this;
+    if (place.view === 'password') {
+      return html`<office-password .desk=${this.desk} .token=${place.about}></office-password>`;
+    }
+    if (!session) {
+      return html`<office-login .desk=${this.desk} .why=${this.ended} .login=${this.login}></office-login>`;
+    }
+    if (session.goneLive && !this.keepsTesting) {
+      return html`<section class="card stack" id="gone-live"><h1>${text('goneLive')}</h1><p>${text('goneLiveMeans')}</p>
+        <div class="line"><button class="go" id="to-live" @click=${this.logOut}>${text('toLive')}</button>
+          <button class="plain" id="keep-testing" @click=${() => (this.keepsTesting = true)}>${text('keepTesting')}</button></div></section>`;
+    }
+    return html`${this.renderRestore()}${renderViews(place, session.role)}${this.renderView()}`;
   }
 
   renderHeader() {
@@ -249,6 +280,10 @@ export class BoxOffice extends OfficePart {
         return html`<office-refunds .desk=${this.desk}></office-refunds>`;
       case 'restore':
         return nothing;
+      case 'staff':
+        return html`<office-staff .desk=${this.desk}></office-staff>`;
+      case 'account':
+        return html`<office-account .desk=${this.desk}></office-account>`;
       case 'keys':
         return html`<office-keys .desk=${this.desk}></office-keys>`;
       case 'webhooks':

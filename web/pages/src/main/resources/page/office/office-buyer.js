@@ -7,7 +7,7 @@ import { when } from './office-words.js';
 import { textsOf } from './texts.js';
 
 /** @typedef {{kind: string, number: number, state: string, at: string, reason: string}} Mail */
-/** @typedef {{name: string, mail: string, language: string, keptUntil?: string, mails?: Mail[]}} Buyer */
+/** @typedef {{name: string, mail: string, language: string, marketingConsentAt?: string, keptUntil?: string, mails?: Mail[]}} Buyer */
 
 const text = textsOf('orders');
 const AGAIN_MILLIS = 1500;
@@ -103,9 +103,19 @@ export class OfficeBuyer extends OfficePart {
    * @param {string} address
    */
   renderMails(mails, address) {
-    return html`${mails.length > 0 ? html`<ul id="mails">${mails.map(becameOf).map(({ kind, became, at, reason }) => html`<li>${text(`mail.${kind}`)}:
+    return html`${mails.length > 0 ? html`<ul id="mails">${mails.map(becameOf).map(({ kind, became, at, reason }) => html`<li>${kind.startsWith('message-') ? text('mailMessage') : text(`mail.${kind}`)}:
         ${text(`mailState.${became}`, { time: when(at, this.zone), reason })}</li>`)}</ul>` : nothing}
       ${this.tickets && address ? html`<div><button class="plain" type="button" id="send-tickets" ?disabled=${this.busy} @click=${this.sendTickets}>${text('sendTickets')}</button></div>` : nothing}`;
+  }
+
+  /** @param {{checkout?: {termsAcceptedAt?: string, answers: {question: string, answer: string}[]}, marketingConsentAt?: string}} buyer */
+  renderCheckout({ checkout, marketingConsentAt }) {
+    const rows = [
+      ...checkout?.answers.map(({ question, answer }) => [question, answer]) ?? [],
+      [text('termsAccepted'), checkout?.termsAcceptedAt && when(checkout.termsAcceptedAt, this.zone)],
+      [text('marketingConsent'), marketingConsentAt && when(marketingConsentAt, this.zone)],
+    ].filter(([, value]) => value);
+    return rows.length > 0 ? html`<dl id="checkout">${rows.map(([name, value]) => html`<dt>${name}</dt><dd>${value}</dd>`)}</dl>` : nothing;
   }
 
   render() {
@@ -117,6 +127,7 @@ export class OfficeBuyer extends OfficePart {
         <label class="grow">${text('buyerMail')} <input id="mail" type="email" maxlength="254" autocomplete="off" .value=${buyer.mail}></label>
         <button class="plain low" id="save" ?disabled=${this.busy}>${text('buyerSave')}</button>
         ${buyer.name || buyer.mail ? html`<button class="stop low" type="button" id="forget" ?disabled=${this.busy} @click=${this.forget}>${text('buyerForget')}</button>` : nothing}</div>
+      ${this.renderCheckout(buyer)}
       ${buyer.mails ? this.renderMails(buyer.mails, buyer.mail) : nothing}
       ${buyer.keptUntil ? html`<p class="hint">${text('buyerKept', { time: when(buyer.keptUntil, this.zone) })}</p>` : nothing}</form>`;
   }

@@ -60,8 +60,9 @@ export class OfficeDesk {
     return this.session;
   }
 
-  async logIn(secretKey) {
-    const session = await this.ask('POST', '/admin/session', { secretKey });
+  /** @param {{secretKey: string} | {mail: string, password: string, code?: string}} login */
+  async logIn(login) {
+    const session = await this.ask('POST', '/admin/session', login);
     const kept = await fetch('/admin/session').catch(() => null);
     if (kept?.status === 401) {
       throw new OfficeRefusal(401, { detail: text('noCookie') });
@@ -145,12 +146,13 @@ export class OfficeDesk {
 
   /** The session may be over. */
   noteEnd(refusal) {
-    if (refusal.status === 401 && this.session) {
+    if (refusal.status === 401 && refusal.code !== 'LOGIN_FAILED' && this.session) {
       this.end();
     }
   }
 
   end(why) {
+    this.hadAccount = Boolean(this.session?.account);
     this.forget();
     this.loggedOut(why);
   }
@@ -159,15 +161,17 @@ export class OfficeDesk {
   async pages(path, count) {
     let left = count;
     const items = [];
+    const buyers = new Map();
     let next = null;
     do {
       const mark = path.includes('?') ? '&' : '?';
       const after = next === null ? '' : `${mark}after=${encodeURIComponent(next)}`;
       const page = await this.get(`${path}${after}`);
       items.push(...page.items);
+      page.names?.forEach(({ order, name }) => buyers.set(order, name));
       next = page.next ?? null;
     } while (next !== null && --left > 0);
-    return { items, more: next !== null };
+    return { items, buyers, more: next !== null };
   }
 }
 

@@ -1,7 +1,9 @@
 import { css, html, nothing } from 'lit';
+import './office-audience.js';
 import './office-books.js';
 import './office-calloff.js';
 import './office-chart.js';
+import './office-checkout.js';
 import './office-codes.js';
 import './office-dates.js';
 import './office-deleted.js';
@@ -51,6 +53,7 @@ export class OfficeEvent extends OfficePart {
     failure: { state: true },
     past: { state: true },
     kept: { state: true },
+    closed: { state: true },
   };
 
   static styles = [office, pathStyle, css`
@@ -162,7 +165,7 @@ export class OfficeEvent extends OfficePart {
       ]);
       this.past = false;
       if (this.changes === changes) {
-        Object.assign(this, { known, sale, figures, ways, mails: rule?.sends ?? true, show: sameOr(this.show, told?.show), prices: sameOr(this.prices, prices), failure: '' });
+        Object.assign(this, { known, sale, figures, ways, mails: rule?.sends ?? true, closed: told?.bookingClosed === true, show: sameOr(this.show, told?.show), prices: sameOr(this.prices, prices), failure: '' });
       }
     } catch (error) {
       this.past = error.code === 'EVENT_UNKNOWN'
@@ -195,6 +198,7 @@ export class OfficeEvent extends OfficePart {
       ${this.failure ? html`<p class="notice warn" role="alert">${this.failure}</p>` : nothing}
       ${this.known.fenced ? html`<p class="notice warn"><b>${text('fenced')}</b>
         ${text('fencedMeans')}</p>` : nothing}
+      ${this.closed && this.sale?.state === 'on-sale' ? html`<p class="notice warn" id="booking-closed">${text('bookingClosed')}</p>` : nothing}
       ${this.renderStandstill()}
       ${this.renderTab(tab)}
       ${this.draft ? renderOnward(tab, (next) => this.goOn(next)) : nothing}</div>`;
@@ -252,7 +256,7 @@ export class OfficeEvent extends OfficePart {
       case 'room':
         return html`<office-room .desk=${desk} .event=${event} .sale=${sale} .zone=${zone}></office-room>`;
       case 'prices':
-        return html`<div class="stack"><office-prices .desk=${desk} .event=${event} .prices=${prices}></office-prices>
+        return html`<div class="stack"><office-prices .desk=${desk} .event=${event} .zone=${zone} .prices=${prices}></office-prices>
           <office-ways .desk=${desk} .event=${event}></office-ways></div>`;
       case 'codes':
         return html`<office-codes .desk=${desk} .event=${event} .zone=${zone} .prices=${prices}></office-codes>`;
@@ -262,6 +266,10 @@ export class OfficeEvent extends OfficePart {
         return html`<office-door .desk=${desk} .event=${event} .evening=${evening} .zone=${zone}></office-door>`;
       case 'rules':
         return html`<office-rules .desk=${desk} .event=${event} .known=${known}></office-rules>`;
+      case 'checkout':
+        return html`<office-checkout .desk=${desk} .event=${event}></office-checkout>`;
+      case 'audience':
+        return html`<office-audience .desk=${desk} .event=${event} .zone=${zone}></office-audience>`;
       case 'dates':
         return html`<office-dates .desk=${desk} .event=${event} .zone=${this.show?.timeZone || zone} .startsAt=${this.show?.startsAt}></office-dates>`;
       case 'books':

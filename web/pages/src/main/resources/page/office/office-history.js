@@ -58,6 +58,16 @@ export class OfficeHistory extends OfficePart {
     this.after = 0;
     this.items = null;
     this.next = null;
+    /** The names of staff, by what the audit log records. Only owners may list them. */
+    this.staff = new Map();
+  }
+
+  async learnStaff() {
+    if (this.staff.size === 0 && this.desk.session?.role === 'owner' && this.items.some(({ key }) => key?.startsWith('staff:'))) {
+      const { items } = await this.desk.get('/v1/staff').catch(() => ({ items: [] }));
+      this.staff = new Map(items.map(({ id, name }) => [`staff:${id}`, name]));
+      this.requestUpdate();
+    }
   }
 
   willUpdate(changed) {
@@ -86,6 +96,7 @@ export class OfficeHistory extends OfficePart {
     }
     this.items = [...known, ...page.items];
     this.next = page.next;
+    await this.learnStaff();
   }
 
   earlier() {
@@ -115,7 +126,7 @@ export class OfficeHistory extends OfficePart {
         ${seats ? html`<td>${item.label ? this.place('seat', item.label, this.desk.names.seat(item.label)) : ''}</td>` : nothing}
         <td>${words(item)}</td><td class="wide">${statusOf(item.previousStatus)}</td><td>${statusOf(item.status)}${item.blocked ? ` · ${text('blocked')}` : ''}</td>
         ${orders ? html`<td class="wide">${item.order ? this.place('orders', item.order) : item.token ? html`<code>${item.token}</code>` : ''}</td>` : nothing}
-        <td>${item.key ?? ''}</td></tr>`)}</tbody></table></div>`;
+        <td>${this.staff.get(item.key) ?? item.key ?? ''}</td></tr>`)}</tbody></table></div>`;
   }
 }
 

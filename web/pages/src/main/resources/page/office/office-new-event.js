@@ -2,6 +2,7 @@
 import { css, html, nothing } from 'lit';
 import './house-picture.js';
 import './office-faults.js';
+import './start-admission.js';
 import './start-house.js';
 import './start-list.js';
 import './start-sale.js';
@@ -205,6 +206,9 @@ export class OfficeNewEvent extends OfficePart {
   }
 
   render() {
+    if (this.way === 'admission') {
+      return html`<div class="stack narrow"><h1>${text('admission')}</h1><start-admission .desk=${this.desk}></start-admission></div>`;
+    }
     if (this.way === 'describe') {
       return html`<div class="stack"><h1>${text('describe')}</h1>
         <start-house ?reading=${this.reading} @house-drawn=${(/** @type {CustomEvent} */ { detail }) => this.store(detail.drawing.name, detail.drawing, true)}></start-house></div>`;

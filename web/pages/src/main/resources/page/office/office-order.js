@@ -259,6 +259,13 @@ export class OfficeOrder extends OfficePart {
       ${row(text('paidInAll'), paid)} ${row(text('keptOfIt'), kept)} ${row(text('allowed'), allowance)} ${row(text('stillToPay'), owed)}`;
   }
 
+  /** A changed order needs the amount received, which the list of payments asks for. */
+  renderMarkAsPaid({ order, payment, corrected }) {
+    const record = () => this.act(() => text('markedAsPaid', { order }), () => this.desk.post(this.path('payments'), { payment }));
+    return corrected ? html`<a class="button go" href="#/payments">${text('markAsPaid')}</a>`
+      : html`<button class="go" id="mark-paid" ?disabled=${this.busy} @click=${record}>${text('markAsPaid')}</button>`;
+  }
+
   renderHistory() {
     return html`<office-history .desk=${this.desk} .event=${this.event} .zone=${this.zone} order=${this.reference} .after=${this.changed}></office-history>`;
   }
@@ -271,8 +278,10 @@ export class OfficeOrder extends OfficePart {
     if (this.changing && changeable) {
       return html`<office-correction .desk=${this.desk} .event=${this.event} .order=${this.order} @corrected=${this.corrected}></office-correction>`;
     }
-    return html`${failedRefunds && refundDue > 0 ? html`<p class="notice warn" id="came-back">${text('cameBackMeans')}</p>` : nothing}
+    return html`${this.order.awaited ? html`<p class="notice" id="awaited">${text('payBy', { time: when(this.order.awaited.until, this.zone) })}</p>` : nothing}
+      ${failedRefunds && refundDue > 0 ? html`<p class="notice warn" id="came-back">${text('cameBackMeans')}</p>` : nothing}
       <div class="line">
+        ${this.order.awaited ? this.renderMarkAsPaid(this.order) : nothing}
         ${changeable ? this.renderPrint(lines) : nothing}
         ${changeable ? html`<button class="plain" id="change" ?disabled=${this.busy} @click=${() => (this.changing = true)}>${text('changeAsk')}</button>` : nothing}
         ${CANCELLABLE.includes(state) ? html`<button class="stop" id="cancel" ?disabled=${this.busy}

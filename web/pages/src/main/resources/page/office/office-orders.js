@@ -75,6 +75,7 @@ export class OfficeOrders extends OfficePart {
         <div class="line ends"><h2>${text('title')}</h2><div class="line">
           <label>${text('state')} <select id="state" @change=${this.filter}><option value="">${text('all')}</option>
             ${ORDER_STATES.map((state) => html`<option value=${state} ?selected=${state === this.state}>${orderWords(state).word}</option>`)}</select></label>
+          ${this.past ? nothing : html`<a class="button low" id="to-audience" href=${eventPlace(this.event, 'audience')}>${text('toAudience')}</a>`}
           <a class="button low" href="${eventPath(this.event, 'orders.xlsx')}" download="${this.event}-orders.xlsx">${text('spreadsheet')}</a></div></div>
         ${this.renderList()}</section>
       ${this.past || this.desk.session?.role !== 'owner' ? nothing : html`<office-guests .desk=${this.desk} .event=${this.event} @guests-booked=${() => this.load()}></office-guests>`}</div>`;

@@ -41,6 +41,8 @@ export class OfficePayments extends OfficePart {
     this.search = '';
     this.pages = 1;
     this.more = false;
+    /** Names by order. @type {Map<string, string>} */
+    this.buyers = new Map();
     this.failure = '';
     /** The order for which somebody paid twice, as long as that is asked about. @type {Order | null} */
     this.again = null;
@@ -56,9 +58,10 @@ export class OfficePayments extends OfficePart {
   async load() {
     const { search } = this;
     try {
-      const { items, more } = await this.desk.pages(`/v1/payments-due?limit=${PAGE}${search && `&search=${encodeURIComponent(search)}`}`, this.pages);
+      const { items, buyers, more } = await this.ofBuyers(search) ?? await this.desk.pages(`/v1/payments-due?limit=${PAGE}${search && `&search=${encodeURIComponent(search)}`}`, this.pages);
       await this.desk.names.learnOf(items);
       if (search === this.search) {
+        this.buyers = buyers;
         this.orders = items;
         this.more = more;
         this.failure = '';
@@ -75,6 +78,21 @@ export class OfficePayments extends OfficePart {
     this.search = /** @type {HTMLInputElement} */ (this.renderRoot.querySelector('#search')).value.trim();
     this.pages = 1;
     return this.latest(() => this.load(), () => undefined);
+  }
+
+  /**
+   * The unpaid orders of the buyers with a name; null if there are none. Names are sent in a body, to keep them out of logs.
+   * @param {string} search
+   */
+  async ofBuyers(search) {
+    if (!/^[\p{L}\s'’.-]+$/u.test(search) || this.desk.session.role === 'reader') {
+      return null;
+    }
+    /** @type {{items: {event: string, order: string, name: string}[]}} */
+    const found = await this.desk.post('/v1/people/search', { text: search });
+    const orders = await Promise.all(found.items.map(({ event, order }) => this.desk.get(eventPath(event, 'orders', order)).catch(() => null)));
+    const items = orders.filter((order) => order?.awaited);
+    return items.length > 0 ? { items, buyers: new Map(found.items.map(({ order, name }) => [order, name])), more: false } : null;
   }
 
   loadMore() {
@@ -141,7 +159,7 @@ export class OfficePayments extends OfficePart {
     return html`<div class="scroll" tabindex="0" role="region" aria-label=${text('due.title')}><table>
       <thead><tr><th>${text('due.order')}</th><th class="number">${text('due.amount')}</th><th>${text('due.until')}</th><th></th></tr></thead>
       <tbody>${orders.map((order) => html`<tr>
-        <td><a href="#/event/${encodeURIComponent(order.event)}/orders/${encodeURIComponent(order.order)}"><code>${order.order}</code></a><br><small>${this.desk.names.evening(order.event, order.eventName)}</small></td>
+        <td><a href="#/event/${encodeURIComponent(order.event)}/orders/${encodeURIComponent(order.order)}"><code>${order.order}</code></a> ${this.buyers.get(order.order)}<br><small>${this.desk.names.evening(order.event, order.eventName)}</small></td>
         <td class="number">${money(order.total, order.currency, order.currencyDigits)}</td>
         <td>${this.renderUntil(order)}</td><td>${this.renderAct(order)}</td></tr>`)}</tbody></table></div>`;
   }

@@ -6,6 +6,9 @@ import { textsOf } from './texts.js';
 
 const text = textsOf('office');
 
+/** Invitations and reset links carry their token after this. */
+const PASSWORD_LINK = '#password=';
+
 /** @typedef {{view: string, event: string, tab: string, about: string}} Place */
 
 /** These have documents of their own. @type {Record<string, string>} */
@@ -16,7 +19,7 @@ const AREAS = {
   events: ['events'],
   orders: ['find'],
   money: ['books', 'payments', 'refunds'],
-  settings: ['profile', 'connections', 'keys', 'webhooks', 'texts', 'cluster'],
+  settings: ['profile', 'connections', 'staff', 'keys', 'webhooks', 'texts', 'cluster'],
 };
 
 /** Views that no link leads to, by the one that they belong to. @type {Record<string, string>} */
@@ -29,6 +32,9 @@ const BELOW = { new: 'events', event: 'events', house: 'events', real: 'profile'
 export function placeHere() {
   if (location.pathname in PATHS) {
     return { view: PATHS[location.pathname], event: '', tab: '', about: '' };
+  }
+  if (location.hash.startsWith(PASSWORD_LINK)) {
+    return { view: 'password', event: '', tab: '', about: location.hash.slice(PASSWORD_LINK.length) };
   }
   const [view = '', event = '', tab = '', about = ''] = location.hash.replace(/^#\/?/, '').split('/').map(decodeURIComponent);
   return { view: view || 'events', event, tab, about };
@@ -53,7 +59,7 @@ function addressOf(view) {
  * @param {string} role
  */
 function viewsOf(area, role) {
-  return AREAS[area].filter((view) => role === 'owner' || (role === 'door' ? view === 'events' : view !== 'connections' && view !== 'webhooks'));
+  return AREAS[area].filter((view) => role === 'owner' || (role === 'door' ? view === 'events' : !['connections', 'staff', 'webhooks'].includes(view)));
 }
 
 /** @param {string} view */

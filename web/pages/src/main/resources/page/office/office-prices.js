@@ -4,6 +4,7 @@ import { OfficePart } from './office-part.js';
 import { office } from './office-style.js';
 import './office-taxes.js';
 import { majorText, minorUnits, money, retyped } from './office-words.js';
+import { renderTiers, tierBody, typedTier } from './price-tiers.js';
 import { feeRateOf, grossOf, isOnTop, netOf, rateOf } from './tax-math.js';
 import { textsOf } from './texts.js';
 
@@ -16,6 +17,7 @@ const FIRST_CURRENCY = 'EUR';
 export class OfficePrices extends OfficePart {
   static properties = {
     event: {},
+    zone: {},
     prices: { attribute: false },
     categories: { state: true },
     currencies: { state: true },
@@ -34,6 +36,8 @@ export class OfficePrices extends OfficePart {
     th .check { margin-top: 8px; }
     th .check input { min-width: 0; height: 18px; }
     i.dot { display: inline-block; width: 11px; height: 11px; margin-right: 9px; border-radius: 50%; }
+    summary { padding: 8px 0; font-weight: 620; cursor: pointer; }
+    td select { min-width: 130px; height: 38px; }
     .currency { text-transform: uppercase; }
     .paid { display: block; margin-top: 4px; white-space: nowrap; color: var(--muted); }
   `];
@@ -77,7 +81,9 @@ export class OfficePrices extends OfficePart {
 
   /** Takes over what is known, as long as nobody is writing. */
   willUpdate(changed) {
-    if (['prices', 'currencies', 'taxes'].some((name) => changed.has(name)) && this.prices && this.currencies && this.taxes !== undefined) {
+    // Tiers sell while the organiser types: that is nobody's edit.
+    const repriced = changed.has('prices') && settingsOf(changed.get('prices')) !== settingsOf(this.prices);
+    if ((repriced || changed.has('currencies') || changed.has('taxes')) && this.prices && this.currencies && this.taxes !== undefined) {
       this.overtaken = this.edited;
       if (!this.edited) {
         this.form = this.formOf(this.prices);
@@ -100,7 +106,7 @@ export class OfficePrices extends OfficePart {
     return {
       free,
       currency,
-      types: types.map((type) => ({ ...type, id: type.key, kept: !free })),
+      types: types.map((type) => ({ ...type, id: type.key, kept: !free, tier: typedTier(type.tier, this.zone) })),
       feePerTicket: majorText(this.typedOf(prices.feePerTicket), digits),
       feePerOrder: majorText(this.typedOf(prices.feePerOrder), digits),
       amounts: new Map(prices.prices.map(({ category, ticketType, amount }) =>
@@ -190,7 +196,7 @@ export class OfficePrices extends OfficePart {
       currency,
       feePerTicket: amount(feePerTicket, text('ticketFee')),
       feePerOrder: amount(feePerOrder, text('orderFee')),
-      ticketTypes: types.map(({ key, name, needsCode }) => ({ key, name, needsCode })),
+      ticketTypes: types.map(({ key, name, needsCode, tier }, at) => ({ key, name, needsCode, tier: tierBody(tier, types.slice(0, at), this.zone) })),
       prices,
     };
   }
@@ -224,7 +230,8 @@ export class OfficePrices extends OfficePart {
       <h2>${text('tab.prices')}</h2>
       ${isOnTop(this.taxes) && !free ? html`<p class="hint" id="net">${text('netPrices')}</p>` : nothing}
       <label class="check"><input id="free" type="checkbox" .checked=${free} @change=${(event) => this.edit({ free: event.target.checked })}> ${text('allFree')}</label>
-      ${free ? nothing : html`${this.renderFees()} ${this.renderTable()}`}
+      ${free ? nothing : html`${this.renderFees()} ${this.renderTable()}
+        ${renderTiers(this.form.types, this.prices.availability, (at, tier) => this.editType(at, { tier }))}`}
       ${this.overtaken ? html`<div class="notice warn" id="overtaken" role="alert"><p>${text('pricesOvertaken')}</p>
         <div><button type="button" class="plain small" @click=${this.takeTheirs}>${text('showTheirs')}</button></div></div>` : nothing}
       ${this.fault ? html`<p class="notice warn" role="alert">${this.fault}</p>` : nothing}
@@ -254,7 +261,7 @@ export class OfficePrices extends OfficePart {
             @click=${() => this.edit({ types: types.filter((_, index) => index !== at) })}>×</button>` : nothing}</div>
           <label class="check"><input type="checkbox" name="needs-code" .checked=${type.needsCode === true} @change=${(event) => this.editType(at, { needsCode: event.target.checked })}>
             ${text('onlyWithCode')}</label></th>`)}
-        <th><button type="button" class="plain small" id="add-type" @click=${() => this.edit({ types: [...types, { id: `new ${++this.added}`, key: `type-${types.length + 1}`, name: '', kept: false }] })}>
+        <th><button type="button" class="plain small" id="add-type" @click=${() => this.edit({ types: [...types, { id: `new ${++this.added}`, key: `type-${types.length + 1}`, name: '', kept: false, tier: typedTier(undefined, this.zone) }] })}>
           + ${text('addSort')}</button></th></tr></thead>
         <tbody>${this.categories.map(({ key, label, color }) => html`<tr>
           <th scope="row"><i class="dot" .style=${`background:${color || 'var(--muted)'}`} aria-hidden="true"></i>${label || key}</th>
@@ -262,6 +269,10 @@ export class OfficePrices extends OfficePart {
             .value=${amounts.get(`${key}\n${type.id}`) ?? ''} @input=${(event) => this.editAmount(key, type.id, event.target.value)}>${this.renderPaid(amounts.get(`${key}\n${type.id}`), type.key)}</td>`)}<td></td></tr>`)}
         </tbody></table></div>`;
   }
+}
+
+function settingsOf(prices) {
+  return JSON.stringify({ ...prices, availability: null, tiersChangeInMillis: null });
 }
 
 function keyOf(name) {

@@ -32,8 +32,9 @@ export class OfficeRefunds extends OfficePart {
 
   async load() {
     try {
-      const { items, more } = await this.desk.pages(`/v1/refunds-due?limit=${PAGE}`, this.pages);
+      const { items, buyers, more } = await this.desk.pages(`/v1/refunds-due?limit=${PAGE}`, this.pages);
       await this.desk.names.learnOf(items);
+      this.buyers = buyers;
       this.orders = items;
       this.more = more;
       this.failure = '';
@@ -56,7 +57,7 @@ export class OfficeRefunds extends OfficePart {
       <section class="card stack">${orders === null ? html`<p class="hint">${text('moment')}</p>`
         : orders.length === 0 ? html`<p class="empty">${text('refunds.none')}</p>`
           : html`<p>${this.more ? text('refunds.waitingMore', { count: orders.length }) : text('refunds.waiting', { count: orders.length })}</p>
-            <div class="scroll" tabindex="0" role="region" aria-label=${text('refunds.title')}>${orderTable(orders, { zone: ownZone(), evenings: this.desk.names })}</div>`}
+            <div class="scroll" tabindex="0" role="region" aria-label=${text('refunds.title')}>${orderTable(orders, { zone: ownZone(), names: this.buyers, evenings: this.desk.names })}</div>`}
         ${this.renderMore('more', this.more, () => this.loadMore())}</section>
       <office-disputes .desk=${this.desk}></office-disputes></div>`;
   }

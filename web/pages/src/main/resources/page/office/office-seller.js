@@ -34,7 +34,7 @@ export class OfficeSeller extends OfficePart {
     submit.preventDefault();
     const form = new FormData(/** @type {HTMLFormElement} */ (submit.target));
     return this.attempt(async () => {
-      this.seller = await this.desk.put(PATH, Object.fromEntries([...FIELDS, 'address', ...NUMBERS].map((field) => [field, String(form.get(field)).trim()])));
+      this.seller = await this.desk.put(PATH, Object.fromEntries([...FIELDS, 'contact', 'address', ...NUMBERS].map((field) => [field, String(form.get(field)).trim()])));
       this.say(text('seller.kept'));
     });
   }
@@ -45,6 +45,7 @@ export class OfficeSeller extends OfficePart {
       <div class="fields">${FIELDS.map((field) => html`<label>${text(`seller.${field}`)}
         <input name=${field} type=${field === 'name' ? 'text' : 'url'} maxlength=${field === 'name' ? 200 : 500} placeholder=${field === 'name' ? '' : 'https://'}
           .value=${seller[field] ?? ''}></label>`)}</div>
+      <label>${text('seller.contact')} <input name="contact" maxlength="200" .value=${seller.contact ?? ''}></label>
       <p class="hint">${text('seller.receipts')}</p>
       <label>${text('seller.address')} <textarea name="address" rows="3" maxlength="400" .value=${seller.address ?? ''}></textarea></label>
       <div class="fields">${NUMBERS.map((field) => html`<label>${text(`seller.${field}`)} <input name=${field} maxlength="40" .value=${seller[field] ?? ''}></label>`)}</div>

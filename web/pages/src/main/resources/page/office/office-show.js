@@ -32,7 +32,7 @@ export class OfficeShow extends OfficePart {
   static styles = [office, css`
     textarea { height: 130px; padding: 10px 12px; line-height: 1.45; resize: vertical; }
     .picture { display: flex; flex-wrap: wrap; gap: 14px; align-items: center; }
-    .picture img { width: 160px; height: 110px; border-radius: 12px; object-fit: cover; }
+    .picture img { width: 160px; height: 110px; border-radius: 12px; object-fit: contain; }
     input[type='file'] { height: auto; padding: 9px 12px; }
   `];
 

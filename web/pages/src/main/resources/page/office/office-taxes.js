@@ -1,5 +1,6 @@
 // @ts-check
 import { css, html, nothing } from 'lit';
+import { repeat } from 'lit/directives/repeat.js';
 import { eventPath } from './office-desk.js';
 import { OfficePart } from './office-part.js';
 import { office } from './office-style.js';
@@ -101,7 +102,7 @@ export class OfficeTaxes extends OfficePart {
         <label class="check"><input type="radio" name="on-top" id="tax-included" .checked=${!onTop} @change=${() => (this.onTop = false)}> ${text('taxes.included')}</label>
         <label class="check"><input type="radio" name="on-top" id="tax-on-top" .checked=${onTop} @change=${() => (this.onTop = true)}> ${text('taxes.onTop')}</label></fieldset>
       <div class="scroll"><table><thead><tr><th>${text('taxes.of')}</th><th>${text('taxes.percent')}</th><th>${this.free.size > 0 ? text('taxes.reason') : ''}</th></tr></thead>
-        <tbody>${this.rows().map(({ key, name, rate }) => html`<tr><th scope="row">${name}</th>
+        <tbody>${repeat(this.rows(), ({ key }) => key, ({ key, name, rate }) => html`<tr><th scope="row">${name}</th>
           <td><input name="percent ${key}" required pattern="[0-9]{1,2}([.,][0-9]{1,3})?" inputmode="decimal" autocomplete="off"
             aria-label="${name}, ${text('taxes.percent')}" .value=${rate?.percent ?? ''} @input=${(/** @type {any} */ event) => this.type(key, event.target.value)}></td>
           <td>${this.free.has(key) ? html`<input name="reason ${key}" required maxlength="200" aria-label="${name}, ${text('taxes.reason')}"

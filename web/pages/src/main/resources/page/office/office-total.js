@@ -23,7 +23,10 @@ export function counterTickets({ chart, prices, selected, otherTypes }) {
       left -= quantity;
       return { category, type, quantity };
     });
-    tickets.push({ category, type: first, quantity: left, most: 0 });
+    const tiers = prices.inTiers(new Array(left).fill(first.key));
+    for (const type of prices.ticketTypes.filter(({ key }) => key === first.key || tiers.includes(key))) {
+      tickets.push({ category, type, quantity: tiers.filter((key) => key === type.key).length, most: 0 });
+    }
     tickets.push(...reduced.map((ticket) => ({ ...ticket, most: ticket.quantity + left })));
   }
   return tickets;

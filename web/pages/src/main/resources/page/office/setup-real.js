@@ -39,7 +39,7 @@ export class SetupReal extends OfficePart {
     return this.attempt(async () => {
       const { secretKey } = await this.wish.ask(wish, (/** @type {string} */ key) => this.desk.post('/v1/real-workspace', wish, key));
       this.key = secretKey;
-      this.tell('logged-in', await this.desk.logIn(secretKey));
+      this.tell('logged-in', await this.desk.logIn({ secretKey }));
     });
   }
 

@@ -29,7 +29,7 @@ export class StartChoice extends OfficePart {
   static styles = [office, css`
     :host { display: grid; gap: 34px; }
     section { display: grid; gap: 14px; }
-    .cards { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(270px, 100%), 1fr)); gap: 16px; }
+    .cards { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(250px, 100%), 1fr)); gap: 16px; }
     .choice { position: relative; display: grid; grid-template-rows: 150px auto 1fr auto; gap: 8px; padding: 22px; border-radius: 20px; background: var(--panel);
       box-shadow: 0 0 0 1px var(--line); color: var(--text); text-decoration: none; transition: box-shadow .15s, transform .15s; }
     .choice:is(:hover, :focus-within, :focus-visible, .over) { box-shadow: 0 0 0 2px var(--accent), var(--shadow); transform: translateY(-2px); }
@@ -124,6 +124,8 @@ export class StartChoice extends OfficePart {
       <section>${known ? html`<h2>${text('newHouse')}</h2>` : nothing}<div class="cards">
         <a class="choice" id="describe" href="#/new/describe"><house-picture small .drawing=${THEATRE}></house-picture>
           <b>${text('describe')}</b><p>${text('describeHint')}</p></a>
+        <a class="choice" id="admission" href="#/new/admission">${ticket}
+          <b>${text('admission')}</b><p>${text('admissionHint')}</p></a>
         ${this.renderFile()}
         <a class="choice" id="draw" href="#/house/${freeKey('house', this.charts.map(({ chart }) => chart))}">${pen}
           <b>${text('draw')}</b><p>${text('drawHint')}</p></a></div></section>
@@ -161,6 +163,9 @@ export class StartChoice extends OfficePart {
 const sheet = html`<svg class="sheet" viewBox="0 0 200 110" aria-hidden="true"><rect class="head" x="30" y="8" width="140" height="18" rx="4"/>
   <path d="M30 12v82a6 6 0 0 0 6 6h128a6 6 0 0 0 6-6V12M30 44h140M30 63h140M30 82h140M78 26v74M124 26v74"/>
   <path class="text" d="M42 35h22M42 54h22M42 73h22M42 91h22M90 35h8M90 54h8M90 73h8M90 91h8M136 35h12M136 54h12M136 73h16M136 91h16"/></svg>`;
+
+const ticket = html`<svg class="pen" viewBox="0 0 200 110" aria-hidden="true"><path class="ground" d="M132 22v66"/>
+  <path d="M30 20h140v25a10 10 0 0 0 0 20v25H30V65a10 10 0 0 0 0-20zM56 46h54M56 64h34"/></svg>`;
 
 const pen = html`<svg class="pen" viewBox="0 0 200 110" aria-hidden="true"><path class="ground" d="M26 10h148v90H26z"/>
   <path d="M50 34h62v42H50zM50 48h62M50 62h62M132 70l26-38 10 7-26 38-12 5z"/></svg>`;

@@ -1,5 +1,6 @@
 // @ts-check
 import { css, html, nothing } from 'lit';
+import { applyDefaults, findTemplate, withTemplate } from './event-defaults.js';
 import { lacksOf } from './event-path.js';
 import { eventPath } from './office-desk.js';
 import { eveningName } from './office-names.js';
@@ -13,6 +14,7 @@ import { PRICE, currencyOf, likelyCountry, namedCurrency } from './start-currenc
 import { keyOf } from './start-keys.js';
 import { placesIn } from './start-places.js';
 import { text } from './start-words.js';
+import { isOnTop } from './tax-math.js';
 
 /** @typedef {{key: string, name: string, color?: string}} Category */
 /** @typedef {{chart: string, version: number, name: string, seats: number, prices?: {category: string, amount: string, written: string}[],
@@ -24,7 +26,7 @@ const MOST_NAMESAKES = 30;
 
 /** What is on in a house, and what it costs: the last step before the sale. */
 export class StartSale extends OfficePart {
-  static properties = { house: { attribute: false }, currency: { state: true }, free: { state: true }, fault: { state: true } };
+  static properties = { house: { attribute: false }, currency: { state: true }, free: { state: true }, fault: { state: true }, template: { state: true } };
 
   static styles = [office, css`
     .prices { display: grid; gap: 2px; }
@@ -55,11 +57,16 @@ export class StartSale extends OfficePart {
     this.ownKey = null;
     /** @type {{name?: string, country?: string}} */
     this.profile = {};
+    /** @type {import('./event-defaults.js').Template | null} */
+    this.template = null;
+    /** The limit on tickets per buyer that is proposed. */
+    this.limit = 0;
   }
 
   async connectedCallback() {
     super.connectedCallback();
     const { currency } = this;
+    this.templateFound = findTemplate(this.desk).then((found) => (this.template = found), () => null);
     this.profile = await this.desk.get('/v1/profile').catch(() => ({}));
     if (this.profile.country && this.currency === currency) {
       this.currency = currencyOf(this.profile.country);
@@ -70,7 +77,19 @@ export class StartSale extends OfficePart {
   get show() {
     const { name, country } = this.profile;
     const startsAt = toInstant(this.field('starts').value, ownZone()) ?? undefined;
-    return { startsAt, timeZone: ownZone(), listed: true, ...(name && { place: { name, country: country || undefined } }) };
+    const place = name && this.template?.place?.name === name ? this.template.place : { name, country: country || undefined };
+    return { startsAt, timeZone: ownZone(), listed: true, ...(name && { place }) };
+  }
+
+  /** Whether buyers get a list of ticket types instead of a map. */
+  get listsTickets() {
+    const things = this.house?.drawing?.floors.flatMap((floor) => floor.things).filter(({ category }) => category) ?? [];
+    return things.length === 1 && things[0].type === 'area' && things[0].capacity === this.house?.seats;
+  }
+
+  /** Whether prices can be entered here. */
+  get takesPrices() {
+    return Boolean(this.house?.drawing);
   }
 
   /**
@@ -81,7 +100,7 @@ export class StartSale extends OfficePart {
     const real = this.desk.session.mode === 'live';
     const [seller, { mail, cards }] = await Promise.all([this.desk.get('/v1/seller'), this.desk.get('/v1/connections')]);
     const lacks = lacksOf({
-      dated: Boolean(this.show.startsAt), priced: true, real, seller, payable: !real || !priced || cards.setBy !== 'nobody', mails: mail.setBy !== 'nobody',
+      dated: Boolean(this.show.startsAt), priced: true, real, seller, payable: !real || !priced || cards.setBy !== 'nobody' || Boolean(this.template?.ways), mails: mail.setBy !== 'nobody',
     });
     const warning = /** @type {import('./sale-warning.js').SaleWarning} */ (this.renderRoot.querySelector('sale-warning'));
     return warning.allows(lacks, eveningName({ name: this.field('name').value.trim(), ...this.show }));
@@ -123,16 +142,30 @@ export class StartSale extends OfficePart {
     if (digits === undefined) {
       throw new Error(text('noCurrency', { currency: this.currency }));
     }
+    return { currency: this.currency, feePerTicket: 0, feePerOrder: 0, ...this.typedPrices(digits) };
+  }
+
+  /**
+   * @param {number} digits
+   * @returns {{ticketTypes: object[], prices: {amount: number}[]}}
+   */
+  typedPrices(digits) {
     const typed = [...this.renderRoot.querySelectorAll('.amount input')].map((field) => /** @type {HTMLInputElement} */ (field))
       .filter(({ value }) => value.trim());
-    const prices = typed.map(({ value, dataset }) => {
-      const amount = minorUnits(value, digits);
-      if (Number.isNaN(amount)) {
-        throw new Error(text('noAmount', { typed: value, currency: this.currency }));
-      }
-      return { category: dataset.category, ticketType: TICKET.key, amount };
-    });
-    return { currency: this.currency, feePerTicket: 0, feePerOrder: 0, ticketTypes: [{ ...TICKET, name: text('ticket') }], prices };
+    const prices = typed.map(({ value, dataset }) => ({ category: dataset.category, ticketType: TICKET.key, amount: this.amount(value, digits) }));
+    return { ticketTypes: [{ ...TICKET, name: text('ticket') }], prices };
+  }
+
+  /**
+   * @param {string} typed
+   * @param {number} digits
+   */
+  amount(typed, digits) {
+    const amount = minorUnits(typed, digits);
+    if (Number.isNaN(amount)) {
+      throw new Error(text('noAmount', { typed, currency: this.currency }));
+    }
+    return amount;
   }
 
   /** @param {SubmitEvent} event */
@@ -141,6 +174,7 @@ export class StartSale extends OfficePart {
     const opens = event.submitter?.id === 'sell';
     this.fault = '';
     await this.attempt(async () => {
+      await this.templateFound;
       let prices;
       try {
         const { items } = await this.desk.get('/v1/currencies');
@@ -165,20 +199,19 @@ export class StartSale extends OfficePart {
   /**
    * Makes the event. It is a draft until its prices are known, so nobody buys without them.
    * @param {boolean} opens
-   * @param {{prices: object[]} | null} prices
+   * @param {import('./event-defaults.js').Prices | null} prices
    */
   async make(opens, prices) {
     const event = await this.created();
     const path = (/** @type {string[]} */ ...rest) => eventPath(event.key, ...rest);
-    const priced = (prices?.prices.length ?? 0) > 0;
+    const priced = prices !== null && prices.prices.length > 0;
     const { show } = this;
     let tab = priced || this.free ? 'sale' : 'prices';
     try {
-      if (show.startsAt) {
-        await this.desk.put(path('show'), show);
-      }
+      await applyDefaults(this.desk, event.key, this.template, this.listsTickets);
+      await this.describe(event.key, show);
       if (priced) {
-        await this.desk.put(path('prices'), prices);
+        await this.desk.put(path('prices'), withTemplate(prices, this.template));
       }
       if (opens) {
         await this.desk.put(path('sale', 'state'), { state: 'on-sale' });
@@ -189,6 +222,16 @@ export class StartSale extends OfficePart {
       location.hash = eventPlace(event.key, tab);
     }
     this.say(text(opens ? 'onSale' : 'draft', { name: eveningName({ name: event.name, ...show }) }));
+  }
+
+  /**
+   * @param {string} event
+   * @param {{startsAt?: string}} show
+   */
+  async describe(event, show) {
+    if (show.startsAt) {
+      await this.desk.put(eventPath(event, 'show'), show);
+    }
   }
 
   /** A key that nobody chose is changed where another event has it. */
@@ -213,22 +256,34 @@ export class StartSale extends OfficePart {
   }
 
   render() {
-    const drawing = this.house?.drawing;
+    const net = isOnTop(this.template?.taxes ?? null);
     return html`<form class="card stack" @submit=${this.submit}>
       <label class="name">${text('eventName')} <input id="name" required maxlength="256" autocomplete="off" placeholder=${text('eventNameExample')} @input=${this.named}></label>
       <label class="when">${text('when')} <small>${text('whenHint')}</small><input id="starts" type="datetime-local"></label>
-      ${drawing ? this.renderPrices(drawing) : html`<p class="notice">${text('pricesNext')}</p>`}
+      ${this.renderOffer()}
+      ${this.template ? html`<p class="hint" id="template">${text(net ? 'copiedNet' : 'copied', { name: this.template.name })}</p>` : nothing}
       <label class="check"><input id="free" type="checkbox" .checked=${this.free} @change=${(/** @type {any} */ event) => (this.free = event.target.checked)}> ${text('free')}</label>
       <details id="more" @invalid=${{ handleEvent: () => (/** @type {HTMLDetailsElement} */ (this.renderRoot.querySelector('#more')).open = true), capture: true }}>
         <summary>${text('more')}</summary><div class="fields">
         <label>${text('key')} <input id="key" required pattern=${KEY} maxlength="129" autocomplete="off" spellcheck="false" title=${text('keyHint')}
           @input=${(/** @type {any} */ event) => (this.ownKey = event.target.value || null)} placeholder=${keyOf(text('eventNameExample'))}></label>
-        <label>${text('limit')} <small>${text('limitHint')}</small><input id="limit" type="number" min="0" max="1000000" value="0" required></label>
+        <label>${text('limit')} <small>${text('limitHint')}</small><input id="limit" type="number" min="0" max="1000000" value=${this.limit} required></label>
         <label>${text('hold')} <input id="hold" type="number" min="1" max="43200" value="15" required></label></div></details>
       ${this.fault ? html`<p class="notice warn" role="alert">${this.fault}</p>` : nothing}
-      <div class="line">${drawing || this.free ? html`<button class="go" id="sell" ?disabled=${this.busy}>${text('sell')}</button>` : nothing}
+      <div class="line">${this.takesPrices || this.free ? html`<button class="go" id="sell" ?disabled=${this.busy}>${text('sell')}</button>` : nothing}
         <button class="plain" id="create" ?disabled=${this.busy}>${text('prepare')}</button></div>
       <p class="hint">${text('prepareHint')}</p></form><sale-warning></sale-warning>`;
+  }
+
+  renderOffer() {
+    const drawing = this.house?.drawing;
+    return drawing ? this.renderPrices(drawing) : html`<p class="notice">${text('pricesNext')}</p>`;
+  }
+
+  renderPricesHeading() {
+    return html`<div class="line ends"><h2>${text('prices')}</h2>${this.free ? nothing : html`<label class="currency">${text('currency')}
+      <input id="currency" required pattern="[A-Za-z]{3}" maxlength="3" autocomplete="off" .value=${this.currency}
+        @change=${(/** @type {any} */ event) => (this.currency = event.target.value.trim().toUpperCase())}></label>`}</div>`;
   }
 
   /** @param {NonNullable<House['drawing']>} drawing */
@@ -238,9 +293,7 @@ export class StartSale extends OfficePart {
     const named = sold.map(({ name }) => name.match(PRICE)?.[1]);
     const listed = new Map(this.house?.prices?.map(({ category, amount }) => [category, amount.replace(/\.\d$/, '$&0')]));
     const amounts = named.every(Boolean) ? named : sold.map(({ key }) => listed.get(key));
-    return html`<div class="line ends"><h2>${text('prices')}</h2>${this.free ? nothing : html`<label class="currency">${text('currency')}
-        <input id="currency" required pattern="[A-Za-z]{3}" maxlength="3" autocomplete="off" .value=${this.currency}
-          @change=${(/** @type {any} */ event) => (this.currency = event.target.value.trim().toUpperCase())}></label>`}</div>
+    return html`${this.renderPricesHeading()}
       ${this.free ? nothing : html`<div class="prices">${sold.map((category, at) => this.renderPrice(category, places.get(category.key) ?? 0, amounts[at]))}</div>`}`;
   }
 

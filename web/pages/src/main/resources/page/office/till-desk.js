@@ -65,16 +65,16 @@ export class TillDesk {
   /**
    * Makes an order of what is chosen.
    * @param {OfficeChoice} choice
-   * @param {{code: string, withoutFees: boolean}} terms
+   * @param {{code: string, withoutFees: boolean, complimentary: boolean}} terms
    * @returns {Promise<Order>}
    */
-  async order(choice, { code, withoutFees }) {
+  async order(choice, { code, withoutFees, complimentary }) {
     const places = [...choice.selected].map(([object, quantity]) => ({ label: choice.chart.labels[object], quantity }));
     if (this.held !== named(places)) {
       await this.hold({ objects: places });
       this.held = named(places);
     }
-    const wish = { holdToken: this.token, items: itemsOf(choice), ...(code && { code }), ...(withoutFees && { withoutFees }) };
+    const wish = { holdToken: this.token, items: itemsOf(choice), ...(complimentary ? { complimentary } : code && { code }), ...(withoutFees && { withoutFees }) };
     const order = await this.desk.post(eventPath(this.event, 'orders'), wish);
     this.token = '';
     this.held = '';

@@ -65,6 +65,8 @@ export class TillSale extends OfficePart {
     this.coded = null;
     /** Booking fees are for those who buy online, unless the clerk says otherwise. */
     this.withFees = false;
+    /** Whether the event can be paid at the counter later. */
+    this.reserves = false;
   }
 
   connectedCallback() {
@@ -72,6 +74,9 @@ export class TillSale extends OfficePart {
     this.choice = new OfficeChoice(this.event);
     this.choice.addEventListener('change', () => this.requestUpdate());
     this.sale = new TillDesk(this.desk, this.event);
+    this.latest(() => this.desk.get(eventPath(this.event, 'payment-ways')), (/** @type {{offered: {way: string}[]}} */ { offered }) => {
+      this.reserves = offered.some(({ way }) => way === 'counter');
+    });
   }
 
   disconnectedCallback() {
@@ -142,20 +147,35 @@ export class TillSale extends OfficePart {
     });
   }
 
-  toPay() {
+  toPay(complimentary = false) {
     return this.attempt(async () => {
-      this.order = await this.sale?.order(/** @type {OfficeChoice} */ (this.choice), { code: this.coded?.typed ?? '', withoutFees: this.withoutFees }) ?? null;
+      this.order = await this.sale?.order(/** @type {OfficeChoice} */ (this.choice), { code: this.coded?.typed ?? '', withoutFees: this.withoutFees, complimentary }) ?? null;
     });
   }
 
   /** @param {CustomEvent<{order: Order, given: number}>} event */
   async paid({ detail }) {
-    const name = this.typed('buyer-name');
+    const { buyer } = this;
     Object.assign(this, { sold: detail.order, given: detail.given, order: null, coded: null });
     this.choice?.clear();
-    if (name) {
-      await this.attempt(() => this.desk.put(eventPath(this.event, 'orders', detail.order.order, 'buyer'), { name }));
+    if (buyer.name || buyer.mail) {
+      await this.attempt(() => this.desk.put(eventPath(this.event, 'orders', detail.order.order, 'buyer'), buyer));
     }
+  }
+
+  get buyer() {
+    return { name: this.typed('buyer-name'), mail: this.typed('buyer-mail') };
+  }
+
+  /** Keeps the seats for a caller who pays at the counter later. @param {Order} order */
+  reserve({ order }) {
+    return this.attempt(async () => {
+      await this.desk.put(eventPath(this.event, 'orders', order, 'buyer'), this.buyer);
+      await this.desk.post(eventPath(this.event, 'orders', order, 'payment'), { way: 'counter' });
+      this.order = null;
+      this.choice?.clear();
+      this.say(text('till.reserved', { order }));
+    });
   }
 
   giveUp() {
@@ -179,8 +199,10 @@ export class TillSale extends OfficePart {
   renderPayment(order) {
     return html`<p class="seats"><b>${this.evening}</b><br>${linesName(order.lines)}</p>
       <label>${text('till.buyer')} <input id="buyer-name" maxlength="100" autocomplete="off"></label>
+      <label>${text('till.buyerMail')} <input id="buyer-mail" type="email" maxlength="254" autocomplete="off"></label>
       <till-money .desk=${this.desk} .till=${this.till} .order=${order} @paid=${this.paid}></till-money>
-      <div><button class="plain" id="give-up" ?disabled=${this.busy} @click=${this.giveUp}>${text('till.giveUp')}</button></div>`;
+      <div class="line">${this.reserves && order.total > 0 ? html`<button class="plain" id="reserve" ?disabled=${this.busy} @click=${() => this.reserve(order)}>${text('till.reserve')}</button>` : nothing}
+        <button class="plain" id="give-up" ?disabled=${this.busy} @click=${this.giveUp}>${text('till.giveUp')}</button></div>`;
   }
 
   renderChoice() {
@@ -229,7 +251,8 @@ export class TillSale extends OfficePart {
         <button class="plain low" id="use-code" ?disabled=${this.busy}>${text('till.useCode')}</button></form>` : nothing}
       ${this.hasFees ? html`<label class="check"><input type="checkbox" id="with-fees" .checked=${this.withFees}
         @change=${(/** @type {any} */ { target }) => (this.withFees = target.checked)}> ${text('till.withFees')}</label>` : nothing}
-      <button class="go" id="to-pay" ?disabled=${this.busy || choice.size > 100} @click=${this.toPay}>${free ? text('till.toBook') : text('till.toPay', { price: prices.money(counterTotal(prices, tickets)) })}</button>`;
+      <button class="go" id="to-pay" ?disabled=${this.busy || choice.size > 100} @click=${() => this.toPay()}>${free ? text('till.toBook') : text('till.toPay', { price: prices.money(counterTotal(prices, tickets)) })}</button>
+      ${free ? nothing : html`<button class="plain" id="complimentary" ?disabled=${this.busy || choice.size > 100} @click=${() => this.toPay(true)}>${text('till.complimentary')}</button>`}`;
   }
 }
 

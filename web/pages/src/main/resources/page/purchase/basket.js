@@ -114,16 +114,32 @@ export class Basket {
   }
 
   /**
-   * The ticket types of an object's tickets, one for each person in an area.
+   * The ticket types of an object's tickets, one for each person in an area. Earlier objects get the cheaper tier.
    * @param {number} object
    */
   typesOf(object, places = this.held.get(object) ?? 1) {
+    const own = this.wantedTypesOf(object, places);
+    if (!this.prices?.availability.size) {
+      return own;
+    }
+    const all = [...this.held, ...this.selected];
+    const at = all.findIndex(([other]) => other === object);
+    const before = all.slice(0, at < 0 ? all.length : at).flatMap(([other, count]) => this.wantedTypesOf(other, count));
+    return this.prices.inTiers([...before, ...own]).slice(before.length);
+  }
+
+  /**
+   * @param {number} object
+   * @param {number} places
+   */
+  wantedTypesOf(object, places) {
     const { chart, prices } = this;
     const category = this.categoryOf(object);
     const first = prices?.firstTypeOf(category) ?? '';
     const chosen = this.types.get(object) ?? [];
     // A type that a code had opened may be gone with the code.
-    const isOffered = (/** @type {string | undefined} */ type) => type !== undefined && prices?.amount(category, type) !== undefined;
+    const isOffered = (/** @type {string | undefined} */ type) => type !== undefined && prices?.amount(category, type) !== undefined
+      && prices.statusOf(prices.tierFor(type, []) || type) === 'on-sale';
     return Array.from({ length: chart.kind[object] === AREA ? places : 1 }, (_, at) => (isOffered(chosen[at]) ? chosen[at] : first));
   }
 

@@ -5,10 +5,12 @@ import { textsOf } from './texts.js';
 const text = textsOf('map');
 
 /**
- * @typedef {{key: string, name: string, needsCode?: boolean}} TicketType
+ * @typedef {{key: string, name: string, needsCode?: boolean, tier?: Tier}} TicketType
+ * @typedef {{quantity?: number, from?: string, until?: string, after?: string}} Tier
+ * @typedef {{ticketType: string, status: string, remaining?: number}} Availability
  * @typedef {{category: string, ticketType: string, amount: number}} Price
  * @typedef {{currency: string, currencyDigits: number, feePerTicket: number, feePerOrder: number, ticketTypes: TicketType[], prices: Price[],
- *   fullPrices?: Price[] | null}} PriceDocument
+ *   fullPrices?: Price[] | null, availability?: Availability[], tiersChangeInMillis?: number}} PriceDocument
  * @typedef {{tickets: number, fees: number, total: number, saved: number}} Sum
  */
 
@@ -21,6 +23,8 @@ export class PriceList {
     this.feePerTicket = document.feePerTicket;
     this.feePerOrder = document.feePerOrder;
     this.ticketTypes = document.ticketTypes;
+    /** Empty without price tiers. */
+    this.availability = new Map(document.availability?.map((type) => [type.ticketType, type]));
     this.amounts = new Map(
       document.prices.map(({ category, ticketType, amount }) => [`${category}\n${ticketType}`, amount]),
     );
@@ -43,11 +47,57 @@ export class PriceList {
   }
 
   /**
-   * The ticket types that a category offers.
+   * The ticket types that are on sale in a category.
    * @param {string} category
    */
   typesOf(category) {
-    return this.ticketTypes.filter(({ key }) => this.amount(category, key) !== undefined);
+    return this.ticketTypes.filter(({ key }) => this.amount(category, key) !== undefined && this.statusOf(key) === 'on-sale');
+  }
+
+  /** @param {string} ticketType */
+  statusOf(ticketType) {
+    return this.availability.get(ticketType)?.status ?? 'on-sale';
+  }
+
+  /**
+   * The tier that one more ticket of a type falls into; empty if none has a ticket left.
+   * @param {string} wanted
+   * @param {string[]} taken the types of the order's other tickets
+   * @returns {string}
+   */
+  tierFor(wanted, taken) {
+    const { status = 'on-sale', remaining = Infinity } = this.availability.get(wanted) ?? {};
+    if (status !== 'ended' && taken.filter((type) => type === wanted).length < remaining) {
+      return wanted;
+    }
+    const next = this.ticketTypes.find(({ tier }) => tier?.after === wanted);
+    const later = next?.tier?.from && this.statusOf(next.key) === 'upcoming' && Date.parse(next.tier.from) > Date.now();
+    return next && !later ? this.tierFor(next.key, taken) : '';
+  }
+
+  /**
+   * The types that an order's tickets get: those that do not fit into their tier move to the next.
+   * @param {string[]} wanted
+   */
+  inTiers(wanted) {
+    /** @type {string[]} */
+    const taken = [];
+    wanted.forEach((type) => taken.push(this.tierFor(type, taken) || type));
+    return taken;
+  }
+
+  /**
+   * What a buyer pays for one ticket, with all fees; undefined where the type is not offered.
+   * @param {string} category
+   * @param {string} ticketType
+   */
+  withFees(category, ticketType) {
+    const amount = this.amount(category, ticketType);
+    return amount && amount + this.feePerTicket + this.feePerOrder;
+  }
+
+  get hasFees() {
+    return this.feePerTicket + this.feePerOrder > 0;
   }
 
   /**
@@ -67,11 +117,11 @@ export class PriceList {
   }
 
   /**
-   * What a category's tickets cost: "€65", "€40–€65", or nothing where all is free.
+   * What a category's tickets cost with all fees: "€65", "€40–€65", or nothing where all is free.
    * @param {string} category
    */
   range(category) {
-    const amounts = /** @type {number[]} */ (this.typesOf(category).map(({ key }) => this.amount(category, key)));
+    const amounts = /** @type {number[]} */ (this.typesOf(category).map(({ key }) => this.withFees(category, key)));
     if (this.free || amounts.length === 0) {
       return '';
     }
@@ -80,11 +130,11 @@ export class PriceList {
   }
 
   /**
-   * What a category's tickets cost when nothing is said of their type; undefined when it has none.
+   * What a category's default ticket costs with all fees; undefined when it has none.
    * @param {string} category
    */
   amountOf(category) {
-    return this.amount(category, this.firstTypeOf(category));
+    return this.withFees(category, this.firstTypeOf(category));
   }
 
   /**

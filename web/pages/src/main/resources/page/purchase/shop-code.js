@@ -46,7 +46,7 @@ export class ShopCode {
     const changed = JSON.stringify(document) !== JSON.stringify(this.everybodys);
     this.everybodys = document;
     if (!this.taken) {
-      this.show(document);
+      this.shop.priceWatch.take(document, () => this.show(document));
     } else if (changed) {
       this.timer ??= setTimeout(() => {
         this.timer = undefined;
@@ -104,8 +104,13 @@ export class ShopCode {
     const { shop } = this;
     const document = await shop.desk.ask('POST', `${shop.desk.base}/prices`, { code: typed });
     this.typed = typed;
+    const same = this.taken?.code === document.code.code;
     this.taken = document.code;
-    this.show(document);
+    if (same) {
+      shop.priceWatch.take(document, () => this.show(document));
+    } else {
+      this.show(document);
+    }
     shop.keep();
   }
 

@@ -16,6 +16,9 @@ const TOKEN_GONE = new Set(['TOKEN_EXPIRED', 'HOLD_TOKEN_INVALID', 'TOKEN_OF_ANO
 /** Refusals of a code that is good for nothing now: the buyer can go on without it. */
 const CODE_GONE = new Set(['CODE_UNKNOWN', 'CODE_NOT_YET', 'CODE_ENDED', 'CODE_USED_UP', 'TICKET_TYPE_NEEDS_CODE']);
 
+/** The prices that the page shows are out of date. */
+const TIER_GONE = new Set(['TICKET_TYPE_SOLD_OUT', 'TICKET_TYPE_NOT_ON_SALE']);
+
 /** What a refusal changes for a shop's visitor, and how it is told. @param {Shop} shop @param {unknown} error */
 export async function refused(shop, error) {
   if (!(error instanceof Refusal)) {
@@ -34,7 +37,12 @@ export async function refused(shop, error) {
     shop.fire('room');
     return;
   }
-  if (CODE_GONE.has(error.code)) {
+  shop.closed ||= error.code === 'ONLINE_BOOKING_CLOSED';
+  if (TIER_GONE.has(error.code)) {
+    shop.say(wordsOf(error, shop), 'warn');
+    await shop.priceWatch.refresh();
+    await shop.code.again();
+  } else if (CODE_GONE.has(error.code)) {
     shop.code.drop();
     shop.say(wordsOf(error, shop), 'warn');
   } else if (error.code === 'PRESALE_CODE_NEEDED' && shop.terms.presaleCode) {

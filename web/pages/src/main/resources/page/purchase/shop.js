@@ -7,6 +7,7 @@ import { Lease } from './lease.js';
 import { bestFirst } from './map-neighbours.js';
 import { namesOf } from './map-words.js';
 import { isPaid } from './order-document.js';
+import { PriceWatch } from './price-watch.js';
 import { STATES, stateOf } from './purchase-states.js';
 import { SaleClock } from './sale-clock.js';
 import { ShopCode } from './shop-code.js';
@@ -61,6 +62,7 @@ export class Shop extends EventTarget {
     this.terms = new ShopTerms(this);
     this.keptSeats = new KeptSeats(this);
     this.code = new ShopCode(this);
+    this.priceWatch = new PriceWatch(this);
     this.returns = new ShopReturns(this);
     this.inside = new TimeInside(this);
     /** Whether an object can be had; the map knows. @type {(object: number) => boolean} */
@@ -69,11 +71,13 @@ export class Shop extends EventTarget {
     this.offer = null;
     /** What was held until its time was over. @type {import('./shop-offer.js').Lapsed | null} */
     this.lapsed = null;
-    /** What the buyer has typed, for the next order. @type {{name: string, mail: string} | undefined} */
+    /** What the buyer has typed, for the next order. @type {{name: string, mail: string, marketingConsent?: boolean, answers?: Record<string, string>} | undefined} */
     this.person = undefined;
     /** Whether a card was declined, and the seats are still held. */
     this.declined = false;
     this.busy = false;
+    /** Whether online booking has closed, although the sale has not. */
+    this.closed = false;
   }
 
   // ---- how it stands ----
@@ -109,7 +113,7 @@ export class Shop extends EventTarget {
 
   /** Why nothing can be chosen now; empty when something can. */
   get shut() {
-    return this.orderFirst || this.sale.shut;
+    return this.orderFirst || this.sale.shut || (this.closed ? text('bookingClosed') : '');
   }
 
   /** Why nothing can be held, or given back, before the order is dealt with; empty when it can. */
@@ -154,6 +158,7 @@ export class Shop extends EventTarget {
   toggle(object, quantity = 1) {
     this.basket.toggle(object, quantity);
     this.lapsed = null;
+    this.priceWatch.notice = '';
     this.tell();
   }
 
@@ -284,6 +289,7 @@ export class Shop extends EventTarget {
   leaseGone() {
     this.till.dropOpening();
     this.declined = false;
+    this.priceWatch.notice = '';
     this.keep();
   }
 
@@ -295,14 +301,39 @@ export class Shop extends EventTarget {
   }
 
   checkOut() {
-    return this.step('checkOut', () => this.till.openOrder(this.wish));
+    return this.step('checkOut', () => this.openOrder(this.priceWatch.total));
   }
 
-  /** Pays, or takes what costs nothing. @param {string} number of a test card */
-  pay(number = '') {
+  /** Holds what is chosen and checks out, in one step. */
+  buyChosen() {
+    return this.attemptHold(async () => {
+      const shown = this.priceWatch.total;
+      if (this.selected.size > 0) {
+        const before = new Map(this.held);
+        await this.lease.hold({ ...this.terms.coded(), objects: this.basket.named(this.selected) }, this.buyer);
+        this.basket.take(before);
+        this.lapsed = null;
+        this.till.close();
+      }
+      await this.openOrder(shown);
+    });
+  }
+
+  /** @param {number} shown the total that the buyer has agreed to */
+  async openOrder(shown) {
+    const order = await this.till.openOrder(this.wish);
+    this.priceWatch.compare(shown, order.total);
+  }
+
+  /**
+   * Pays, or takes what costs nothing.
+   * @param {string} number of a test card
+   * @param {Promise<unknown>} [saved] the buyer's details, where the payment has to wait for them
+   */
+  pay(number = '', saved = undefined) {
     return this.step('pay', () => {
       this.declined = false;
-      return this.till.pay(this.wish, number);
+      return this.till.pay(this.wish, number, saved);
     });
   }
 

@@ -133,13 +133,15 @@ export class Till {
    * Pays in the way that is chosen, or takes what costs nothing.
    * @param {Wish} wish what to open first where no order is open
    * @param {string} number of a test card
+   * @param {Promise<unknown>} [saved] the buyer's details, where the payment has to wait for them
    */
-  async pay(wish, number) {
+  async pay(wish, number, saved = undefined) {
     const { cards, ways } = this;
     this.paying = true;
     try {
       const order = this.order?.state === 'open' ? this.order : await this.openOrder(wish);
       if (order.total > 0 && !ways.card) {
+        await saved;
         await this.settle(order, { way: ways.chosen.way });
       } else if (this.endsSoon) {
         throw new Refusal(409, { code: 'ORDER_ENDS_SOON' });
@@ -155,8 +157,10 @@ export class Till {
         this.order = known;
         requireTime(known);
         this.token = await token;
+        await saved;
         await this.settle(known, { card: { number: this.token } });
       } else {
+        await saved;
         await this.settle(order, number ? { card: { number } } : {});
       }
     } finally {

@@ -2,7 +2,9 @@
 
 /**
  * @typedef {{way: string, until?: string}} Offered
- * @typedef {{name?: string, terms?: string, privacy?: string, imprint?: string}} Seller
+ * @typedef {{name?: string, terms?: string, privacy?: string, imprint?: string, contact?: string}} Seller
+ * @typedef {{key: string, label: string, type: string, options?: string[], required?: boolean}} Question
+ * @typedef {{limitByMail?: boolean, requiresTerms?: boolean, asksMarketingConsent?: boolean, questions?: Question[]}} Checkout
  * @typedef {{offered: Offered[], timeZone: string, seller: Seller, asksMail: boolean}} Ways
  */
 
@@ -19,6 +21,8 @@ export class WayChoice {
     this.seller = {};
     /** Whether somebody without a mail address cannot buy here. */
     this.asksMail = false;
+    /** @type {Checkout} */
+    this.checkout = {};
   }
 
   /**
@@ -26,8 +30,9 @@ export class WayChoice {
    * @param {import('./event-desk.js').EventDesk} desk
    */
   async learn(desk) {
-    /** @type {Ways | null} */
-    const told = await desk.read('/payment-ways');
+    /** @type {[Ways | null, Checkout | null]} */
+    const [told, checkout] = await Promise.all([desk.read('/payment-ways'), desk.read('/checkout')]);
+    this.checkout = checkout ?? {};
     this.offered = told?.offered ?? [{ way: CARD }];
     this.timeZone = told?.timeZone ?? '';
     this.seller = told?.seller ?? {};
@@ -38,6 +43,17 @@ export class WayChoice {
   get chosen() {
     const offered = this.offered ?? [{ way: CARD }];
     return offered.find(({ way }) => way === this.wanted) ?? offered[0] ?? { way: CARD };
+  }
+
+  /** Whether the node rejects a payment without the buyer's details. */
+  get needsDetails() {
+    const { limitByMail, requiresTerms, questions = [] } = this.checkout;
+    return Boolean((limitByMail && this.asksMail) || (requiresTerms && this.seller.terms) || questions.some(({ required }) => required));
+  }
+
+  /** Whether even free tickets need the checkout's form. */
+  get hasForm() {
+    return this.asksMail || this.needsDetails || Boolean(this.checkout.asksMarketingConsent || this.checkout.questions?.length);
   }
 
   get card() {

@@ -18,6 +18,9 @@ export const style = [placesStyle, css`
   .state b { font-weight: 650; }
   .state.good b { color: var(--good); }
   .state.warn b { color: var(--warn); }
+  /* On a phone, the first ticket's code fits above the fold. */
+  @media screen and (max-width: 480px) { .state.paid { margin-bottom: 10px; padding: 6px 14px; } .state.paid p { display: none; } h1:has(+ .paid) { margin-bottom: 8px; font-size: 20px; } }
+  #when { margin: -10px 0 16px; }
   .called-off { margin: 0 0 16px; overflow-wrap: anywhere; white-space: pre-line; }
   .state p { margin-top: 3px; font-size: 14px; color: var(--muted); }
   .lines { display: grid; gap: 8px; margin: 0 0 14px; padding: 0; list-style: none; }

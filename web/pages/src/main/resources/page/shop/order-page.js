@@ -3,6 +3,8 @@ import { DifferenceTill } from './difference-till.js';
 import { CalledOff } from './called-off.js';
 import { fetchEarly } from './early-answers.js';
 import './language-choice.js';
+import './legal-links.js';
+import './reservation-cancel.js';
 import './mail-confirmation.js';
 import './pay-instructions.js';
 import { style } from './order-page-style.js';
@@ -13,6 +15,7 @@ import { retryAfterMillis, waitMillis } from './patience.js';
 import { money } from './price-list.js';
 import { countdown, inZone } from './sale-clock.js';
 import './ticket-list.js';
+import { summaryOf } from './show-details.js';
 import { texts, textsOf } from './texts.js';
 
 const text = textsOf('order');
@@ -46,6 +49,7 @@ export class OrderPage extends LitElement {
     timeZone: { state: true },
     tickets: { state: true },
     failure: { state: true },
+    about: { state: true },
   };
 
   static styles = style;
@@ -67,9 +71,11 @@ export class OrderPage extends LitElement {
 
   connectedCallback() {
     super.connectedCallback();
-    this.till = this.key ? new DifferenceTill(this, this.key, this.cardKey, this.cardScript) : null;
+    // A live sale without a card form has only test cards to offer.
+    this.till = this.key && (this.cardScript || this.key.startsWith('pk_test_')) ? new DifferenceTill(this, this.key, this.cardKey, this.cardScript) : null;
     this.look();
     this.learnTimeZone();
+    this.learnAbout();
     this.clock = setInterval(() => this.requestUpdate(), 1000);
   }
 
@@ -102,6 +108,11 @@ export class OrderPage extends LitElement {
     if (again > 0 && this.isConnected) {
       this.next = setTimeout(() => this.look(), again);
     }
+  }
+
+  async learnAbout() {
+    const response = await fetch(`/v1/events/${encodeURIComponent(this.event)}/show`).catch(() => null);
+    this.about = response?.ok ? await response.json().catch(() => null) : null;
   }
 
   async learnTimeZone() {
@@ -152,12 +163,14 @@ export class OrderPage extends LitElement {
     return html`
       <p class="event">${text('orderNumber')} <span id="order">${known.order}</span></p>
       <h1>${known.eventName}</h1>
-      <div class="state ${booked ? 'good' : 'warn'}" role="status"><b id="state">${title}</b>
+      ${this.about && !this.tickets?.tickets.length && known.lines.every(({ event }) => event === this.event) ? html`<p class="event" id="when">${summaryOf(this.about.show)}</p>` : nothing}
+      <div class="state ${booked ? 'good' : 'warn'} ${known.state === 'captured' && !known.corrected ? 'paid' : ''}" role="status"><b id="state">${title}</b>
         <p>${means}</p>${left > 0 ? html`<p>${text('leftToPay', { time: countdown(left) })}</p>` : nothing}</div>
       ${this.calledOff.render()}
       ${booked ? html`<mail-confirmation .event=${this.event} .order=${this.order}></mail-confirmation>` : nothing}
       ${GOOD.has(known.state) && !coming && !this.tickets?.tickets.length ? renderPlaces(known) : nothing}
-      ${known.awaited ? html`<pay-instructions .event=${this.event} .order=${this.order}></pay-instructions>` : nothing}
+      ${known.awaited ? html`<pay-instructions .event=${this.event} .order=${this.order}></pay-instructions>
+        ${this.key ? html`<reservation-cancel .order=${known} .key=${this.key} @cancelled=${({ detail }) => this.take(detail)}></reservation-cancel>` : nothing}` : nothing}
       ${this.eventGone || known.awaited ? nothing : this.renderTickets(known.state)}
       ${coming ? nothing : this.renderMoney(known)}`;
   }
@@ -169,9 +182,10 @@ export class OrderPage extends LitElement {
       ${known.corrected?.owed > 0 ? this.renderOwed(known) : nothing}
       ${renderLines(known)}
       <p class="when">${text('ordered', {
-        time: inZone(known.openedAt, this.timeZone, { dateStyle: 'long', timeStyle: 'short' }) })}</p>
+        time: inZone(known.openedAt, this.about?.show.timeZone || this.timeZone, { dateStyle: 'long', timeStyle: 'short' }) })}</p>
       ${known.currency && RECEIPTED.has(known.state) ? html`<p class="link"><a id="receipt" href=${known.link.replace('?', '/receipt?')}>${text('receipt')}</a></p>` : nothing}
       ${this.eventGone ? nothing : html`<p class="link"><a href="/e/${encodeURIComponent(known.event)}">${text('toTheEvent')}</a></p>`}
+      <legal-links .seller=${this.about?.seller}></legal-links>
       <language-choice></language-choice>`;
   }
 

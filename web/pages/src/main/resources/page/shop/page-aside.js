@@ -1,10 +1,11 @@
 // @ts-check
 import { html, nothing } from 'lit';
 import './language-choice.js';
+import './legal-links.js';
 import { renderChosen, renderHeld } from './page-basket.js';
 import { renderChoice } from './page-choice.js';
 import { renderFigures } from './page-figures.js';
-import { renderNext } from './page-next.js';
+import { listsTickets, renderNext } from './page-next.js';
 import { STATES } from './purchase-states.js';
 import { countdown } from './sale-clock.js';
 import { textsOf } from './texts.js';
@@ -22,17 +23,19 @@ export function renderAside(page) {
   // The list stays where it is while somebody chooses from it.
   const below = listing && state === 'choosing';
   const figures = page.rivals > 0 && known ? renderFigures(page) : nothing;
-  const own = known ? renderOwn(page, shows) : nothing;
-  return html`<aside data-state=${state} data-shows=${shows.join(' ')} class=${listing ? 'listing' : ''} aria-label=${text('seatsAndBasket')}>
+  const types = known && !page.calledOff && listsTickets(page);
+  const own = types ? page.needRest()?.renderTicketTypes(page) : known ? renderOwn(page, shows) : nothing;
+  return html`<aside data-state=${state} data-shows=${shows.join(' ')} class=${listing ? 'listing' : ''} aria-label=${page.admission ? text('tickets') : text('seatsAndBasket')}>
     <div class="sheet">
       ${page.rivals > 0 ? renderContest(page) : nothing} ${looking ? figures : nothing}
       ${known && (looking || state === 'choosing') ? renderTimeInside(page.shop.inside) : nothing}
       ${below ? nothing : own}
-      ${known && !page.calledOff && shows.includes('prices') ? renderChoice(page) : nothing}
+      ${known && !page.calledOff && !page.admission && shows.includes('prices') ? renderChoice(page) : nothing}
       ${below ? own : nothing} ${looking ? nothing : figures}
       ${sells && !desk.key.startsWith('pk_test_') ? nothing
         : html`<p class="note ${sells ? 'test' : ''}">${sells ? text('testMode') : text('youAreWatching')}</p>`}
       ${page.mails && known && looking ? html`<p class="find"><a href="/orders">${commonText('findOrder')}</a></p>` : nothing}
+      ${shows.includes('payment') ? nothing : html`<legal-links .seller=${page.about?.seller}></legal-links>`}
       ${known && mayReload(page) ? html`<language-choice></language-choice>` : nothing}
     </div>
     ${renderNext(page)}</aside>`;
@@ -62,7 +65,7 @@ function renderOwn(page, shows) {
   const rest = order || paid.length > 0 ? page.needRest() : null;
   const bought = rest ? paid.map(rest.renderBought) : nothing;
   if (order) {
-    return shows.includes('payment') ? part(text('payment'), rest?.renderPayment(page.shop, order)) : part(text('yourOrder'), rest?.renderEnded(order));
+    return shows.includes('payment') ? part(text('payment'), rest?.renderPayment(page.shop, order, page.about?.house ?? '')) : part(text('yourOrder'), rest?.renderEnded(order));
   }
   if (shows.includes('basket')) {
     return part(text('yourSeats'), html`

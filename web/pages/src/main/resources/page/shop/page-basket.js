@@ -5,7 +5,7 @@ import { AREA } from './map-chart.js';
 import { namesOf, sortOf } from './map-words.js';
 import { renderClock } from './page-clock.js';
 import { renderCodeBox } from './page-code.js';
-import { renderDeclined, renderSaved, renderUnkept } from './page-notes.js';
+import { renderDeclined, renderRepriced, renderSaved, renderUnkept } from './page-notes.js';
 import { renderStepper } from './page-stepper.js';
 import { textsOf } from './texts.js';
 
@@ -48,7 +48,7 @@ export function renderHeld(page) {
   const { held, till, busy, prices, orderFirst } = shop;
   const sum = shop.basket.sum(held);
   return html`${renderClock(shop, mapText('heldForYou'), text('heldForYouLate'))} ${renderMoreTime(shop)}
-    ${shop.declined ? renderDeclined() : nothing}
+    ${shop.declined ? renderDeclined() : nothing} ${renderRepriced(shop)}
     <ul class="mine">${[...held.keys()].map((object) => renderHeldItem(page, object))}</ul>
     ${prices && sum ? renderFees(prices, sum) : nothing}
     ${prices && sum ? renderSaved({ saved: sum.saved, code: shop.code.taken?.code }, (amount) => prices.money(amount)) : nothing}
@@ -59,7 +59,7 @@ export function renderHeld(page) {
 }
 
 /** In the last minute, and where the whole hold is short: more time for who needs it. @param {Page['shop']} shop */
-function renderMoreTime(shop) {
+export function renderMoreTime(shop) {
   const wanted = shop.lease.clock.late && shop.lease.extensionsLeft > 0;
   return wanted
     ? html`<div class="more"><p>${text('needMoreTime')}</p>
@@ -78,7 +78,9 @@ function renderHeldItem(page, object) {
   if (!prices || prices.free) {
     return renderItem(page, object, html`${types.length > 1 ? html`<em>${mapText('places', { count: types.length })}</em>` : nothing} ${drop}`);
   }
-  const offered = prices.typesOf(category.key);
+  // A basket that spans two tiers has tickets of one that is not yet on sale to others.
+  const onSale = prices.typesOf(category.key);
+  const offered = prices.ticketTypes.filter((type) => onSale.includes(type) || types.includes(type.key));
   const select = (/** @type {string} */ type, /** @type {number} */ at) => html`<label class="type">
     <span class="ear">${types.length > 1 ? text('typeOfTicket', { place: name, ticket: at + 1 }) : text('typeOf', { place: name })}</span>
     <select ?disabled=${shop.till.ordering} @change=${(/** @type {{target: HTMLSelectElement}} */ { target }) => shop.setType(object, at, target.value)}>

@@ -1,6 +1,7 @@
 // @ts-check
 import { html } from 'lit';
 import { language } from './language.js';
+import { answersIn } from './page-questions.js';
 import { pause } from './patience.js';
 import { textsOf } from './texts.js';
 
@@ -27,7 +28,7 @@ export function renderBuyer(shop, busy) {
 }
 
 /**
- * Has the node keep what the buyer has typed. No payment waits for that.
+ * Has the node keep what the buyer has typed. A payment waits for that only where the event requires it.
  *
  * @param {Shop} shop
  * @param {{order: string, key: string}} order
@@ -35,9 +36,10 @@ export function renderBuyer(shop, busy) {
  */
 export async function keepBuyer(shop, { order, key }, fields) {
   const typed = (/** @type {string} */ name) => /** @type {HTMLInputElement | null} */ (fields.namedItem(name))?.value.trim() ?? '';
-  const buyer = { name: typed('buyer'), mail: typed('mail') };
+  const answers = answersIn(shop.till.ways, fields);
+  const buyer = { name: typed('buyer'), mail: typed('mail'), ...answers };
   shop.person = buyer;
-  if (!buyer.name && !buyer.mail) {
+  if (!buyer.name && !buyer.mail && Object.keys(answers).length === 0) {
     return;
   }
   for (let attempt = 1; attempt <= TRIES; attempt++) {
@@ -50,6 +52,9 @@ export async function keepBuyer(shop, { order, key }, fields) {
     }).catch(() => null);
     if (response?.ok) {
       return;
+    }
+    if (response?.status === 400 || response?.status === 422) {
+      break;
     }
     await pause(AGAIN_MILLIS);
   }

@@ -1,6 +1,7 @@
 import { html, nothing } from 'lit';
 import { renderCodeBox } from './page-code.js';
 import { renderLegend } from './page-house.js';
+import { renderFeesIncluded } from './page-notes.js';
 import { textsOf } from './texts.js';
 
 const text = textsOf('shop');
@@ -19,6 +20,7 @@ export function renderChoice(page) {
       </div>
       ${renderFilter(page)}
     </div>
+    ${renderFeesIncluded(page.shop.prices)}
     ${page.listing ? renderList(page) : renderCategories(page)}</section>`;
 }
 

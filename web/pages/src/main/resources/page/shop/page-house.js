@@ -14,12 +14,15 @@ export function renderHouse(page) {
   return html`
     ${page.known ? nothing : renderWaiting(page)}
     <header>
-      <div><h1>${page.title}</h1><show-about .event=${page.event} .house=${page.chart?.name ?? ''}
+      <div><h1>${page.title}</h1><show-about .event=${page.event} .house=${page.admission ? '' : page.chart?.name ?? ''} ?brief=${page.admission} @about=${({ detail }) => page.takeAbout(detail)}
+       
         .closed=${page.known && page.shop.sale.state === 'closed'} @called-off=${() => (page.calledOff = true)}></show-about></div>
       ${page.rivals > 0 ? renderPulse(page) : nothing}
     </header>
     <div class="banner" role="status">${page.known ? renderBanner(page) : nothing}</div>
-    ${page.known ? html`${renderTools(page)} ${page.calledOff ? nothing : renderLegend('')} ${renderDoors(page)} ${renderProof(page)}` : nothing}
+    ${page.known && !page.admission ? html`${renderTools(page)} ${page.calledOff ? nothing : renderLegend('')}` : nothing}
+    ${page.known ? html`${renderDoors(page)} ${renderProof(page)}` : nothing}
+    ${page.admission ? page.needRest()?.renderPoster(page) : nothing}
     ${renderTold(page)}`;
 }
 
@@ -44,7 +47,7 @@ function secondsOf({ millis }) {
 }
 
 /** The one thing that everybody on the page should know now. */
-function renderBanner({ fenced, wait, offline, stale, age, soldOut, counts, shop, calledOff }) {
+function renderBanner({ fenced, wait, offline, stale, age, soldOut, counts, shop, calledOff, about }) {
   if (fenced) {
     return html`<p class="warn"><b>${text('salesStopped')}</b> ${text('mayNotChange')}</p>`;
   }
@@ -65,6 +68,9 @@ function renderBanner({ fenced, wait, offline, stale, age, soldOut, counts, shop
   }
   if (shop.sale.state === 'closed') {
     return html`<p><b>${mapText('saleClosed')}</b> ${text('ticketsStayValid')}</p>`;
+  }
+  if (shop.closed) {
+    return html`<p id="booking-closed"><b>${mapText('bookingClosed')}</b> ${about?.seller?.contact}</p>`;
   }
   if (soldOut && shop.till.paid.length === 0) {
     const held = counts.reduce((sum, count) => sum + count.held, 0);

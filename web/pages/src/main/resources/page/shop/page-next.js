@@ -29,8 +29,13 @@ const NEXT_STEPS = {
 export function renderNext(page) {
   const { sells, state } = page.shop;
   return sells && page.known && !(page.calledOff && state === 'looking')
-    ? html`<div class="onward" role="group" aria-label=${text('nextStep')}>${NEXT_STEPS[state](page)}</div>`
+    ? html`<div class="onward" role="group" aria-label=${text('nextStep')}>${listsTickets(page) ? page.needRest()?.renderGetTickets(page) : NEXT_STEPS[state](page)}</div>`
     : nothing;
+}
+
+/** Whether the ticket list stands in for the map and the basket. @param {Page} page */
+export function listsTickets(page) {
+  return page.admission && ['looking', 'choosing', 'holding'].includes(page.shop.state);
 }
 
 /** @param {Page} page */
@@ -52,8 +57,9 @@ function renderBest(page) {
  * @param {number} quantity
  */
 function bestPrice(prices, category, quantity) {
-  const ticketType = prices?.firstTypeOf(category) ?? '';
-  return prices && !prices.free ? prices.short(prices.sum([{ category, ticketType, quantity }]).total) : '';
+  const tickets = (/** @type {import('./price-list.js').PriceList} */ list) => list.inTiers(new Array(quantity).fill(list.firstTypeOf(category)))
+    .map((ticketType) => ({ category, ticketType, quantity: 1 }));
+  return prices && !prices.free ? prices.short(prices.sum(tickets(prices)).total) : '';
 }
 
 /** @param {Page} page */
@@ -82,7 +88,7 @@ async function book(shop) {
   if (!ways.offered) {
     await ways.learn(shop.desk);
   }
-  return ways.asksMail ? shop.checkOut() : shop.pay();
+  return ways.hasForm ? shop.checkOut() : shop.pay();
 }
 
 /** @param {Page} page */
@@ -92,7 +98,7 @@ function renderPay(page) {
     return nothing;
   }
   const { total, currency, currencyDigits } = till.order;
-  return html`<button class="go" id="pay" form="payment" ?disabled=${busy || (total > 0 && !till.ways.offered?.length)}>${till.paying
+  return html`${page.needRest()?.renderAcceptance(till.ways.seller)}<button class="go" id="pay" form="payment" ?disabled=${busy || (total > 0 && !till.ways.offered?.length)}>${till.paying
     ? html`<i class="turn"></i>${total > 0 ? text('paying') : text('booking')}`
     : total === 0 ? text('book') : payWords(till.ways, money(total, currency, currencyDigits))}</button>`;
 }

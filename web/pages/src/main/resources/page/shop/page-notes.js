@@ -12,6 +12,17 @@ export function renderDeclined() {
   return html`<p class="declined"><b>${text('declined')}</b> ${text('tryAnother')}</p>`;
 }
 
+/** @param {import('./price-list.js').PriceList | null} prices */
+export function renderFeesIncluded(prices) {
+  return prices?.hasFees ? html`<p class="hint fees" id="fees-included">${prices.feePerOrder > 0
+    ? text('feesIncludedOnce', { fee: prices.short(prices.feePerOrder) }) : text('feesIncluded')}</p>` : nothing;
+}
+
+/** The basket's total has changed without the buyer's doing. @param {import('./shop.js').Shop} shop */
+export function renderRepriced({ priceWatch: { notice } }) {
+  return notice ? html`<p class="declined" id="repriced">${notice}</p>` : nothing;
+}
+
 /** What a reload loses where the browser keeps nothing. @param {{lasts: boolean}} shop */
 export function renderUnkept({ lasts }) {
   return lasts ? nothing : html`<p class="hint unkept">${text('doNotReload')}</p>`;

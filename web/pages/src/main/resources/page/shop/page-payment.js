@@ -5,9 +5,11 @@ import './order-taxes.js';
 import { stateWords } from './order-words.js';
 import { keepBuyer, renderBuyer } from './page-buyer.js';
 import { renderClock } from './page-clock.js';
-import { renderDeclined, renderSaved, renderUnkept } from './page-notes.js';
+import { renderDeclined, renderRepriced, renderSaved, renderUnkept } from './page-notes.js';
 import { renderPayLine } from './page-pay-line.js';
+import { renderQuestions } from './page-questions.js';
 import { renderSeller } from './page-seller.js';
+import { kindOf } from './page-ticket.js';
 import { renderWays } from './page-ways.js';
 import { money } from './price-list.js';
 import { textsOf } from './texts.js';
@@ -30,22 +32,28 @@ const TEST_CARDS = [
   ['4000 0000 0000 0093', () => text('cardLate')],
 ];
 
-/** An order that is to be paid; the bar has the button. @param {Shop} shop @param {Order} order */
-export function renderPayment(shop, order) {
+/**
+ * An order that is to be paid; the bar has the button.
+ * @param {Shop} shop
+ * @param {Order} order
+ * @param {string} organiser the name in the organiser's profile
+ */
+export function renderPayment(shop, order, organiser) {
   const { till, busy } = shop;
   const pay = (/** @type {SubmitEvent} */ event) => {
     event.preventDefault();
     const { elements } = /** @type {HTMLFormElement} */ (event.target);
-    keepBuyer(shop, order, elements);
-    shop.pay(/** @type {HTMLInputElement | null} */ (elements.namedItem('card'))?.value.replaceAll(' ', ''));
+    const saved = keepBuyer(shop, order, elements);
+    const card = /** @type {HTMLInputElement | null} */ (elements.namedItem('card'))?.value.replaceAll(' ', '');
+    shop.pay(card, till.ways.needsDetails ? saved : undefined);
   };
   const inLine = till.paying && order.paymentLine;
   return html`${inLine ? nothing : renderClock(shop, text('toPay'), text('toPayLate'))}
-    ${till.ways.card ? renderPayLine(order) : nothing}
+    ${till.ways.card ? renderPayLine(order) : nothing} ${renderRepriced(shop)}
     <form class="pay" id="payment" @submit=${pay}>
-      ${renderBuyer(shop, busy)}
+      ${renderBuyer(shop, busy)} ${renderQuestions(shop, busy, organiser)}
       ${order.total === 0 ? nothing : renderWays(shop)}
-      ${order.total === 0 || !till.ways.card || !till.ways.offered ? nothing : till.cards ? html`<slot name="card"></slot>` : renderCard(busy)}
+      ${order.total === 0 || !till.ways.card || !till.ways.offered?.length ? nothing : till.cards ? html`<slot name="card"></slot>` : renderCard(busy)}
       ${renderState(shop)} ${renderUnkept(shop)}
     </form>
     ${renderLines(order)}
@@ -84,7 +92,7 @@ export function renderLines(order) {
   const changed = order.lines.reduce((rest, line) => rest - priceOf(line), order.total - fees);
   return html`<ul class="lines">${order.lines.map((line) => html`<li>
       <span><b>${placeName(lineParts(line))}</b>${line.quantity > 1 ? ` × ${line.quantity}` : ''}
-        <small>${[line.categoryName, line.ticketTypeName].filter(Boolean).join(', ')}</small></span>
+        <small>${kindOf(line)}</small></span>
       <em>${order.currency ? say(priceOf(line)) : ''}</em></li>`)}</ul>
     ${order.currency ? html`<dl class="sum">
       ${fees > 0 ? html`<dt>${orderText('bookingFee')}</dt><dd>${say(fees)}</dd>` : nothing}

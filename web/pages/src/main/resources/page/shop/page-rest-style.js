@@ -15,6 +15,12 @@ export const restStyle = css`
     color: var(--text); box-shadow: inset 0 0 0 1px var(--line); cursor: pointer; }
   .pay .ways label:has(:checked) { box-shadow: inset 0 0 0 2px var(--accent); }
   .pay .ways input { width: 18px; height: 18px; margin: 0; accent-color: var(--accent); }
+  .pay select { font-size: 16px; }
+  .pay .tick { display: flex; gap: 10px; align-items: center; min-height: 44px; font-size: 14px; color: var(--text); }
+  .pay .tick input { flex: none; width: 24px; height: 24px; margin: 0; accent-color: var(--accent); }
+  .onward:has(.accept) { flex-wrap: wrap; gap: 8px; }
+  .onward .accept { flex: 0 0 100%; white-space: normal; }
+  .accept a, #seller a { color: var(--text); }
   .pay details { font-size: 12.5px; color: var(--muted); }
   .pay summary { cursor: pointer; }
   .pay ul { margin: 8px 0 0; padding: 0; list-style: none; display: grid; gap: 3px; }

@@ -8,6 +8,15 @@ const text = textsOf('shop');
 const PAGES = ['terms', 'privacy', 'imprint'];
 
 /**
+ * The sentence beside the order button by which the buyer accepts the terms.
+ * @param {import('./way-choice.js').Seller} seller
+ */
+export function renderAcceptance({ terms }) {
+  const [before, link = '', after = ''] = text('acceptTerms').split(/[[\]]/);
+  return terms ? html`<small class="accept" id="accept">${before}<a href=${terms} target="_blank" rel="noopener">${link}</a>${after}</small>` : nothing;
+}
+
+/**
  * From whom a visitor buys, and on what terms.
  * @param {import('./way-choice.js').Seller} seller
  */

@@ -19,13 +19,13 @@ const MEANS = {
  */
 export function renderWays(shop) {
   const { till: { ways }, busy } = shop;
-  const { offered, chosen, timeZone } = ways;
+  const { offered, chosen, timeZone, seller } = ways;
   const choose = (/** @type {string} */ way) => () => {
     ways.wanted = way;
     shop.tell();
   };
   if (offered?.length === 0) {
-    return html`<p class="declined" role="status">${text('noWay')}</p>`;
+    return html`<p class="declined" role="status">${text('noWay')} ${seller.contact}</p>`;
   }
   const time = chosen.until ? inZone(chosen.until, timeZone, { dateStyle: 'long', timeStyle: 'short' }) : '';
   return html`${(offered ?? []).length > 1 ? html`<fieldset class="ways"><legend>${text('howToPay')}</legend>${offered?.map(({ way }) => html`

@@ -2,6 +2,7 @@
 import { LitElement, css, html, nothing } from 'lit';
 import { amountOf } from './formats.js';
 import './language-choice.js';
+import './legal-links.js';
 import { retryAfterMillis, waitMillis } from './patience.js';
 import './receipt-recipient.js';
 import './receipt-sheet.js';
@@ -88,7 +89,7 @@ export class ReceiptPage extends LitElement {
     const { known, failure } = this;
     return html`<main>
       ${known ? this.renderReceipts(known) : html`<p role="status">${failure || orderText('looking')}</p>`}
-      <language-choice></language-choice></main>`;
+      <legal-links .event=${this.event}></legal-links><language-choice></language-choice></main>`;
   }
 
   /** @param {Receipts} known */

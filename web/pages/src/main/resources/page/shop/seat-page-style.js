@@ -171,7 +171,7 @@ export const style = css`
   .skip[hidden] { display: none; }
   .ear { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%); }
 
-  .banner { position: absolute; z-index: 1; left: 28px; right: 28px; top: 78px; display: grid; justify-items: center;
+  .banner { position: absolute; z-index: 1; left: 28px; right: 28px; top: calc(var(--heading, 50px) + 28px); display: grid; justify-items: center;
     pointer-events: none; }
   .banner p { max-width: 600px; margin: 0; padding: 9px 16px; border-radius: 12px; background: var(--tip); color: var(--text); font-size: 13.5px;
     box-shadow: var(--shadow), 0 0 0 1px var(--line), inset 3px 0 0 var(--accent); text-wrap: balance; }
@@ -205,6 +205,8 @@ export const style = css`
   .find { margin: 0; padding: 0 24px; font-size: 14px; }
   .find a { display: inline-block; padding: 10px 0; color: var(--muted); }
   language-choice { padding: 0 24px 8px; }
+  legal-links { padding: 0 24px; }
+  .fees { margin-bottom: 6px; font-size: 12.5px; }
   .wait b { color: var(--text); font-weight: 640; font-size: 17px; }
   .wait p { margin: 8px auto 0; max-width: 44ch; text-wrap: balance; }
   .wait .turn { display: block; margin: 0 auto 16px; width: 22px; height: 22px; }
@@ -225,10 +227,11 @@ export const style = css`
     section + section { padding-top: 0; border-top: 0; }
     .contest { padding: 12px 16px 0; }
     .onward { padding: 10px 16px 12px; }
-    language-choice, .find { padding: 0 16px; }
+    language-choice, legal-links, .find { padding: 0 16px; }
     .inside { padding: 8px 16px 0; }
     main .legend { display: none; }
-    .banner { left: 14px; right: 14px; top: 66px; }
+    .banner { left: 14px; right: 14px; top: calc(var(--heading, 46px) + 20px); }
+    .house seatkeeper-map { top: calc(max(var(--heading, 0px), 66px) - 4px); }
     .told { bottom: 18px; left: 14px; right: 66px; width: auto; max-width: none; transform: none; }
     .house:not([data-shows~='house']) .told { inset: 12px 12px auto; }
     .house:not([data-shows~='house']) .tools { display: none; }

@@ -2,6 +2,7 @@
 import { LitElement, html, nothing } from 'lit';
 import { laterCards } from './later-cards.js';
 import { LaterModule } from './later-module.js';
+import { AREA } from './map-chart.js';
 import { namesOf } from './map-words.js';
 import { renderAside } from './page-aside.js';
 import { PageFocus } from './page-focus.js';
@@ -52,6 +53,7 @@ export class SeatPage extends LitElement {
     fenced: { state: true },
     calledOff: { state: true },
     codeRefused: { state: true },
+    about: { state: true },
   };
 
   static styles = style;
@@ -92,6 +94,10 @@ export class SeatPage extends LitElement {
     this.calledOff = false;
     /** Why the code that was typed last is not in use; empty when it is. */
     this.codeRefused = '';
+    /** @type {import('./show-details.js').About | null} */
+    this.about = null;
+    /** The map and the banner begin below the heading, however many lines that has. */
+    this.heading = new ResizeObserver(([{ target }]) => this.style.setProperty('--heading', `${target.clientHeight}px`));
     /** @type {import('./map-chart.js').Chart | null} */
     this.chart = null;
     this.soldBefore = -1;
@@ -158,15 +164,35 @@ export class SeatPage extends LitElement {
     removeEventListener('online', this.connectionChanged);
     removeEventListener('offline', this.connectionChanged);
     removeEventListener('beforeprint', this.printing);
+    this.heading.disconnect();
+  }
+
+  firstUpdated() {
+    this.heading.observe(/** @type {Element} */ (this.renderRoot.querySelector('header')));
+  }
+
+  /** Whether ticket types are listed instead of the map. */
+  get admission() {
+    return this.about?.ticketList === true && (this.chart?.kind.every((kind, object) => kind === AREA || this.chart?.capacity(object) === 0) ?? true);
+  }
+
+  /** @param {import('./show-details.js').About} about */
+  takeAbout(about) {
+    this.about = about;
+    this.shop.closed = about.bookingClosed === true;
   }
 
   updated() {
     const { state, desk, till: { order, ways } } = this.shop;
+    this.toggleAttribute('admission', this.admission);
     const paying = STATES[state].shows.includes('payment');
     const shown = paying ? 'paying' : state;
     if (shown !== this.shown) {
       this.shown = shown;
       this.renderRoot.querySelector('.sheet')?.scrollTo(0, 0);
+      if (this.admission && !STATES[state].shows.includes('prices')) {
+        scrollTo(0, 0);
+      }
       if (paying || state === 'holding') {
         this.rest.load();
         ways.learn(desk).then(() => this.requestUpdate());
@@ -178,10 +204,7 @@ export class SeatPage extends LitElement {
   }
 
   takeRest() {
-    const sheet = rest.parts?.restStyle.styleSheet;
-    if (sheet) {
-      this.shadowRoot?.adoptedStyleSheets.push(sheet);
-    }
+    this.shadowRoot?.adoptedStyleSheets.push(...[rest.parts?.restStyle, rest.parts?.admissionStyle].flatMap((each) => each?.styleSheet ?? []));
     this.requestUpdate();
   }
 
@@ -246,6 +269,7 @@ export class SeatPage extends LitElement {
     this.counting ??= setTimeout(() => {
       this.counting = undefined;
       this.counts = [...this.newCounts];
+      this.shop.priceWatch.soon();
     }, COUNT_MILLIS);
   }
 
@@ -366,9 +390,9 @@ export class SeatPage extends LitElement {
     /** @type {(action: (detail: any) => unknown) => (event: CustomEvent) => unknown} */
     const told = (action) => ({ detail }) => action(detail);
     return html`
-      <button class="skip" @click=${this.goToList} ?hidden=${!this.known}>${text('chooseFromList')}</button>
+      <button class="skip" @click=${this.goToList} ?hidden=${!this.known || this.admission}>${text('chooseFromList')}</button>
       <main class="house" data-shows=${STATES[this.shop.state].shows.join(' ')} @keydown=${this.typed}>
-        <seatkeeper-map class=${this.calledOff ? 'off' : ''} ?inert=${this.calledOff} event=${this.event} selectable .shop=${this.shop}
+        <seatkeeper-map class=${this.calledOff ? 'off' : ''} ?inert=${this.calledOff || this.admission} event=${this.event} selectable .shop=${this.shop}
           @chart=${this.chartLoaded}
           @counts=${this.counted}
           @age=${told(({ ageMillis, live }) => Object.assign(this, { age: ageMillis, live }))}
@@ -382,6 +406,7 @@ export class SeatPage extends LitElement {
         ${renderHouse(this)}
       </main>
       ${this.known || !this.failure ? renderAside(this) : nothing}
+      ${this.admission ? this.needRest()?.renderDescription(this) : nothing}
       <div class="ear" role="status">${this.heard.polite}</div>
       <div class="ear" role="alert">${this.heard.urgent}</div>`;
   }

@@ -2,7 +2,7 @@
 import { LitElement, css, html, nothing } from 'lit';
 import { fetchEarly } from './early-answers.js';
 import { timeAt } from './formats.js';
-import { renderMarked } from './marked-text.js';
+import { renderDetails, summaryOf } from './show-details.js';
 import { textsOf } from './texts.js';
 
 const text = textsOf('shop');
@@ -11,10 +11,8 @@ const text = textsOf('shop');
 const MOST_DATES = 3;
 
 /**
- * @typedef {{subtitle?: string, startsAt?: string, endsAt?: string, doorsAt?: string, timeZone?: string, text?: string, organiser?: string,
- *   website?: string, ageLimit?: number, access?: string, picture?: string,
- *   place?: {name: string, street?: string, postalCode?: string, town?: string}}} Show
- * @typedef {{event: string, startsAt: string, timeZone?: string, soldOut: boolean}} OtherDate
+ * @typedef {import('./show-details.js').Show} Show
+ * @typedef {import('./show-details.js').OtherDate} OtherDate
  */
 
 /** When and where a show is, in a line; what it is about, on request. */
@@ -31,7 +29,7 @@ export class ShowAbout extends LitElement {
     dialog { box-sizing: border-box; width: min(560px, calc(100vw - 32px)); max-height: calc(100dvh - 48px); overflow: auto; padding: 24px; border: 0;
       border-radius: 18px; background: var(--panel); color: var(--text); font-size: 15px; line-height: 1.5; box-shadow: var(--shadow); overflow-wrap: anywhere; }
     dialog::backdrop { background: #000a; }
-    dialog img { display: block; width: 100%; max-height: 260px; margin-bottom: 16px; border-radius: 12px; object-fit: cover; }
+    dialog img { display: block; max-width: 100%; max-height: 60dvh; margin: 0 auto 16px; border-radius: 12px; }
     dialog h2 { margin: 0 0 6px; font-size: 17px; }
     dialog ul { margin: 0 0 12px; padding-left: 22px; }
     dialog .house { display: flex; gap: 10px; align-items: center; font-weight: 620; }
@@ -42,6 +40,7 @@ export class ShowAbout extends LitElement {
     dialog .dates { margin: 0 0 16px; white-space: normal; }
     @media (max-width: 860px) { :host > .dates { display: none; } }
     @media (min-width: 861px) { #other-dates { display: none; } }
+    :host([brief]) #about { display: none; }
     @media print { button, .dates { display: none; } }
     dialog p { margin: 0 0 12px; white-space: pre-line; }
     dl { display: grid; grid-template-columns: auto minmax(0, 1fr); gap: 6px 16px; margin: 0 0 16px; }
@@ -83,7 +82,9 @@ export class ShowAbout extends LitElement {
   async learn() {
     const answer = await fetchEarly(`/v1/events/${encodeURIComponent(this.event)}/show`).catch(() => null);
     if (answer?.ok) {
-      const { show, calledOff, ...around } = await answer.json();
+      const about = await answer.json();
+      const { show, calledOff, ...around } = about;
+      this.dispatchEvent(new CustomEvent('about', { detail: about }));
       Object.assign(this, { show, calledOff, around });
       // The line of dates needs room above the map.
       this.toggleAttribute('dated', around.otherDates?.length > 0);
@@ -93,22 +94,10 @@ export class ShowAbout extends LitElement {
     }
   }
 
-  /** @param {string | undefined} at */
-  clock(at) {
-    return at ? timeAt(at, this.zone, { timeStyle: 'short' }) : '';
-  }
-
-  get zone() {
-    return this.show.timeZone || 'UTC';
-  }
-
   render() {
-    const { startsAt, place } = this.show;
-    const when = startsAt ? timeAt(startsAt, this.zone, { weekday: 'short', day: 'numeric', month: 'long', year: 'numeric', hour: 'numeric', minute: '2-digit' }) : '';
     const dates = this.around.otherDates ?? [];
-    const where = place ? [place.name, place.town].filter(Boolean).join(', ') : this.house;
     return html`${this.calledOff === undefined ? nothing : html`<p class="off" role="status"><b>${text('calledOff')}</b> ${this.calledOff}</p>`}
-      <p>${[when, where].filter(Boolean).join(' · ')}
+      <p>${summaryOf(this.show, this.house)}
       ${this.hasMore ? html`<button id="about" @click=${this.open}>${text('aboutShow')}</button>` : nothing}
       ${dates.length > 0 ? html`<button id="other-dates" @click=${this.open}>${text('otherDates')}</button>` : nothing}</p>
       ${this.renderDates(dates.slice(0, MOST_DATES), dates.length > MOST_DATES ? html`<button @click=${this.open}>${text('allDates')}</button>` : nothing)}
@@ -138,25 +127,11 @@ export class ShowAbout extends LitElement {
 
   renderMore() {
     const { show, around: { house, logo, otherDates = [] } } = this;
-    const { place } = show;
-    const address = place ? [place.name, place.street, [place.postalCode, place.town].filter(Boolean).join(' ')].filter(Boolean).join(', ') : '';
-    const rows = [
-      [text('showDoors'), this.clock(show.doorsAt)],
-      [text('showBegins'), this.clock(show.startsAt)],
-      [text('showEnds'), this.clock(show.endsAt)],
-      [text('showVenue'), address],
-      [text('showAge'), show.ageLimit ? text('showFromAge', { count: show.ageLimit }) : ''],
-      [text('showAccess'), show.access ?? ''],
-      [text('showOrganiser'), show.website ? html`<a href=${show.website} rel="noopener" target="_blank">${show.organiser || show.website}</a>` : show.organiser ?? ''],
-    ].filter(([, value]) => value);
     return html`<dialog aria-label=${text('aboutShow')}>
       ${house || logo ? html`<p class="house">${logo ? html`<img src="/v1/pictures/${logo}" alt="">` : nothing}${house}</p>` : nothing}
       ${this.renderDates(otherDates)}
       ${show.picture ? html`<img src="/v1/pictures/${show.picture}" alt="">` : nothing}
-      ${show.subtitle ? html`<p><b>${show.subtitle}</b></p>` : nothing}
-      ${show.text ? renderMarked(show.text) : nothing}
-      <dl>${rows.map(([name, value]) => html`<dt>${name}</dt><dd>${value}</dd>`)}</dl>
-      ${show.startsAt ? html`<p><a href="/e/${encodeURIComponent(this.event)}/show.ics" download="${this.event}.ics">${text('showCalendar')}</a></p>` : nothing}
+      ${renderDetails(show, this.event)}
       <form method="dialog"><button>${text('showClose')}</button></form></dialog>`;
   }
 }

@@ -12,7 +12,7 @@ const text = textsOf('ticket');
  *   ticket: string, number: string, event: string, eventName: string, kind: string, entrance: string, section: string, row: string,
  *   seat: string, categoryName: string, ticketTypeName: string, test: boolean, code: string | null, picture: string | null,
  *   link: string, url: string,
- *   show: { subtitle: string, startsAt: string | null, doorsAt: string | null, timeZone: string, house: string, town: string }
+ *   show: { subtitle: string, startsAt: string | null, doorsAt: string | null, timeZone: string, house: string, town: string, ageLimit?: number }
  * }} Ticket
  */
 
@@ -128,15 +128,17 @@ function renderShow({ show }) {
   return html`${show.subtitle ? html`<p>${show.subtitle}</p>` : nothing}
     ${startsAt ? html`<p class="when"><time datetime=${startsAt}>${timeAt(startsAt, zone, { ...day, ...time })}</time></p>` : nothing}
     ${doorsAt ? html`<p>${text('doors', { time: timeAt(doorsAt, zone, time) })}</p>` : nothing}
-    ${house ? html`<p>${[house, town].filter(Boolean).join(', ')}</p>` : nothing}`;
+    ${house ? html`<p>${[house, town].filter(Boolean).join(', ')}</p>` : nothing}
+    ${show.ageLimit ? html`<p>${text('ageLimit', { years: show.ageLimit })}</p>` : nothing}`;
 }
 
 /** @param {Ticket} ticket */
 function renderPlace({ kind, entrance, section, row, seat, categoryName, ticketTypeName }) {
+  const place = PLACES[kind]?.() ?? text('seat');
   const one = (/** @type {string} */ what, /** @type {string} */ which) => (which
     ? html`<div><dt>${what}</dt><dd class=${which.length > 12 ? 'long' : ''}>${which}</dd></div>` : nothing);
   return html`<dl class="place">${one(text('entrance'), entrance)} ${one(text('section'), section)} ${one(text('row'), row)}
-    ${one(PLACES[kind]?.() ?? text('seat'), seat)}
+    ${one(place === seat ? text('section') : place, seat)}
     ${one(text('ticket'), ticketTypeName || categoryName)}</dl>`;
 }
 

@@ -30,6 +30,7 @@ export class TicketList extends LitElement {
     p { color: var(--muted); font-size: 15px; }
     .soon { padding: 12px 16px; border-radius: 12px; background: var(--raised); color: var(--text); }
     a { color: var(--text); }
+    @media screen and (max-width: 480px) { section { gap: 10px; } h2 { font-size: 17px; } h2 + p { order: 1; } }
     @media print { .soon { display: none; } }
     a:focus-visible { outline: 2px solid var(--accent); outline-offset: 2px; }
   `;

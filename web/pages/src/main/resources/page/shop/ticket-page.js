@@ -1,6 +1,7 @@
 // @ts-check
 import { LitElement, css, html, nothing } from 'lit';
 import './language-choice.js';
+import './legal-links.js';
 import { retryAfterMillis, waitMillis } from './patience.js';
 import './ticket-card.js';
 import { forgetsSoon, keepForOffline } from './ticket-keeper.js';
@@ -87,7 +88,7 @@ export class TicketPage extends LitElement {
     return html`<main>${!known ? html`<p role="status">${failure || text('looking')}</p>`
       : state === 'unpaid' ? html`<p role="status">${text('unpaid')}</p>`
         : html`<ticket-card .ticket=${known} .seller=${this.seller}></ticket-card>${forgetsSoon() ? html`<p class="soon">${text('openAgain')}</p>` : nothing}`}
-      <language-choice></language-choice></main>`;
+      <legal-links .event=${this.event}></legal-links><language-choice></language-choice></main>`;
   }
 }
 

@@ -47,7 +47,7 @@ function offered({ shop, ticketTypeLimits }, object) {
   return (prices?.typesOf(category) ?? []).filter(({ needsCode }) => !needsCode).map(({ key, name }) => ({
     key,
     name,
-    price: prices?.money(prices.amount(category, key) ?? 0) ?? '',
+    price: prices?.money(prices.withFees(category, key) ?? 0) ?? '',
     left: had.filter((type) => type === key).length < (ticketTypeLimits[key] ?? Infinity),
   }));
 }

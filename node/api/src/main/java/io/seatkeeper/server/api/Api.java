@@ -6,6 +6,7 @@ import io.seatkeeper.server.api.archive.ArchiveFeature;
 import io.seatkeeper.server.api.buyers.BuyersFeature;
 import io.seatkeeper.server.api.changes.ChangesFeature;
 import io.seatkeeper.server.api.charts.ChartsFeature;
+import io.seatkeeper.server.api.checkout.CheckoutFeature;
 import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.ApiFeature;
 import io.seatkeeper.server.api.context.EventDirectory;
@@ -14,6 +15,7 @@ import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.events.EventsFeature;
 import io.seatkeeper.server.api.imports.ListImportsFeature;
 import io.seatkeeper.server.api.mails.MailsFeature;
+import io.seatkeeper.server.api.messages.MessagesFeature;
 import io.seatkeeper.server.api.orders.OrdersFeature;
 import io.seatkeeper.server.api.payments.PaymentsFeature;
 import io.seatkeeper.server.api.prices.PricesFeature;
@@ -28,6 +30,7 @@ import io.seatkeeper.server.api.setup.IntegrationFileSettings;
 import io.seatkeeper.server.api.setup.SetupFeature;
 import io.seatkeeper.server.api.shows.EventDetailsFeature;
 import io.seatkeeper.server.api.shows.EventListingCache;
+import io.seatkeeper.server.api.staff.StaffFeature;
 import io.seatkeeper.server.api.texts.CustomTextStore;
 import io.seatkeeper.server.api.texts.CustomTextsFeature;
 import io.seatkeeper.server.api.tickets.TicketsFeature;
@@ -79,13 +82,16 @@ public final class Api implements AutoCloseable {
     with(new WaitingRoomFeature(context, terms, shows, texts, outside.webhooks()));
     OrdersFeature orders = with(new OrdersFeature(context, terms, shows));
     ReceiptsFeature receipts = with(new ReceiptsFeature(context, shows, texts, orders));
-    money = with(new PaymentsFeature(context, shows, orders, receipts));
+    CheckoutFeature checkout =
+        with(new CheckoutFeature(context, terms, shows, texts, orders, receipts));
+    money = with(new PaymentsFeature(context, terms, shows, orders, receipts, checkout));
     with(new SettlementsFeature(shows, texts, receipts, money));
     TicketsFeature tickets = with(new TicketsFeature(context, shows, texts, orders));
     ChangesFeature changes = with(new ChangesFeature(context, shows, tickets, outside.webhooks()));
     MailsFeature mails =
-        with(new MailsFeature(context, shows, texts, orders, money, tickets, handover));
-    with(new BuyersFeature(context, orders, receipts, tickets, mails));
+        with(new MailsFeature(context, shows, texts, orders, receipts, money, tickets, handover));
+    with(new MessagesFeature(context, mails));
+    with(new BuyersFeature(context, orders, receipts, tickets, mails, checkout));
     with(new ListImportsFeature(context, terms, houses, shows, orders, mails));
     EventsFeature events =
         with(new EventsFeature(context, terms, shows, orders, receipts, List.copyOf(parts)));
@@ -105,7 +111,8 @@ public final class Api implements AutoCloseable {
                 outside,
                 changes::carryOver));
     with(new RestoreFeature(context, orders, mails, keys));
-    with(new NodeFeature(context, keys, condition));
+    StaffFeature staff = with(new StaffFeature(context, shows, texts, keys));
+    with(new NodeFeature(context, keys, condition, staff.login));
     throttle = new RushThrottle(context);
     context.readModel().start(context.scheduler(), context.metrics());
     // It serves the stored certificate, and orders none in quarantine.

@@ -21,6 +21,7 @@ import io.seatkeeper.server.api.KeyResponses.NewAccessKey;
 import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.auth.Credential;
+import io.seatkeeper.server.auth.KeyRoleNames;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;

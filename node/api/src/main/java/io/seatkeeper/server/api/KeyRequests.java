@@ -28,10 +28,24 @@ public final class KeyRequests {
           @FieldLimits(most = 10)
           @Nullable String role) {}
 
-  /** The key of who logs in to the box office. */
+  /** A login to the box office. */
   @Json
-  @ApiDoc
+  @ApiDoc("Provide secretKey, or mail and password.")
   public record LogIn(
       @ApiDoc("The workspace's secret key.") @FieldLimits(least = 1, most = 100)
-          String secretKey) {}
+          @Nullable String secretKey,
+      @ApiDoc("A staff account's email address.") @FieldLimits(least = 3, most = 254)
+          @Nullable String mail,
+      @ApiDoc("Its password.") @FieldLimits(least = 1, most = 200) @Nullable String password,
+      @ApiDoc(
+              "The code from the authenticator app, or a recovery code, if the account has a second"
+                  + " factor.")
+          @FieldLimits(most = 64)
+          @Nullable String code) {
+    /** Keeps the secrets out of logs. */
+    @Override
+    public String toString() {
+      return "a login";
+    }
+  }
 }

@@ -21,7 +21,10 @@ public final class KeyResponses {
                   + " session cookie; empty when authenticated with a key.")
           String csrf,
       @ApiDoc("Time until the session expires.") long remainingMillis,
-      @ApiDoc("The key's role: owner, box-office, door or reader.") String role) {}
+      @ApiDoc("The key's role: owner, box-office, door or reader.") String role,
+      @ApiDoc("The id of the staff account; absent for a key.") @Nullable String account,
+      @ApiDoc("True for a test workspace whose events have gone live; otherwise absent.")
+          @Nullable Boolean goneLive) {}
 
   /** A key that opens the workspace. */
   @Json

@@ -2,15 +2,21 @@ package io.seatkeeper.server.api;
 
 import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.ApiFeature;
+import io.seatkeeper.server.api.staff.StaffLogin;
 import io.seatkeeper.server.auth.ApiKeyCache;
 
 /** The routes for the node itself, API keys and sessions. */
 final class NodeFeature extends ApiFeature {
-  NodeFeature(ApiContext context, ApiKeyCache keys, NodeCondition condition) {
+  NodeFeature(ApiContext context, ApiKeyCache keys, NodeCondition condition, StaffLogin staff) {
     addRoutes(new KeyEndpoints(context.shards(), context.dispatcher(), keys).routes());
     addRoutes(
         new SessionEndpoints(
-                context.catalogue(), context.dispatcher(), keys, context.proxies(), context.time())
+                context.catalogue(),
+                context.dispatcher(),
+                keys,
+                staff,
+                context.proxies(),
+                context.time())
             .routes());
     addRoutes(
         new NodeEndpoints(context.shards(), context.metrics(), condition, context.restores())

@@ -13,7 +13,9 @@ import io.seatkeeper.server.api.context.CommonResponses;
 import io.seatkeeper.server.api.events.DeletionBodies;
 import io.seatkeeper.server.api.events.EventRequests;
 import io.seatkeeper.server.api.events.EventResponses;
+import io.seatkeeper.server.api.events.PublicShowBodies;
 import io.seatkeeper.server.api.imports.ListImportBodies;
+import io.seatkeeper.server.api.messages.MessageBodies;
 import io.seatkeeper.server.api.orders.BasketBodies;
 import io.seatkeeper.server.api.orders.CorrectionBodies;
 import io.seatkeeper.server.api.orders.OrderBodies;
@@ -23,16 +25,19 @@ import io.seatkeeper.server.api.payments.PaymentWebhookEndpoint;
 import io.seatkeeper.server.api.payments.TillRequests;
 import io.seatkeeper.server.api.receipts.SellerRequests;
 import io.seatkeeper.server.api.restore.RestoreBodies;
+import io.seatkeeper.server.api.salesrules.CheckoutBodies;
 import io.seatkeeper.server.api.salesrules.PriceBodies;
 import io.seatkeeper.server.api.salesrules.PromoCodeRequests;
 import io.seatkeeper.server.api.salesrules.SaleBodies;
 import io.seatkeeper.server.api.salesrules.SaleRequests;
+import io.seatkeeper.server.api.salesrules.TierBodies;
 import io.seatkeeper.server.api.seats.SeatRequests;
 import io.seatkeeper.server.api.seats.SeatResponses;
 import io.seatkeeper.server.api.settlements.SettlementBodies;
 import io.seatkeeper.server.api.setup.SetupBodies;
 import io.seatkeeper.server.api.shows.EventCancellationBodies;
 import io.seatkeeper.server.api.shows.EventDetailsBodies;
+import io.seatkeeper.server.api.staff.StaffBodies;
 import io.seatkeeper.server.api.texts.TextRequests;
 import io.seatkeeper.server.api.tickets.CheckInBodies;
 import io.seatkeeper.server.api.waitingroom.QueueBodies;
@@ -47,6 +52,7 @@ import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.question.ListSample;
 import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
+import io.seatkeeper.server.ticketing.personaldata.CheckoutRecord;
 import io.seatkeeper.server.ticketing.personaldata.MailRequests;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests;
 import io.seatkeeper.server.ticketing.receipt.ReceiptBodies;
@@ -78,6 +84,9 @@ final class OpenApiDocument {
           "books",
           "buyers",
           "mails",
+          "checkout",
+          "messages",
+          "staff",
           "restore",
           "lists",
           "changes",
@@ -133,6 +142,12 @@ final class OpenApiDocument {
             BackupResponses.class,
             BuyerMail.class,
             MailRequests.class,
+            CheckoutRecord.class,
+            CheckoutBodies.class,
+            TierBodies.class,
+            PublicShowBodies.class,
+            MessageBodies.class,
+            StaffBodies.class,
             RestoreBodies.class,
             ReceiptBodies.class,
             TicketBodies.class,

@@ -8,17 +8,20 @@ import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command.StorePaper;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.KeyResponses.LoggedIn;
 import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.setup.SetupFeature;
+import io.seatkeeper.server.api.staff.StaffLogin;
 import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.auth.FailedAttemptLimiter;
+import io.seatkeeper.server.auth.KeyRoleNames;
 import io.seatkeeper.server.auth.RevokedSessions;
 import io.seatkeeper.server.auth.Session;
+import io.seatkeeper.server.auth.StaffGrants;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
@@ -38,13 +41,15 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Endpoints for logging in to the box office: a secret key is exchanged for a session cookie. */
-public final class SessionEndpoints {
+/**
+ * Endpoints for logging in to the box office: a secret key or a password is exchanged for a session
+ * cookie.
+ */
+final class SessionEndpoints {
   private static final Logger LOG = LoggerFactory.getLogger(SessionEndpoints.class);
   private static final JsonBody<KeyRequests.LogIn> LOG_IN = JsonBody.of(KeyRequests.LogIn.class);
   private static final String PATH = "/admin/session";
@@ -54,6 +59,7 @@ public final class SessionEndpoints {
   private final Shard catalogue;
   private final CommandDispatcher dispatcher;
   private final ApiKeyCache keys;
+  private final StaffLogin staff;
   private final TrustedProxies proxies;
   private final FailedAttemptLimiter limiter = new FailedAttemptLimiter();
   private final SecureRandom random = new SecureRandom();
@@ -67,8 +73,10 @@ public final class SessionEndpoints {
       Shard catalogue,
       CommandDispatcher dispatcher,
       ApiKeyCache keys,
+      StaffLogin staff,
       TrustedProxies proxies,
       TimeSource time) {
+    this.staff = staff;
     this.time = time;
     this.catalogue = catalogue;
     this.dispatcher = dispatcher;
@@ -80,23 +88,36 @@ public final class SessionEndpoints {
   List<Route> routes() {
     return List.of(
         Route.ask(PATH, RouteAccess.OPEN, Endpoint.blocking(this::begin)),
-        Route.get(PATH, RouteAccess.SECRET, this::read).allowing(READER, DOOR, BOX_OFFICE),
+        Route.get(PATH, RouteAccess.SECRET, Endpoint.blocking(this::read))
+            .allowing(READER, DOOR, BOX_OFFICE),
         Route.delete(PATH, RouteAccess.SECRET, Endpoint.blocking(this::end))
             .replaying(Route.Replay.BY_ENDPOINT)
             .allowing(READER, DOOR, BOX_OFFICE));
   }
 
-  /** What tells of the sessions that were ended, in all workspaces. */
-  public static List<StoredDocument> ended(ShardView view) {
-    return view.workspaces().stream()
-        .map(workspace -> view.paper(workspace.workspace(), RevokedSessions.PAPER))
-        .filter(Objects::nonNull)
-        .toList();
-  }
-
-  private ApiResponse begin(Exchange exchange) {
+  private ApiResponse begin(Exchange exchange) throws InterruptedException {
     HttpServerRequest request = exchange.request();
     SessionCookie.refuseForeign(request);
+    KeyRequests.LogIn body = exchange.body(LOG_IN);
+    String key = body.secretKey();
+    String mail = body.mail();
+    String password = body.password();
+    Credential credential;
+    if (key != null) {
+      credential = withKey(request, key);
+    } else if (mail != null && password != null) {
+      credential = staff.logIn(exchange, mail, password, body.code());
+    } else {
+      throw Problem.of(ProblemCode.FIELD_MISSING, "Provide secretKey, or mail and password.")
+          .at("/secretKey")
+          .thrown();
+    }
+    Session session = keys.begin(credential, random, time.millis());
+    return described(credential, session)
+        .with(SET_COOKIE, SessionCookie.keep(request, session, ApiKeyCache.SESSION.toSeconds()));
+  }
+
+  private Credential withKey(HttpServerRequest request, String key) {
     String address = caller(request);
     int waitSeconds = limiter.waitSeconds(address, time.nanos());
     if (waitSeconds > 0) {
@@ -108,7 +129,7 @@ public final class SessionEndpoints {
           .retryAfter(waitSeconds)
           .thrown();
     }
-    Credential credential = credential(exchange.body(LOG_IN).secretKey().strip());
+    Credential credential = credential(key.strip());
     if (credential == null) {
       limiter.wrong(address, time.nanos());
       throw Problem.of(
@@ -124,9 +145,7 @@ public final class SessionEndpoints {
           .at("/secretKey")
           .thrown();
     }
-    Session session = keys.begin(credential, random, time.millis());
-    return described(credential, session)
-        .with(SET_COOKIE, SessionCookie.keep(request, session, ApiKeyCache.SESSION.toSeconds()));
+    return credential;
   }
 
   /** An address; whoever has one IPv6 address has all that begin with the same 64 bits. */
@@ -148,10 +167,10 @@ public final class SessionEndpoints {
     return known;
   }
 
-  private void read(Exchange exchange) {
+  private ApiResponse read(Exchange exchange) {
     String cookie = SessionCookie.of(exchange.request());
     Session session = cookie == null ? null : keys.session(cookie, time.millis());
-    exchange.answer(described(exchange.credential(), session));
+    return described(exchange.credential(), session);
   }
 
   private ApiResponse end(Exchange exchange) throws InterruptedException {
@@ -199,6 +218,8 @@ public final class SessionEndpoints {
             credential.mode().name().toLowerCase(Locale.ROOT),
             session == null ? "" : session.csrf(),
             remaining,
-            KeyRoleNames.word(credential.role())));
+            KeyRoleNames.word(credential.role()),
+            StaffGrants.accountOf(credential),
+            SetupFeature.hasGoneLive(catalogue, credential.workspace()) ? Boolean.TRUE : null));
   }
 }

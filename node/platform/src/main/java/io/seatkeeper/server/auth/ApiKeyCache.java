@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.command.KeyRole;
+import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.core.workspace.WorkspaceKey;
 import io.seatkeeper.core.workspace.WorkspaceView;
@@ -22,6 +23,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,14 +43,22 @@ public final class ApiKeyCache {
 
   private final Predicate<Mode> pageSells;
   private final Supplier<List<WorkspaceView>> workspaces;
-  private final Supplier<List<StoredDocument>> endedSessions;
+  private final Supplier<List<StoredDocument>> documents;
   private final LongSupplier stateIndex;
   private final @Nullable String operatorKeyHash;
   private volatile Ring ring = new Ring(-1, Read.NOTHING, Map.of(), Map.of(), Map.of(), Set.of());
 
-  /** What the state has of keys, and of sessions that were ended. */
-  private record Read(List<WorkspaceView> workspaces, List<StoredDocument> endedSessions) {
+  /** What the state has of keys, staff accounts and ended sessions. */
+  private record Read(List<WorkspaceView> workspaces, List<StoredDocument> documents) {
     static final Read NOTHING = new Read(List.of(), List.of());
+
+    @Nullable StoredDocument document(WorkspaceView workspace, String name) {
+      return documents.stream()
+          .filter(
+              each -> each.workspace().equals(workspace.workspace()) && each.name().equals(name))
+          .findFirst()
+          .orElse(null);
+    }
   }
 
   /**
@@ -84,18 +94,18 @@ public final class ApiKeyCache {
   /**
    * The same with a secret key for whoever runs this node.
    *
-   * @param endedSessions reads the papers with {@link RevokedSessions} of all workspaces; may block
+   * @param documents reads {@link #documents(ShardView)}; may block
    * @param operatorKey opens the {@linkplain #leading leading} workspace, here only; null for none
    * @param pageSells whether the built-in page sells in workspaces of a mode
    */
   public ApiKeyCache(
       Supplier<List<WorkspaceView>> workspaces,
-      Supplier<List<StoredDocument>> endedSessions,
+      Supplier<List<StoredDocument>> documents,
       LongSupplier stateIndex,
       @Nullable String operatorKey,
       Predicate<Mode> pageSells) {
     this.workspaces = workspaces;
-    this.endedSessions = endedSessions;
+    this.documents = documents;
     this.stateIndex = stateIndex;
     this.pageSells = pageSells;
     this.operatorKeyHash = operatorKey == null ? null : WorkspaceKeys.hash(operatorKey);
@@ -106,6 +116,22 @@ public final class ApiKeyCache {
     String hash = WorkspaceKeys.hash(key);
     Credential found = ring.byHash.get(hash);
     return found != null && sameHash(found.keyHash(), hash) ? found : null;
+  }
+
+  /** The documents with the ended sessions and the staff grants of all workspaces. */
+  public static List<StoredDocument> documents(ShardView catalogue) {
+    return catalogue.workspaces().stream()
+        .flatMap(
+            workspace ->
+                Stream.of(RevokedSessions.PAPER, StaffGrants.FOLDER + StaffGrants.NAME)
+                    .flatMap(
+                        name -> Stream.ofNullable(catalogue.paper(workspace.workspace(), name))))
+        .toList();
+  }
+
+  /** The credential of a staff account's grant; null if this node does not know it. */
+  public @Nullable Credential ofStaff(WorkspaceView workspace, StaffGrants.Grant grant) {
+    return ring.byHash.get(grant.keyHash(workspace));
   }
 
   /** A session of who has shown a secret key, from now on. */
@@ -144,7 +170,7 @@ public final class ApiKeyCache {
     if (index <= ring.index) {
       return;
     }
-    Read read = new Read(workspaces.get(), endedSessions.get());
+    Read read = new Read(workspaces.get(), documents.get());
     ring = read.equals(ring.read) ? ring.at(index) : ring(index, read);
   }
 
@@ -157,6 +183,12 @@ public final class ApiKeyCache {
       Credentials credentials = Credentials.of(workspace, tokenSecret);
       for (WorkspaceKey key : workspace.keys()) {
         byHash.put(key.hash(), credentials.of(key.hash(), key.secret(), key.role(), key.name()));
+      }
+      for (StaffGrants.Grant grant :
+          StaffGrants.of(read.document(workspace, StaffGrants.FOLDER + StaffGrants.NAME))
+              .grants()) {
+        String hash = grant.keyHash(workspace);
+        byHash.put(hash, credentials.of(hash, true, KeyRole.valueOf(grant.role()), grant.name()));
       }
       if (pageSells.test(workspace.mode())) {
         String hash = WorkspaceKeys.hash(PagePublicApiKey.of(workspace.mode(), tokenSecret));
@@ -179,8 +211,12 @@ public final class ApiKeyCache {
           }
         });
     Set<String> ended =
-        read.endedSessions.stream()
-            .flatMap(paper -> RevokedSessions.of(paper).sessions().stream())
+        read.workspaces.stream()
+            .flatMap(
+                workspace ->
+                    RevokedSessions.of(read.document(workspace, RevokedSessions.PAPER))
+                        .sessions()
+                        .stream())
             .map(RevokedSessions.Ended::id)
             .collect(Collectors.toUnmodifiableSet());
     return new Ring(index, read, Map.copyOf(byHash), byMark, Map.copyOf(seals), ended);

@@ -118,6 +118,11 @@ public final class OrderKeys {
     return isSame(mailCode(group, reference, address), text);
   }
 
+  /** Identifies an address within an event, for the keys of records that must not contain it. */
+  public String addressId(String event, String address) {
+    return HexFormat.of().formatHex(sign("address", event, address.getBytes(UTF_8)), 0, KEY_BYTES);
+  }
+
   /** What opens one thing of an order, as it stands in links. */
   private String code(String purpose, String group, String reference, String what) {
     byte[] signature = sign(purpose, group, (reference + '\0' + what).getBytes(UTF_8));

@@ -284,4 +284,9 @@ final class FakeEvent implements EventView {
   public List<PromoCodeUsage> codesUsed() {
     return List.of();
   }
+
+  @Override
+  public int ticketsOrdered(String ticketType) {
+    return 0;
+  }
 }

@@ -14,7 +14,6 @@ import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.Api;
 import io.seatkeeper.server.api.NodeCondition;
-import io.seatkeeper.server.api.SessionEndpoints;
 import io.seatkeeper.server.api.cluster.BackupEndpoints;
 import io.seatkeeper.server.api.cluster.ClusterEndpoints;
 import io.seatkeeper.server.api.cluster.NodeReporter;
@@ -136,7 +135,7 @@ public final class SeatkeeperServer implements AutoCloseable {
     ApiKeyCache keys =
         new ApiKeyCache(
             () -> node.shard().read(ShardView::workspaces),
-            () -> node.shard().read(SessionEndpoints::ended),
+            () -> node.shard().read(ApiKeyCache::documents),
             () -> node.shard().status().index(),
             operatorKey,
             pageSalePolicy::isPossible);

@@ -14,6 +14,7 @@ final class ExemptRoutes {
           "POST /v1/events/{event}/prices",
           "POST /v1/drawings/preview",
           "POST /v1/door",
+          "POST /v1/events/{event}/messages/previews",
           // The fixture uses them once for each workspace.
           "POST /v1/keys",
           "POST /v1/charts/{chart}",
@@ -21,6 +22,8 @@ final class ExemptRoutes {
           "DELETE /v1/keys/{name}",
           "POST /admin/session",
           "DELETE /admin/session",
+          "POST /admin/account",
+          "POST /admin/password-resets",
           "PUT /v1/connections/mail",
           "DELETE /v1/connections/mail",
           "PUT /v1/connections/cards",

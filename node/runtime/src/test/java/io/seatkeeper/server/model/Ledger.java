@@ -24,6 +24,9 @@ final class Ledger {
   /** The mail addresses that orders had before their buyers were erased. */
   final Map<Order, String> erased = new HashMap<>();
 
+  /** The mail addresses whose marketing consent was withdrawn. */
+  final Map<Order, String> unsubscribed = new HashMap<>();
+
   static final class Event {
     final Workspace workspace;
     final String key;

@@ -30,7 +30,9 @@ final class MailChecks {
     for (TestPost.Received letter : run.node.post.lettersTo(order.mail)) {
       byId.put(letter.header("Message-ID"), new Mail(letter.subject(), letter.text("text/plain")));
     }
-    return List.copyOf(byId.values());
+    return byId.values().stream()
+        .filter(mail -> !mail.subject.startsWith(Audience.SUBJECT))
+        .toList();
   }
 
   static void all(Run run) {

@@ -45,6 +45,7 @@ final class Organiser {
                 "counter", JsonObject.of("days", 1)));
       }
     }
+    put(run, events.get(2), "/checkout", JsonObject.of("shortReceiptNumbers", true));
     tax(run, events.get(0), "7");
     tax(run, events.get(1), "19");
     run.node.workspaces.forEach(workspace -> subscribe(run, workspace));
@@ -91,7 +92,16 @@ final class Organiser {
             "feePerOrder",
             Ledger.ORDER_FEE,
             "ticketTypes",
-            List.of(JsonObject.of("key", "adult", "name", run.unique("Type"))),
+            List.of(
+                JsonObject.of(
+                    "key",
+                    "adult",
+                    "name",
+                    run.unique("Type"),
+                    "tier",
+                    Audience.hasTier(event)
+                        ? JsonObject.of("quantity", Audience.TIER_QUANTITY)
+                        : new JsonObject())),
             "prices",
             List.of(JsonObject.of("category", "1", "ticketType", "adult", "amount", event.price))));
   }

@@ -43,6 +43,7 @@ final class Draft {
     if (skeleton.key() != null) {
       header("Authorization", "Bearer " + skeleton.key());
     }
+    skeleton.session().forEach(this::header);
     if (skeleton.route().keyed()) {
       header("Idempotency-Key", idempotencyKey);
     }

@@ -90,7 +90,10 @@ final class HeadMutations {
 
   private static List<Mutation> keys() {
     return List.of(
-        new Mutation("no key", Skeleton::needsKey, (draft, _, _) -> draft.without("Authorization")),
+        new Mutation(
+            "no key",
+            Skeleton::needsKey,
+            (draft, _, _) -> List.of("Authorization", "Cookie").forEach(draft::without)),
         new Mutation(
             "bad key",
             Skeleton::looksAtKey,

@@ -31,10 +31,11 @@ final class MeaningMutations {
           "${jndi:x}",
           "x".repeat(120));
 
-  /** They create what their last parameter names, so only a malformed name is wrong there. */
-  private static final Set<String> CREATING =
+  /** What their last parameter names need not exist, so only a malformed name is wrong there. */
+  private static final Set<String> ANY_NAME =
       Set.of(
           "PUT /v1/webhooks/{webhook}",
+          "DELETE /v1/webhooks/{webhook}",
           "PUT /v1/events/{event}/codes/{code}",
           "PUT /v1/events/{event}/code-lists/{list}");
 
@@ -77,7 +78,7 @@ final class MeaningMutations {
   private static void nameNothing(Draft draft, Skeleton skeleton, RandomGenerator random) {
     int parameter = pick(skeleton.parameters(), random);
     boolean creates =
-        CREATING.contains(skeleton.toString()) && parameter == skeleton.parameters().getLast();
+        ANY_NAME.contains(skeleton.toString()) && parameter == skeleton.parameters().getLast();
     String name = pick(creates ? MALFORMED_NAMES : ODD_NAMES, random);
     draft.segments.set(parameter, URLEncoder.encode(name, UTF_8).replace("+", "%20"));
   }
@@ -98,6 +99,8 @@ final class MeaningMutations {
   private static List<Spot> wishes(JsonTree tree, Skeleton skeleton) {
     return tree.spots(Objects.requireNonNull(skeleton.shape())).stream()
         .filter(spot -> WRONG_BY_FIELD.containsKey(spot.field()))
+        // The organiser chooses the keys and labels of questions.
+        .filter(_ -> !skeleton.route().template().endsWith("/checkout"))
         // A phone at a door says which version it has, and gets the newest.
         .filter(
             spot ->

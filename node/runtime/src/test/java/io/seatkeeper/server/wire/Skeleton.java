@@ -4,6 +4,7 @@ import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.JsonShape;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param body the body; null for none
  * @param shape what the body must look like; null for none and for drawings
  * @param methods the methods that the path takes
+ * @param session the headers of a staff session, for routes that take no key
  */
 record Skeleton(
     Route route,
@@ -26,7 +28,8 @@ record Skeleton(
     @Nullable String key,
     @Nullable String body,
     JsonShape.@Nullable Fields shape,
-    Set<String> methods) {
+    Set<String> methods,
+    Map<String, String> session) {
   String method() {
     return route.method().name();
   }

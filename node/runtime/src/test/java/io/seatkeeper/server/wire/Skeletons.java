@@ -17,11 +17,13 @@ import io.seatkeeper.server.api.texts.TextRequests;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.http.TestServer;
+import io.seatkeeper.server.http.TestStaff;
 import io.seatkeeper.server.http.TestVenue;
 import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.json.JsonShape;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +35,7 @@ final class Skeletons {
 
   private final TestServer server;
   private final String token;
+  private final Map<String, String> session;
   private final List<Skeleton> all = new ArrayList<>();
 
   private Skeletons(TestServer server) {
@@ -42,6 +45,7 @@ final class Skeletons {
     }
     server.post("/v1/events", "{\"key\":\"later\",\"chart\":\"house\",\"draft\":true}");
     this.token = server.token();
+    this.session = TestStaff.invite(server, "member@example.org", "door").join();
     server.post(
         "/v1/holds",
         """
@@ -70,6 +74,8 @@ final class Skeletons {
     new ShopSkeletons(server).each(skeletons::change);
     skeletons.shows();
     new DoorSkeletons(server).each(skeletons::change);
+    AudienceSkeletons.buyers(server, skeletons::change);
+    AudienceSkeletons.staff(server, skeletons::change);
     skeletons.ends();
     SetupSkeletons.each(skeletons::change);
     return List.copyOf(skeletons.all);
@@ -376,14 +382,25 @@ final class Skeletons {
         parameters.add(index);
       }
     }
-    String key = route.access() == RouteAccess.OPEN ? null : server.secretKey();
+    boolean personal = path.equals("/admin/account");
+    String key = route.access() == RouteAccess.OPEN || personal ? null : server.secretKey();
     String query = question < 0 ? "" : target.substring(question + 1);
     Set<String> methods =
         server.routes().stream()
             .filter(other -> other.template().equals(route.template()))
             .map(other -> other.method().name())
             .collect(Collectors.toUnmodifiableSet());
-    all.add(new Skeleton(route, segments, parameters, query, key, body, shape, methods));
+    all.add(
+        new Skeleton(
+            route,
+            segments,
+            parameters,
+            query,
+            key,
+            body,
+            shape,
+            methods,
+            personal ? session : Map.of()));
   }
 
   private Route route(String method, List<String> segments) {

@@ -177,7 +177,7 @@ public final class SmtpClient implements AutoCloseable {
         new MailMessage()
             .setFrom(settings.from())
             .setTo(to)
-            .addHeader("From", MailHeaderEncoder.sender(settings.fromName(), settings.from()))
+            .addHeader("From", MailHeaderEncoder.sender(senderName(email), settings.from()))
             .addHeader("Subject", MailHeaderEncoder.subject(email.subject()))
             .addHeader("Message-ID", "<" + email.id() + ">")
             .addHeader("Auto-Submitted", "auto-generated")
@@ -202,6 +202,13 @@ public final class SmtpClient implements AutoCloseable {
                 .setName(email.paperName())
                 .setContentType("application/pdf")
                 .setDisposition("attachment"));
+  }
+
+  /** The configured name, or else the organiser's without what a header cannot have. */
+  private String senderName(EmailMessage email) {
+    return settings.fromName().isEmpty()
+        ? email.text().house().name().replaceAll("[\\p{C}<>\"()@]", "").strip()
+        : settings.fromName();
   }
 
   /** Domains may have any letters; on the wire they have plain ones. Null where that fails. */

@@ -204,6 +204,7 @@ final class AudienceCommands {
             true,
             List.of(),
             false,
+            null,
             null);
     return PersonalDataChange.store(
         WORKSPACE,

@@ -2,6 +2,9 @@ package io.seatkeeper.server.api.buyers;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 
+import io.seatkeeper.server.api.checkout.CheckoutFeature;
+import io.seatkeeper.server.api.checkout.CheckoutForm;
+import io.seatkeeper.server.api.checkout.MarketingConsents;
 import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.EventMetadata;
@@ -25,6 +28,7 @@ import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.text.NormalizedText;
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
 import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
+import io.seatkeeper.server.ticketing.personaldata.CheckoutRecord;
 import io.seatkeeper.server.ticketing.personaldata.MailAddress;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.Forgotten;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.FoundBuyers;
@@ -60,12 +64,17 @@ public final class BuyerEndpoints {
   private final ReceiptRecipientStore recipients;
   private final BuyerRetentionPolicy policy;
   private final NotificationService service;
+  private final CheckoutForm form;
+  private final MarketingConsents consents;
 
   public BuyerEndpoints(
       OrderService orders,
       PersonalDataStore people,
       BuyerRetentionPolicy policy,
-      NotificationService service) {
+      NotificationService service,
+      CheckoutFeature checkout) {
+    this.form = checkout.form;
+    this.consents = checkout.consents;
     this.orders = orders;
     this.people = people;
     this.recipients = new ReceiptRecipientStore(people);
@@ -143,30 +152,27 @@ public final class BuyerEndpoints {
     CommandDispatcher.noteShard(exchange, event.shard());
     Found found = orders.find(event, order);
     String name = NormalizedText.clean(text(body.name()));
-    String mail = MailAddress.typed(text(body.mail()));
-    if (!mail.isEmpty() && !MailAddress.isOne(mail)) {
-      throw Problem.of(
-              ProblemCode.VALUE_INVALID, "Enter a single email address, such as name@example.org.")
-          .at("/mail")
-          .thrown();
-    }
+    String mail = MailAddress.checked(text(body.mail()), "/mail");
     if (NormalizedText.hasControls(name)) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID, "Enter the name on one line, without control characters.")
           .at("/name")
           .thrown();
     }
-    if (name.isEmpty() && mail.isEmpty()) {
+    Kept before = people.buyer(event.workspace(), event.group(), order);
+    boolean anonymous = name.isEmpty() && mail.isEmpty();
+    CheckoutRecord checkout =
+        form.apply(
+            event,
+            body,
+            before == null || anonymous ? CheckoutRecord.NONE : before.buyer().checkoutOrNone());
+    if (anonymous && checkout.equals(CheckoutRecord.NONE)) {
       forget(Place.of(event), order);
       return shown(exchange, Place.of(event), order);
     }
     boolean bought = found.isBought();
-    Kept before = people.buyer(event.workspace(), event.group(), order);
-    people.keep(
-        event.workspace(),
-        event.group(),
-        before == null ? 0 : before.revision(),
-        policy.endWallMillis(event.workspace(), event.key(), bought),
+    boolean byBuyer = !exchange.credential().secret();
+    Buyer buyer =
         new Buyer(
             event.key(),
             order,
@@ -175,8 +181,16 @@ public final class BuyerEndpoints {
             text(body.language()),
             bought,
             mails(before, mail),
-            !exchange.credential().secret() && !isKnown(before, mail),
-            before == null ? null : before.buyer().told()));
+            byBuyer && !isKnown(before, mail),
+            before == null ? null : before.buyer().told(),
+            checkout.equals(CheckoutRecord.NONE) ? null : checkout);
+    people.keep(
+        event.workspace(),
+        event.group(),
+        before == null ? 0 : before.revision(),
+        policy.endWallMillis(event.workspace(), event.key(), bought),
+        buyer);
+    consents.update(event, buyer, body.marketingConsent(), byBuyer);
     recipients.follow(event.workspace(), event.group(), order, mail);
     // The order may have been paid since it was read.
     service.look(orders.find(event, order));
@@ -212,6 +226,7 @@ public final class BuyerEndpoints {
   private void forget(Place place, String order) throws InterruptedException {
     people.forgetBuyer(place.workspace, place.group, order);
     recipients.forget(place.workspace, place.group, order);
+    consents.forget(place.workspace, place.group, order);
   }
 
   private ApiResponse search(Exchange exchange) {
@@ -219,7 +234,10 @@ public final class BuyerEndpoints {
     List<Kept> found =
         people.index().search(exchange.credential().workspace(), text, MAX_FOUND + 1);
     List<KeptBuyer> items =
-        found.stream().limit(MAX_FOUND).map(kept -> document(kept, true)).toList();
+        found.stream()
+            .limit(MAX_FOUND)
+            .map(kept -> document(exchange.credential().workspace(), kept, true))
+            .toList();
     FoundBuyers buyers = new FoundBuyers(items, found.size() > MAX_FOUND ? true : null);
     return ApiResponse.json(200, Json.type(FoundBuyers.class), buyers);
   }
@@ -247,12 +265,12 @@ public final class BuyerEndpoints {
     Kept kept = people.buyer(place.workspace, place.group, order);
     KeptBuyer document =
         kept == null
-            ? new KeptBuyer(place.event, order, "", "", "", null, null)
-            : document(kept, shop);
+            ? new KeptBuyer(place.event, order, "", "", "", null, null, null, null)
+            : document(place.workspace, kept, shop);
     return ApiResponse.json(200, Json.type(KeptBuyer.class), document);
   }
 
-  private static KeptBuyer document(Kept kept, boolean shop) {
+  private KeptBuyer document(String workspace, Kept kept, boolean shop) {
     Buyer buyer = kept.buyer();
     return new KeptBuyer(
         buyer.event(),
@@ -261,7 +279,9 @@ public final class BuyerEndpoints {
         buyer.mail(),
         buyer.language(),
         instant(kept.endsWallMillis()),
-        shop ? buyer.mails() : null);
+        shop ? buyer.mails() : null,
+        buyer.checkout(),
+        consents.givenAt(workspace, kept.group(), buyer.order()));
   }
 
   /** When something is forgotten by itself; null for never. */

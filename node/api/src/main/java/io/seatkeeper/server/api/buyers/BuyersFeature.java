@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.buyers;
 
+import io.seatkeeper.server.api.checkout.CheckoutFeature;
 import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.ApiFeature;
 import io.seatkeeper.server.api.mails.MailsFeature;
@@ -16,10 +17,11 @@ public final class BuyersFeature extends ApiFeature {
       OrdersFeature feature,
       ReceiptsFeature receipts,
       TicketsFeature tickets,
-      MailsFeature mails) {
+      MailsFeature mails,
+      CheckoutFeature checkout) {
     OrderService orders = feature.orders;
     PersonalDataStore people = context.personalData();
-    addRoutes(new BuyerEndpoints(orders, people, feature.times, mails.desk).routes());
+    addRoutes(new BuyerEndpoints(orders, people, feature.times, mails.desk, checkout).routes());
     addRoutes(new EmailVerificationEndpoint(orders, people, mails.desk).route());
     addRoutes(
         new LostOrderEndpoint(mails.lost, mails.desk, context.proxies(), context.time()).route());

@@ -7,6 +7,7 @@ import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.personaldata.PersonalDataRecord;
 import io.seatkeeper.server.api.buyers.PersonExportBodies.MadePayment;
 import io.seatkeeper.server.api.buyers.PersonExportBodies.PersonsOrder;
+import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.orders.OrderService;
 import io.seatkeeper.server.api.orders.OrderService.Shown;
 import io.seatkeeper.server.api.receipts.ReceiptService;
@@ -80,13 +81,15 @@ public final class PersonalDataExportEndpoint {
             }));
   }
 
-  /** The orders that records are about, each once: all records of an order have the same key. */
+  /** The orders that records are about, each once. */
   private static Collection<OrderName> named(List<PersonalDataRecord> records) {
-    Map<String, OrderName> orders = new LinkedHashMap<>();
+    Map<List<String>, OrderName> orders = new LinkedHashMap<>();
     for (PersonalDataRecord record : records) {
       DataSubject about = PersonalDataStore.concerned(record);
       if (about.event() != null && about.order() != null) {
-        orders.putIfAbsent(record.key(), new OrderName(about.event(), about.order()));
+        orders.putIfAbsent(
+            List.of(EventDirectory.groupOf(about.event()), about.order()),
+            new OrderName(about.event(), about.order()));
       }
     }
     return orders.values();

@@ -65,6 +65,13 @@ public final class CommandVersionGuard {
     throw Problem.of(Rejection.BEHAVIOUR_TOO_OLD, Integer.toString(needed)).thrown();
   }
 
+  /** Rejects a request for a feature that older nodes would store or serve wrongly. */
+  public static void require(Shard shard, VersionedFeature feature) {
+    if (!feature.isIn(shard.read(ShardView::behaviourVersion))) {
+      throw Problem.of(Rejection.BEHAVIOUR_TOO_OLD, Integer.toString(feature.since())).thrown();
+    }
+  }
+
   private boolean has(Shard shard, int needed) {
     if (needed == SeatEngine.OLDEST_BEHAVIOUR || reached.getOrDefault(shard, 0) >= needed) {
       return true;

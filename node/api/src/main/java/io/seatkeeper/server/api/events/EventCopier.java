@@ -10,6 +10,8 @@ import io.seatkeeper.core.command.EventSettings;
 import io.seatkeeper.core.command.ObjectUpdate;
 import io.seatkeeper.core.command.ObjectUpdate.ChannelCapacity;
 import io.seatkeeper.core.command.Prices;
+import io.seatkeeper.core.command.Prices.TicketType;
+import io.seatkeeper.core.command.Prices.Tier;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.SaleSchedule;
 import io.seatkeeper.core.command.SaleState;
@@ -49,6 +51,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -113,6 +116,39 @@ public final class EventCopier {
           changes(event));
     }
 
+    /** The same with the dates of its tiers moved to another date of the event. */
+    Original movedBy(UnaryOperator<@Nullable String> moved) {
+      List<TicketType> types =
+          prices.ticketTypes().stream()
+              .map(
+                  type ->
+                      new TicketType(
+                          type.key(),
+                          type.name(),
+                          new Tier(
+                              type.tier().quantity(),
+                              moved(type.tier().fromWallMillis(), moved),
+                              moved(type.tier().untilWallMillis(), moved),
+                              type.tier().after())))
+              .toList();
+      return new Original(
+          workspace,
+          key,
+          name,
+          chart,
+          chartVersion,
+          settings,
+          prices.withTicketTypes(types),
+          sale,
+          updates);
+    }
+
+    private static long moved(long wallMillis, UnaryOperator<@Nullable String> moved) {
+      String time =
+          wallMillis == 0 ? null : moved.apply(Instant.ofEpochMilli(wallMillis).toString());
+      return time == null ? 0 : Instant.parse(time).toEpochMilli();
+    }
+
     /** Whether it sells, or will: what was stopped for a reason does not go on elsewhere. */
     boolean isSelling() {
       return sale.state() != SaleState.PAUSED && sale.state() != SaleState.CLOSED;
@@ -174,7 +210,13 @@ public final class EventCopier {
       Steps steps = new Steps(exchange, EventDirectory.groupOf(date.getKey()), firstStep);
       EventPromoCodes coded =
           codes.of(event).forCopy(sameSale, time -> parser.moved(time, date.getValue()));
-      int number = make(steps, original, date.getKey(), coded, sameSale && original.isSelling());
+      int number =
+          make(
+              steps,
+              original.movedBy(time -> parser.moved(time, date.getValue())),
+              date.getKey(),
+              coded,
+              sameSale && original.isSelling());
       NewDate made = new NewDate(date.getKey(), number, date.getValue());
       for (EventAttachedData kind : papers) {
         kind.copy(event, made);

@@ -6,12 +6,15 @@ import io.seatkeeper.server.api.context.DocumentEndpoint;
 import io.seatkeeper.server.api.context.DocumentStore.Kept;
 import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.events.PublicShowBodies.KeptShow;
+import io.seatkeeper.server.api.receipts.SellerEndpoints;
+import io.seatkeeper.server.api.receipts.SellerRequests.Seller;
+import io.seatkeeper.server.api.salesrules.SalesRulesFeature;
 import io.seatkeeper.server.api.shows.EventCancellationBodies.CalledOff;
 import io.seatkeeper.server.api.shows.EventCancellationStore;
 import io.seatkeeper.server.api.shows.EventDetailsBodies.Copied;
 import io.seatkeeper.server.api.shows.EventDetailsBodies.Copies;
 import io.seatkeeper.server.api.shows.EventDetailsBodies.FurtherDate;
-import io.seatkeeper.server.api.shows.EventDetailsBodies.KeptShow;
 import io.seatkeeper.server.api.shows.EventDetailsBodies.Show;
 import io.seatkeeper.server.api.shows.EventDetailsFeature;
 import io.seatkeeper.server.api.shows.EventDetailsStore;
@@ -49,9 +52,18 @@ public final class EventDetailsEndpoints {
   private final OrganiserProfileStore profiles;
   private final EventListingCache board;
   private final EventCopier copier;
+  private final SalesRulesFeature terms;
+  private final SellerEndpoints sellers;
 
   EventDetailsEndpoints(
-      EventDirectory events, EventDetailsFeature shows, EventCopier copier, TimeSource time) {
+      EventDirectory events,
+      EventDetailsFeature shows,
+      SalesRulesFeature terms,
+      SellerEndpoints sellers,
+      EventCopier copier,
+      TimeSource time) {
+    this.terms = terms;
+    this.sellers = sellers;
     this.time = time;
     this.events = events;
     this.book = shows.book;
@@ -122,6 +134,10 @@ public final class EventDetailsEndpoints {
                   return seen == null ? null : seen.name();
                 });
     Letterhead house = profiles.letterhead(metadata.workspace());
+    Seller seller = sellers.of(metadata.workspace());
+    boolean ticketList =
+        Boolean.TRUE.equals(
+            terms.checkout.of(metadata.workspace(), metadata.key()).record().ticketList());
     List<FurtherDate> others = board.otherDates(metadata.key(), nameOf(metadata, name));
     return ApiResponse.json(
         200,
@@ -134,7 +150,10 @@ public final class EventDetailsEndpoints {
             note(metadata),
             house.name().isEmpty() ? null : house.name(),
             house.logo().isEmpty() ? null : house.logo(),
-            others.isEmpty() ? null : others));
+            others.isEmpty() ? null : others,
+            seller.equals(Seller.NONE) ? null : seller,
+            ticketList ? Boolean.TRUE : null,
+            terms.onlineSale.isClosed(metadata) ? Boolean.TRUE : null));
   }
 
   /** The organiser's word to buyers where the show was called off; null where it takes place. */

@@ -64,7 +64,9 @@ public final class EventsFeature extends ApiFeature {
             shows.book,
             terms.codes,
             papers);
-    addRoutes(new EventDetailsEndpoints(events, shows, copier, context.time()).routes());
+    addRoutes(
+        new EventDetailsEndpoints(events, shows, terms, receipts.sellers, copier, context.time())
+            .routes());
     addRoutes(
         new RebookingOptions(shards, feature.orders, shows.book, shows.calledOff, context.time())
             .route());

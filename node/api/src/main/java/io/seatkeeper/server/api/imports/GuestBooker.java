@@ -215,6 +215,7 @@ final class GuestBooker {
             true,
             before,
             false,
+            null,
             null));
   }
 

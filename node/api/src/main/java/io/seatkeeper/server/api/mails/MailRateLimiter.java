@@ -2,12 +2,12 @@ package io.seatkeeper.server.api.mails;
 
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
 import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
+import io.seatkeeper.server.ticketing.personaldata.MailAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -42,10 +42,7 @@ final class MailRateLimiter {
 
   /** What a mail to an address counts for; what follows a plus reaches the same person. */
   static String ofAddress(String mail) {
-    int at = mail.lastIndexOf('@');
-    int plus = mail.indexOf('+');
-    String person = plus > 0 && plus < at ? mail.substring(0, plus) + mail.substring(at) : mail;
-    return person.toLowerCase(Locale.ROOT);
+    return MailAddress.mailbox(mail);
   }
 
   /**

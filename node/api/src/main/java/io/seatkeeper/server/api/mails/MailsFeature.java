@@ -6,6 +6,7 @@ import io.seatkeeper.server.api.context.DocumentStore;
 import io.seatkeeper.server.api.orders.OrderService;
 import io.seatkeeper.server.api.orders.OrdersFeature;
 import io.seatkeeper.server.api.payments.PaymentsFeature;
+import io.seatkeeper.server.api.receipts.ReceiptsFeature;
 import io.seatkeeper.server.api.shows.EventDetailsFeature;
 import io.seatkeeper.server.api.texts.CustomTextsFeature;
 import io.seatkeeper.server.api.tickets.OrderEventDetails;
@@ -20,6 +21,7 @@ public final class MailsFeature extends ApiFeature {
   public final NotificationService desk;
   public final AbandonedMails abandoned;
   public final OrderLinkRecovery lost;
+  public final EventMessages messages;
 
   /**
    * The part that sends mails.
@@ -31,6 +33,7 @@ public final class MailsFeature extends ApiFeature {
       EventDetailsFeature shows,
       CustomTextsFeature texts,
       OrdersFeature feature,
+      ReceiptsFeature receipts,
       PaymentsFeature money,
       TicketsFeature tickets,
       Duration handover) {
@@ -48,6 +51,9 @@ public final class MailsFeature extends ApiFeature {
     addRoutes(new MailEndpoints(orders, shows.book, desk, reminders).routes());
     addRoutes(new FailedMailEndpoints(people, book, desk).routes());
     lost = new OrderLinkRecovery(context.shards(), orders, people, book, context.time());
+    EmailBranding branding = new EmailBranding(shows.profiles, receipts.sellers);
+    messages = new EventMessages(context, branding, texts.texts.pages());
+    attach(messages);
     MailTransport transport =
         new MailTransport(
             context.mail(),
@@ -61,7 +67,8 @@ public final class MailsFeature extends ApiFeature {
                     texts.texts.pages(),
                     settings,
                     new OrderLinksEmail(lost, shows.book, texts.texts.pages(), settings),
-                    shows.profiles,
+                    branding,
+                    messages,
                     context.restores()));
     OutboxSender outboxSender =
         new OutboxSender(

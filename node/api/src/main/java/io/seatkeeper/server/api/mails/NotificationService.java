@@ -23,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -194,6 +195,51 @@ public final class NotificationService {
     return told;
   }
 
+  /**
+   * The recipients of a message to an event's buyers: one order for each address that has tickets
+   * or a reservation for the event. An order that has the message already stands for its address.
+   *
+   * @param untilWallMillis leaves out later orders
+   */
+  public List<Kept> audience(EventMetadata event, String kind, long untilWallMillis) {
+    Map<String, Kept> byAddress = new LinkedHashMap<>();
+    for (OrderView order : event.shard().read(view -> view.orders(event.number()))) {
+      Kept kept =
+          order.state().isPastCheckout()
+              ? people.buyer(event.workspace(), event.group(), order.reference())
+              : null;
+      if (kept == null || kept.buyer().mail().isEmpty()) {
+        continue;
+      }
+      String address = PersonalDataStore.normalised(kept.buyer().mail());
+      if (kept.buyer().mail(kind) != null) {
+        byAddress.put(address, kept);
+      } else if (order.openedWallMillis() <= untilWallMillis
+          && attends(order, event.number(), true)
+          && !OrderNotificationRule.awaitsConfirmation(order, kept.buyer())) {
+        byAddress.putIfAbsent(address, kept);
+      }
+    }
+    return List.copyOf(byAddress.values());
+  }
+
+  /** Queues an email to buyers. A batch in which one has changed is left for the next call. */
+  public void queue(EventMetadata event, List<Kept> buyers, String kind)
+      throws InterruptedException {
+    for (List<Kept> batch : buyers.stream().gather(Gatherers.windowFixed(BATCH)).toList()) {
+      var _ =
+          mail.queue(
+              batch.stream().map(kept -> new Addition(event.workspace(), kept, kind, 1)).toList());
+    }
+  }
+
+  /** A buyer who was moved to another date no longer attends the first. */
+  private static boolean attends(OrderView order, int event, boolean withReservations) {
+    return order.lines().stream().anyMatch(line -> line.event() == event)
+        && (TicketEligibility.hasTickets(order)
+            || (withReservations && OrderNotificationRule.isReserved(order)));
+  }
+
   private List<Kept> buyersOf(EventMetadata event) {
     return event.shard().read(view -> view.orders(event.number())).stream()
         .map(order -> people.buyer(event.workspace(), event.group(), order.reference()))
@@ -214,14 +260,10 @@ public final class NotificationService {
   private @Nullable Found bookedOf(EventMetadata metadata, Buyer buyer, String kind) {
     try {
       Found found = orders.find(WorkspaceScope.of(metadata), buyer.event(), buyer.order());
-      // Whoever was moved to another date is not to hear of the first one any more.
-      boolean its =
-          found.event().group().equals(metadata.group())
-              && found.order().lines().stream().anyMatch(line -> line.event() == metadata.number());
-      boolean booked =
-          TicketEligibility.hasTickets(found.order())
-              || (kind.equals(CHANGED) && OrderNotificationRule.isReserved(found.order()));
-      return its && booked ? found : null;
+      return found.event().group().equals(metadata.group())
+              && attends(found.order(), metadata.number(), kind.equals(CHANGED))
+          ? found
+          : null;
     } catch (ProblemException e) {
       if (e.problem().status() == 404) {
         return null;

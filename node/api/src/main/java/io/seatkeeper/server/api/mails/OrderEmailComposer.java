@@ -8,7 +8,6 @@ import io.seatkeeper.server.api.orders.OrderBodies.Order;
 import io.seatkeeper.server.api.orders.OrderService;
 import io.seatkeeper.server.api.payments.PaymentMethods;
 import io.seatkeeper.server.api.quarantine.Restores;
-import io.seatkeeper.server.api.shows.OrganiserProfileStore;
 import io.seatkeeper.server.api.tickets.OrderEventDetails;
 import io.seatkeeper.server.api.tickets.TicketService;
 import io.seatkeeper.server.auth.OrderKeys;
@@ -37,7 +36,8 @@ public final class OrderEmailComposer {
   private final PageTexts texts;
   private final MailSettings settings;
   private final OrderLinksEmail ofLostOrders;
-  private final OrganiserProfileStore profiles;
+  private final EmailBranding branding;
+  private final EventMessages messages;
   private final Restores restores;
 
   public OrderEmailComposer(
@@ -49,10 +49,12 @@ public final class OrderEmailComposer {
       PageTexts texts,
       MailSettings settings,
       OrderLinksEmail ofLostOrders,
-      OrganiserProfileStore profiles,
+      EmailBranding branding,
+      EventMessages messages,
       Restores restores) {
     this.restores = restores;
-    this.profiles = profiles;
+    this.branding = branding;
+    this.messages = messages;
     this.orders = orders;
     this.tickets = new TicketEmails(tickets, orderEventDetails, settings);
     this.unticketed = new UnticketedEmails(methods, orderEventDetails, settings);
@@ -66,7 +68,7 @@ public final class OrderEmailComposer {
   @Nullable EmailMessage write(Waiting waiting) {
     EmailMessage email = worded(waiting);
     if (email != null) {
-      email.text().from(profiles.letterhead(waiting.workspace()));
+      branding.apply(email.text(), waiting.workspace(), new EmailTexts(texts, email.language()));
     }
     return email;
   }
@@ -97,6 +99,8 @@ public final class OrderEmailComposer {
                   && OrderNotificationRule.isReserved(found.order()) ->
               unticketed.reservation(queuedEmail, found, buyer, emailTexts);
           case NotificationService.CONFIRMATION -> confirmation(found, buyer, emailTexts);
+          case String kind when EventMessages.isMessage(kind) ->
+              messages.draft(queuedEmail, found, buyer, emailTexts, settings.pages());
           default -> tickets.write(queuedEmail, found, buyer, emailTexts);
         };
     if (draft == null) {
@@ -174,7 +178,7 @@ public final class OrderEmailComposer {
             .title(document.eventName())
             .paragraph(emailTexts.greeting(""))
             .paragraph(emailTexts.confirm())
-            .link(emailTexts.confirmOpen(), page)
+            .button(emailTexts.confirmOpen(), page)
             .paragraph(emailTexts.confirmNot());
     return new EmailDraft(emailTexts.confirmSubject(document.eventName()), body, null, null);
   }

@@ -24,7 +24,10 @@ final class OutboxListing {
 
   private static final Comparator<Waiting> SENDING_ORDER =
       Comparator.<Waiting, Boolean>comparing(each -> !URGENT.contains(each.mail().kind()))
-          .thenComparing(each -> each.mail().kind().equals(NotificationService.REMINDER))
+          .thenComparing(
+              each ->
+                  each.mail().kind().equals(NotificationService.REMINDER)
+                      || EventMessages.isMessage(each.mail().kind()))
           .thenComparingLong(each -> each.mail().since());
 
   private final MailBackoff backoff;

@@ -10,6 +10,7 @@ import io.seatkeeper.server.api.tickets.OrderEventDetails;
 import io.seatkeeper.server.api.tickets.OrderEventDetails.Evening;
 import io.seatkeeper.server.api.tickets.TicketService;
 import io.seatkeeper.server.mail.EmailBody;
+import io.seatkeeper.server.mail.GreetingName;
 import io.seatkeeper.server.mail.MailSettings;
 import io.seatkeeper.server.ticketing.page.EmailTexts;
 import io.seatkeeper.server.ticketing.page.TicketTexts;
@@ -24,6 +25,7 @@ import io.vertx.core.buffer.Buffer;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -79,7 +81,7 @@ final class TicketEmails {
       CalledOff said = evening.calledOff();
       if (said != null) {
         body.paragraph(words.calledOffPart())
-            .paragraph(facts(evening, words.ofTickets()))
+            .panel(facts(evening, words.ofTickets()))
             .paragraph(said.note());
       }
     }
@@ -100,6 +102,9 @@ final class TicketEmails {
         Stream.of(show.house(), show.street(), show.town())
             .filter(part -> !part.isEmpty())
             .collect(Collectors.joining(", ")));
+    if (show.ageLimit() != null) {
+      lines.add(words.ageLimit(show.ageLimit()));
+    }
     return String.join("\n", lines);
   }
 
@@ -133,9 +138,14 @@ final class TicketEmails {
       body.paragraph(words.tickets(its.order()));
       Buffer paper = paper();
       body.paragraph(paper == null ? "" : words.attached());
-      shows.forEach(show -> body.paragraph(facts(show, words.ofTickets())));
+      shows.forEach(show -> body.panel(facts(show, words.ofTickets()) + "\n" + places(show)));
+      OrderView order = found.order();
+      body.paragraph(
+          order.isFree()
+              ? ""
+              : words.paid(order.total(), order.currency(), PriceBodies.digits(order.currency())));
       links(paper != null);
-      // It says nothing of money: what goes back is still news.
+      // It says nothing of refunds, which are therefore still news.
       NotifiedState notifiedState =
           new NotifiedState(
               OrderNotificationRule.told(found.order()).places(), buyer.knownMoneyBack());
@@ -152,12 +162,12 @@ final class TicketEmails {
       String money = back <= 0 ? "" : words.money(back, currency, digits);
       NotifiedState before = buyer.told();
       if (before != null && before.places() == now.places()) {
-        body.paragraph(words.refunded(its.order())).paragraph(money).link(words.open(), page);
+        body.paragraph(words.refunded(its.order())).paragraph(money).button(words.open(), page);
         return new EmailDraft(words.refundedSubject(its.eventName()), body, null, now);
       }
       tellCancelledDates(body, orderEventDetails, found, words);
       body.paragraph(words.updated(its.order()));
-      shows.forEach(show -> body.paragraph(facts(show, words.ofTickets()) + "\n" + places(show)));
+      shows.forEach(show -> body.panel(facts(show, words.ofTickets()) + "\n" + places(show)));
       body.paragraph(money);
       body.paragraph(order.owed() == 0 ? "" : words.owed(order.owed(), currency, digits));
       Buffer paper = paper();
@@ -169,7 +179,15 @@ final class TicketEmails {
     private String places(Evening show) {
       return its.tickets().stream()
           .filter(ticket -> ticket.event().equals(show.event()))
-          .map(this::place)
+          .map(
+              ticket ->
+                  ticket.ticketTypeName().isEmpty()
+                      ? place(ticket)
+                      : place(ticket) + " (" + ticket.ticketTypeName() + ")")
+          .collect(Collectors.groupingBy(line -> line, LinkedHashMap::new, Collectors.counting()))
+          .entrySet()
+          .stream()
+          .map(line -> (line.getValue() == 1 ? "" : line.getValue() + " × ") + line.getKey())
           .collect(Collectors.joining("\n"));
     }
 
@@ -177,22 +195,21 @@ final class TicketEmails {
     EmailDraft changed(long revision) {
       List<Evening> news = shows.stream().filter(show -> show.revision() >= revision).toList();
       body.paragraph(words.changed());
-      (news.isEmpty() ? shows : news)
-          .forEach(show -> body.paragraph(facts(show, words.ofTickets())));
+      (news.isEmpty() ? shows : news).forEach(show -> body.panel(facts(show, words.ofTickets())));
       if (!news.isEmpty() && news.size() < shows.size()) {
         body.paragraph(words.unchanged());
         shows.stream()
             .filter(show -> !news.contains(show))
-            .forEach(show -> body.paragraph(facts(show, words.ofTickets())));
+            .forEach(show -> body.panel(facts(show, words.ofTickets())));
       }
-      body.link(words.open(), page);
+      body.button(words.open(), page);
       return new EmailDraft(words.changedSubject(its.eventName()), body, null, null);
     }
 
     EmailDraft reminder() {
       body.paragraph(words.reminder());
-      shows.forEach(show -> body.paragraph(facts(show, words.ofTickets())));
-      body.link(words.open(), page);
+      shows.forEach(show -> body.panel(facts(show, words.ofTickets())));
+      body.button(words.open(), page);
       return new EmailDraft(words.reminderSubject(its.eventName()), body, null, null);
     }
 
@@ -201,17 +218,28 @@ final class TicketEmails {
           ? null
           : Buffer.buffer(
               new TicketPdf(words.ofTickets(), tickets.letterhead(found.event()))
-                  .print(its.tickets()));
+                  .print(its.tickets(), GreetingName.of(buyer.name())));
     }
 
     private void links(boolean each) {
-      body.link(words.open(), page);
+      body.button(words.open(), page);
       if (!found.order().isFree()) {
         body.link(words.receipt(), ReceiptService.page(page));
       }
+      if (shows.size() == 1 && shows.getFirst().show().startsAt() != null) {
+        body.link(
+            words.calendar(), settings.pages() + "/e/" + shows.getFirst().event() + "/show.ics");
+      }
       if (each && its.tickets().size() > 1) {
         body.paragraph(words.each());
-        its.tickets().forEach(ticket -> body.link(place(ticket), ticket.url()));
+        its.tickets()
+            .forEach(
+                ticket ->
+                    body.link(
+                        ticket.kind().equals("area")
+                            ? words.ofTickets().ticket() + " " + ticket.number()
+                            : place(ticket),
+                        ticket.url()));
       }
     }
 

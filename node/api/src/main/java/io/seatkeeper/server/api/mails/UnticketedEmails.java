@@ -59,15 +59,15 @@ final class UnticketedEmails {
       body.paragraph(texts.reserved(order.reference(), email.number() > 1));
     }
     for (Evening show : showsOf(found)) {
-      body.paragraph(TicketEmails.facts(show, texts.ofTickets()) + "\n" + places(document, show));
+      body.panel(TicketEmails.facts(show, texts.ofTickets()) + "\n" + places(document, show));
     }
     Instructions how =
         methods.instructions(
             found.event(), order, Objects.requireNonNull(OfflinePayment.later(order)));
-    body.paragraph(paymentDetails(how, texts))
+    body.panel(paymentDetails(how, texts))
         .paragraph(Objects.requireNonNullElse(how.text(), ""))
         .paragraph(texts.paymentHint(how.way()))
-        .link(texts.confirmOpen(), document.url());
+        .button(texts.confirmOpen(), document.url());
     String subject =
         showChanged
             ? texts.changedSubject(document.eventName())
@@ -129,7 +129,7 @@ final class UnticketedEmails {
       body.paragraph(texts.cancelled(order.reference()));
     }
     said.stream().map(CalledOff::note).distinct().forEach(body::paragraph);
-    shows.forEach(show -> body.paragraph(TicketEmails.facts(show, texts.ofTickets())));
+    shows.forEach(show -> body.panel(TicketEmails.facts(show, texts.ofTickets())));
     body.paragraph(unpaid == null ? "" : texts.doNotPay());
     tellMoney(body, order, buyer, texts);
     return new EmailDraft(subject, body, null, OrderNotificationRule.told(order));

@@ -142,7 +142,8 @@ final class BasketEndpoints {
     try {
       for (Part part : parts) {
         OrderOpener.Wish wish =
-            new OrderOpener.Wish(token, part.items, null, null, false, body.payMillis(), note);
+            new OrderOpener.Wish(
+                token, part.items, null, null, false, false, body.payMillis(), note);
         opener.open(exchange, part.event, wish, BasketService.naming(basket));
       }
       return shown(exchange, 201, basket, whole(baskets.orders(workspace, basket)));

@@ -260,6 +260,10 @@ public final class OrderBodies {
           @Nullable String code,
       @ApiDoc("Whether to waive booking fees, as at a counter. Secret key only.")
           @Nullable Boolean withoutFees,
+      @ApiDoc(
+              "Whether the tickets are complimentary: free, and outside the price tiers. Secret key"
+                  + " only.")
+          @Nullable Boolean complimentary,
       @ApiDoc(PAY_MILLIS) @FieldLimits(least = 1000, most = Limits.LONGEST_HOLD_MILLIS)
           @Nullable Long payMillis,
       @ApiDoc(REFERENCE) @FieldLimits(least = 1, most = Limits.SHOP_REFERENCE_CHARACTERS)

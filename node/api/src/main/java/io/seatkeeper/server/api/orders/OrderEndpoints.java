@@ -25,6 +25,7 @@ import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.JsonBody;
+import io.seatkeeper.server.payment.OfflinePayment;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import java.util.List;
@@ -66,6 +67,11 @@ public final class OrderEndpoints {
                 "/v1/events/{event}/orders/{order}/cancellation",
                 RouteAccess.PUBLIC,
                 Endpoint.blocking(this::cancel))
+            .allowing(BOX_OFFICE),
+        SaleRequestSupport.route(
+                "/v1/events/{event}/orders/{order}/withdrawal",
+                RouteAccess.PUBLIC,
+                Endpoint.blocking(this::withdraw))
             .allowing(BOX_OFFICE));
   }
 
@@ -78,6 +84,11 @@ public final class OrderEndpoints {
         orderService.events().findForChange(WorkspaceScope.of(exchange), eventKey, key);
     boolean withoutFees = Boolean.TRUE.equals(body.withoutFees());
     requireSecret(exchange, "withoutFees", withoutFees);
+    boolean complimentary = Boolean.TRUE.equals(body.complimentary());
+    requireSecret(exchange, "complimentary", complimentary);
+    if (complimentary && body.code() != null) {
+      throw SaleRequestSupport.conflict("code", "complimentary");
+    }
     requireSecret(exchange, "payMillis", body.payMillis() != null);
     requireSecret(exchange, "reference", body.reference() != null);
     requireSecret(exchange, "metadata", body.metadata() != null);
@@ -87,6 +98,7 @@ public final class OrderEndpoints {
             OrderOpener.items(metadata, body.items()),
             body.presaleCode(),
             body.code(),
+            complimentary,
             withoutFees,
             body.payMillis(),
             OrderMetadataMapper.of(body.reference(), body.metadata(), ""));
@@ -127,6 +139,19 @@ public final class OrderEndpoints {
     RequestKey key = secret ? exchange.requestKey(metadata.group(), null) : null;
     Reply reply = operations.cancel(orderService.find(metadata, reference), key);
     return shown(exchange, 200, metadata, reference, reply);
+  }
+
+  /** The engine voids only a confirmed order, so a payment that arrives first is kept. */
+  private ApiResponse withdraw(Exchange exchange) throws InterruptedException {
+    Shown body = exchange.body(SHOWN);
+    String reference = reference(exchange);
+    EventMetadata metadata = orderService.event(exchange, reference);
+    orderService.permit(metadata, reference, exchange.credential(), body.key());
+    OrderService.Found found = orderService.findLatest(metadata, reference);
+    if (OfflinePayment.later(found.order()) == null) {
+      throw Problem.of(Rejection.ORDER_STEP_NOT_POSSIBLE, found.order().state().name()).thrown();
+    }
+    return shown(exchange, 200, metadata, reference, operations.voidPayment(found, null));
   }
 
   /** The order that a path names. */

@@ -13,10 +13,9 @@ import io.seatkeeper.server.api.context.EventArchive;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.export.CsvTable;
-import io.seatkeeper.server.api.export.TableDownload;
+import io.seatkeeper.server.api.export.DownloadSlots;
 import io.seatkeeper.server.api.export.TableExport;
 import io.seatkeeper.server.api.export.XlsxTable;
-import io.seatkeeper.server.api.orders.OrderBodies.BuyerName;
 import io.seatkeeper.server.api.orders.OrderBodies.Order;
 import io.seatkeeper.server.api.orders.OrderBodies.OrderPage;
 import io.seatkeeper.server.api.salesrules.SaleBodies;
@@ -31,15 +30,15 @@ import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
-import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.ticketing.personaldata.Buyer;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import java.time.ZoneId;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -50,7 +49,6 @@ import org.jspecify.annotations.Nullable;
 public final class OrderLists {
   private static final int PAGE = 100;
   private static final int LARGEST_PAGE = 1000;
-  private static final int MAX_DOWNLOADS = 4;
 
   private static final Comparator<OrderView> NEWEST_FIRST =
       Comparator.comparingLong(OrderView::openedWallMillis)
@@ -62,7 +60,7 @@ public final class OrderLists {
   private final ShardRouter shards;
   private final PersonalDataStore people;
   private final EventDetailsStore shows;
-  private final Semaphore downloads = new Semaphore(MAX_DOWNLOADS);
+  private final DownloadSlots downloads = new DownloadSlots();
 
   public OrderLists(OrderService orderService, ApiContext context, EventDetailsStore shows) {
     this.orderService = orderService;
@@ -117,16 +115,17 @@ public final class OrderLists {
             .map(order -> mapper.document(order, keys, now, true, exchange.buyersOrigin()))
             .toList();
     String next = found.size() > limit ? place.apply(found.get(limit - 1)) : null;
-    Map<String, String> names = names(found.subList(0, items.size()), Secret.BUYER.isShown());
-    List<BuyerName> named =
-        items.stream()
-            .map(order -> new BuyerName(order.order(), names.getOrDefault(order.order(), "")))
-            .filter(buyer -> !buyer.name().isEmpty())
-            .toList();
     return ApiResponse.json(
         200,
         Json.type(OrderPage.class),
-        new OrderPage(items, next, named.isEmpty() ? null : named));
+        new OrderPage(items, next, OrderPages.names(people, found.subList(0, items.size()))));
+  }
+
+  /** Orders are exported without their buyers while personal data is unavailable. */
+  private @Nullable Buyer buyerOf(OrderView order) {
+    PersonalDataStore.Kept kept =
+        people.isOpen() ? people.buyer(order.workspace(), order.group(), order.reference()) : null;
+    return kept == null ? null : kept.buyer();
   }
 
   private static boolean isNewestFirst(@Nullable String direction) {
@@ -144,19 +143,6 @@ public final class OrderLists {
     return (Long.MAX_VALUE - order.openedWallMillis()) + "/" + order.reference();
   }
 
-  /**
-   * The names of some orders of one event, by their references. Orders are listed without them,
-   * too.
-   */
-  private Map<String, String> names(List<OrderView> orders, boolean shown) {
-    if (!shown || orders.isEmpty() || !people.isOpen()) {
-      return Map.of();
-    }
-    OrderView first = orders.getFirst();
-    return people.names(
-        first.workspace(), first.group(), orders.stream().map(OrderView::reference).toList());
-  }
-
   private ApiResponse refundsDue(Exchange exchange) {
     int limit = limit(exchange);
     String after = exchange.query(Route.AFTER);
@@ -164,6 +150,7 @@ public final class OrderLists {
     OrderKeys keys = orderService.keysOf(shards.catalogue(), workspace);
     // An order that moves is on two shards for a moment.
     SortedMap<String, Order> found = new TreeMap<>();
+    Map<String, OrderView> views = new HashMap<>();
     for (Shard shard : shards.ofEvents()) {
       List<OrderView> due =
           shard.read(
@@ -177,13 +164,18 @@ public final class OrderLists {
       OrderMapper mapper = new OrderMapper(archive, shard);
       long now = shard.logMillis();
       for (OrderView order : due) {
+        views.put(place(order), order);
         found.put(place(order), mapper.document(order, keys, now, true, exchange.buyersOrigin()));
       }
     }
     List<String> places = found.keySet().stream().limit(limit).toList();
     List<Order> items = found.values().stream().limit(limit).toList();
     String next = found.size() > limit ? places.getLast() : null;
-    return ApiResponse.json(200, Json.type(OrderPage.class), new OrderPage(items, next, null));
+    return ApiResponse.json(
+        200,
+        Json.type(OrderPage.class),
+        new OrderPage(
+            items, next, OrderPages.names(people, places.stream().map(views::get).toList())));
   }
 
   /** Where the event that is asked about is; null where it was deleted. */
@@ -229,45 +221,29 @@ public final class OrderLists {
    */
   private void table(Exchange exchange, Function<ZoneId, TableExport> format) {
     Shard home = home(exchange);
-    exchange.offload(
+    downloads.send(
+        exchange,
+        "orders-" + exchange.param("event"),
         () -> {
-          if (!downloads.tryAcquire()) {
-            throw Problems.overloaded(2).thrown();
-          }
-          OrderRows table = null;
-          try {
-            Listed listed =
-                archive.read(
-                    exchange.param("event"),
-                    exchange.credential(),
-                    (metadata, orders) ->
-                        new Listed(
-                            metadata.key(),
-                            SaleBodies.timeZone(metadata.sale().schedule()),
-                            orders.get()));
-            String told =
-                shows.of(exchange.credential().workspace(), listed.key).record().timeZone();
-            boolean named = Secret.BUYER.isShown();
-            table =
-                new OrderRows(
-                    listed.orders.iterator(),
-                    new OrderMapper(archive, home),
-                    some -> names(some, named),
-                    format.apply(
-                        ZoneId.of(
-                            told == null || told.isEmpty() || home == null
-                                ? listed.zoneOfSale
-                                : told)));
-            return table;
-          } finally {
-            if (table == null) {
-              downloads.release();
-            }
-          }
-        },
-        table ->
-            TableDownload.send(
-                exchange, "orders-" + exchange.param("event"), table, downloads::release));
+          Listed listed =
+              archive.read(
+                  exchange.param("event"),
+                  exchange.credential(),
+                  (metadata, orders) ->
+                      new Listed(
+                          metadata.key(),
+                          SaleBodies.timeZone(metadata.sale().schedule()),
+                          orders.get()));
+          String told = shows.of(exchange.credential().workspace(), listed.key).record().timeZone();
+          boolean named = Secret.BUYER.isShown();
+          return new OrderRows(
+              listed.orders.iterator(),
+              new OrderMapper(archive, home),
+              order -> named ? buyerOf(order) : null,
+              format.apply(
+                  ZoneId.of(
+                      told == null || told.isEmpty() || home == null ? listed.zoneOfSale : told)));
+        });
   }
 
   /** What is read of an event for its table. */

@@ -6,7 +6,6 @@ import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.chart.VenueObject;
 import io.seatkeeper.core.command.OrderCommand.ShopNote;
 import io.seatkeeper.core.command.Prices;
-import io.seatkeeper.core.command.Prices.TicketType;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.EventView;
@@ -66,15 +65,6 @@ public final class OrderMapper {
           new SeatLabelRowSplitter(venue),
           event.prices(),
           deleted);
-    }
-
-    String ticketTypeName(String key) {
-      for (TicketType type : prices.ticketTypes()) {
-        if (type.key().equals(key)) {
-          return type.name();
-        }
-      }
-      return key;
     }
   }
 
@@ -222,7 +212,7 @@ public final class OrderMapper {
           "",
           "",
           line.ticketType(),
-          line.ticketType(),
+          line.typeNameIn(Prices.FREE),
           line.price(),
           line.fee(),
           line.amount());
@@ -241,7 +231,7 @@ public final class OrderMapper {
         category.key(),
         category.label(),
         line.ticketType(),
-        event.ticketTypeName(line.ticketType()),
+        line.typeNameIn(event.prices),
         line.price(),
         line.fee(),
         line.amount());

@@ -51,6 +51,7 @@ final class OrderOpener {
       List<OrderItem> items,
       @Nullable String presaleCode,
       @Nullable String code,
+      boolean complimentary,
       boolean withoutFees,
       @Nullable Long payMillis,
       ShopNote note) {}
@@ -73,7 +74,10 @@ final class OrderOpener {
     // organiser. Without items an order may be of other events too, whose sales stand elsewhere.
     Caller caller = rules.presaleOver() && !wish.items.isEmpty() ? Caller.ORGANISER : asked;
     long payMillis = payMillis(event, wish.payMillis, rules.maxHoldMillis());
-    OrderCode known = codeOfOpened(event, token, keys.naming(event.group(), named, 0));
+    OrderCode known =
+        wish.complimentary
+            ? OrderCode.COMPLIMENTARY
+            : codeOfOpened(event, token, keys.naming(event.group(), named, 0));
     OrderCode code =
         known == null ? codes.codeOf(exchange, event, token, wish.items, wish.code) : known;
     for (int attempt = 0; ; attempt++) {

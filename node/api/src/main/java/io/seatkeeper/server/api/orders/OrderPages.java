@@ -5,18 +5,22 @@ import io.seatkeeper.core.state.ShardView.OrderKey;
 import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.index.OrderIndex;
 import io.seatkeeper.server.api.index.OrderIndex.Located;
+import io.seatkeeper.server.api.orders.OrderBodies.BuyerName;
 import io.seatkeeper.server.api.orders.OrderBodies.Order;
 import io.seatkeeper.server.api.orders.OrderBodies.OrderPage;
 import io.seatkeeper.server.auth.OrderKeys;
+import io.seatkeeper.server.auth.Secret;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Answers with a page of the orders that a query of the read model selects. */
@@ -73,6 +77,31 @@ final class OrderPages {
                         true,
                         exchange.buyersOrigin()))
             .toList();
-    return ApiResponse.json(200, Json.type(OrderPage.class), new OrderPage(items, next, null));
+    return ApiResponse.json(
+        200,
+        Json.type(OrderPage.class),
+        new OrderPage(
+            items,
+            next,
+            names(context.personalData(), page.values().stream().map(Located::order).toList())));
+  }
+
+  /**
+   * The names of the buyers of some orders; null if there are none, or the caller may not see them.
+   */
+  static @Nullable List<BuyerName> names(PersonalDataStore people, List<OrderView> orders) {
+    if (!Secret.BUYER.isShown() || !people.isOpen()) {
+      return null;
+    }
+    List<BuyerName> names =
+        orders.stream()
+            .flatMap(
+                order ->
+                    Stream.ofNullable(
+                        people.buyer(order.workspace(), order.group(), order.reference())))
+            .map(kept -> new BuyerName(kept.buyer().order(), kept.buyer().name()))
+            .filter(buyer -> !buyer.name().isEmpty())
+            .toList();
+    return names.isEmpty() ? null : names;
   }
 }

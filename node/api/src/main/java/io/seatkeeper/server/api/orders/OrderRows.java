@@ -1,16 +1,17 @@
 package io.seatkeeper.server.api.orders;
 
+import io.seatkeeper.core.order.OrderLedger;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.api.export.TableExport;
 import io.seatkeeper.server.api.export.TableRows;
 import io.seatkeeper.server.api.orders.OrderBodies.Line;
 import io.seatkeeper.server.api.salesrules.PriceBodies;
 import io.seatkeeper.server.auth.Secret;
-import java.util.ArrayList;
+import io.seatkeeper.server.ticketing.personaldata.Buyer;
 import java.util.Iterator;
-import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Orders as a table with one row per order line. Order-level values appear only in an order's first
@@ -21,7 +22,7 @@ final class OrderRows implements TableRows {
 
   private final Iterator<OrderView> orders;
   private final OrderMapper mapper;
-  private final Function<List<OrderView>, Map<String, String>> names;
+  private final Function<OrderView, @Nullable Buyer> buyers;
   private final TableExport table;
 
   /** Asked once, for who asks for the table: its rows are made later. */
@@ -32,14 +33,14 @@ final class OrderRows implements TableRows {
   /**
    * A table to be filled.
    *
-   * @param names finds who bought some orders, by their references
+   * @param buyers finds who bought an order
    */
   OrderRows(
       Iterator<OrderView> orders,
       OrderMapper mapper,
-      Function<List<OrderView>, Map<String, String>> names,
+      Function<OrderView, @Nullable Buyer> buyers,
       TableExport table) {
-    this.names = names;
+    this.buyers = buyers;
     this.orders = orders;
     this.mapper = mapper;
     this.table =
@@ -76,7 +77,9 @@ final class OrderRows implements TableRows {
             "name",
             "paid by",
             "reference",
-            "metadata");
+            "metadata",
+            "email",
+            "refunds");
   }
 
   @Override
@@ -91,17 +94,15 @@ final class OrderRows implements TableRows {
 
   @Override
   public byte[] next() {
-    List<OrderView> part = new ArrayList<>();
-    while (part.size() < ORDERS_A_PART && orders.hasNext()) {
-      part.add(orders.next());
+    for (int added = 0; added < ORDERS_A_PART && orders.hasNext(); added++) {
+      add(orders.next());
     }
-    Map<String, String> named = names.apply(part);
-    part.forEach(order -> add(order, named.getOrDefault(order.reference(), "")));
     finished = !orders.hasNext();
     return finished ? table.finish() : table.take();
   }
 
-  private void add(OrderView order, String name) {
+  private void add(OrderView order) {
+    Buyer buyer = buyers.apply(order);
     int digits = PriceBodies.digits(order.currency());
     boolean first = true;
     for (Line line : mapper.lines(order)) {
@@ -144,8 +145,19 @@ final class OrderRows implements TableRows {
       } else {
         table.cell("").cell("").cell("").cell("").cell("").cell("").cell("").cell("").cell("");
       }
-      table.cell(name).cell(order.payment().isEmpty() ? "" : PaymentMethodName.of(order));
-      table.cell(order.marks().note().reference()).cell(order.marks().note().metadata()).end();
+      table
+          .cell(buyer == null ? "" : buyer.name())
+          .cell(order.payment().isEmpty() ? "" : PaymentMethodName.of(order));
+      table.cell(order.marks().note().reference()).cell(order.marks().note().metadata());
+      table
+          .cell(buyer == null ? "" : buyer.mail())
+          .cell(
+              first
+                  ? order.refunds().stream()
+                      .map(OrderLedger.Refund::refund)
+                      .collect(Collectors.joining("; "))
+                  : "")
+          .end();
       first = false;
     }
   }

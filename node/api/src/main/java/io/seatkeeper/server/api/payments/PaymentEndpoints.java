@@ -5,6 +5,7 @@ import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.server.api.checkout.CheckoutGuard;
 import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.PublicKeyRestrictions;
@@ -59,13 +60,16 @@ public final class PaymentEndpoints {
   private final PaymentMethods methods;
   private final PayLaterBooker later;
   private final PaymentQueueStatus status;
+  private final CheckoutGuard checkout;
 
   public PaymentEndpoints(
       OrderService orderService,
       OrderOperations operations,
       PaymentProcessor payments,
       Providers providers,
-      PaymentMethods methods) {
+      PaymentMethods methods,
+      CheckoutGuard checkout) {
+    this.checkout = checkout;
     this.orderService = orderService;
     this.payments = payments;
     this.providers = providers;
@@ -123,6 +127,9 @@ public final class PaymentEndpoints {
     }
     if (!exchange.credential().secret() && !isPaidHere(event, found.order())) {
       PublicKeyRestrictions.requireTestMode(exchange.credential());
+    }
+    if (!exchange.credential().secret() && state == OrderState.OPEN) {
+      checkout.admit(found);
     }
     if (body.way() != null && !owes) {
       later.book(found, Objects.requireNonNull(Way.named(body.way())), key);

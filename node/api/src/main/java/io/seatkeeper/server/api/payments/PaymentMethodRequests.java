@@ -75,8 +75,9 @@ public final class PaymentMethodRequests {
       @ApiDoc("The venue's time zone.") String timeZone,
       Seller seller,
       @ApiDoc(
-              "Whether the event's page requires an email address. False if the address is optional"
-                  + " or the nodes cannot send email.")
+              "Whether the event's page requires an email address. It does if the purchase limit"
+                  + " counts by address, or if the nodes send email and the address is not"
+                  + " optional.")
           boolean asksMail,
       @Nullable Ways ways) {}
 

@@ -1,11 +1,13 @@
 package io.seatkeeper.server.api.payments;
 
+import io.seatkeeper.server.api.checkout.CheckoutFeature;
 import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.ApiFeature;
 import io.seatkeeper.server.api.orders.OrderService;
 import io.seatkeeper.server.api.orders.OrdersFeature;
 import io.seatkeeper.server.api.payments.PaymentMethodRequests.Ways;
 import io.seatkeeper.server.api.receipts.ReceiptsFeature;
+import io.seatkeeper.server.api.salesrules.SalesRulesFeature;
 import io.seatkeeper.server.api.shows.EventDetailsFeature;
 import io.seatkeeper.server.payment.PaymentProcessor;
 import io.seatkeeper.server.payment.PaymentReconciler;
@@ -21,22 +23,27 @@ public final class PaymentsFeature extends ApiFeature {
 
   public PaymentsFeature(
       ApiContext context,
+      SalesRulesFeature terms,
       EventDetailsFeature shows,
       OrdersFeature feature,
-      ReceiptsFeature receipts) {
+      ReceiptsFeature receipts,
+      CheckoutFeature checkout) {
     OrderService orders = feature.orders;
     PaymentProcessor payments = feature.payments;
     PaymentSettings money = context.payments();
     ways =
         new PaymentMethods(
             context.documentStore("ways/", Ways.class, Ways.NONE), shows.book, context.pageSale());
+    OnlineBookingRule online = new OnlineBookingRule(terms.checkout, shows.book, ways);
+    terms.onlineSale.follow(online::at, online::changes);
     tills = new TillStore(context);
     attach(ways.folder());
     attach(tills);
     addRoutes(
         new EventCancellationEndpoints(context.events(), shows.calledOff, context.time()).routes());
     addRoutes(
-        new PaymentEndpoints(orders, feature.operations, payments, money.providers(), ways)
+        new PaymentEndpoints(
+                orders, feature.operations, payments, money.providers(), ways, checkout.guard)
             .routes());
     DisputeStore disputes =
         new DisputeStore(
@@ -53,12 +60,13 @@ public final class PaymentsFeature extends ApiFeature {
                 ways,
                 receipts.sellers,
                 event ->
-                    context.mail().sends()
-                        && !feature
-                            .asked
-                            .of(event.workspace(), event.key())
-                            .record()
-                            .mailOptional(),
+                    checkout.guard.needsAddress(event)
+                        || (context.mail().sends()
+                            && !feature
+                                .asked
+                                .of(event.workspace(), event.key())
+                                .record()
+                                .mailOptional()),
                 context.time())
             .routes());
     addRoutes(new TillEndpoints(orders, feature.operations, tills).routes());

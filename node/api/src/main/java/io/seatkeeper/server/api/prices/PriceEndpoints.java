@@ -23,6 +23,7 @@ import io.seatkeeper.server.api.salesrules.PromoCodeRequests.CodeTerms;
 import io.seatkeeper.server.api.salesrules.PromoCodeRequests.TypedCode;
 import io.seatkeeper.server.api.salesrules.PromoCodeStore;
 import io.seatkeeper.server.api.salesrules.PromoCodeValidator;
+import io.seatkeeper.server.api.salesrules.TierAvailability;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
@@ -91,7 +92,7 @@ public final class PriceEndpoints {
         credential != null
             && credential.secret()
             && credential.workspace().equals(metadata.workspace());
-    Prices prices = find(metadata).prices();
+    TierAvailability prices = find(metadata).tiers();
     EventPromoCodes kept = codes.of(metadata);
     return answer(shop ? PriceList.ofAll(prices, kept, null) : PriceList.of(prices, kept));
   }
@@ -105,13 +106,13 @@ public final class PriceEndpoints {
     if (code.mostOrders() > 0 && seen.codeUses() >= code.mostOrders()) {
       throw Problem.of(Rejection.CODE_USED_UP, code.name()).at("/code").thrown();
     }
-    return answer(PriceList.with(seen.prices(), codes.of(metadata), code));
+    return answer(PriceList.with(seen.tiers(), codes.of(metadata), code));
   }
 
   private ApiResponse set(Exchange exchange) throws InterruptedException {
     NewPriceList body = exchange.body(NEW);
-    Prices prices = body.checked();
     EventMetadata metadata = events.find(exchange);
+    Prices prices = body.checked(PromoCodeStore.pricesOf(metadata));
     PaymentProvider provider = providers.of(metadata.mode());
     if (provider != null) {
       check(prices, provider);
@@ -130,7 +131,7 @@ public final class PriceEndpoints {
     return CommandDispatcher.stamped(
         answer(
             PriceList.ofAll(
-                seen.prices(), codes.of(metadata), seen.ordered() ? ORDERS_KEEP_PRICES : null)),
+                seen.tiers(), codes.of(metadata), seen.ordered() ? ORDERS_KEEP_PRICES : null)),
         reply);
   }
 
@@ -217,13 +218,13 @@ public final class PriceEndpoints {
    * @param ordered whether there are open orders, which keep theirs
    * @param codeUses how many orders use the code that was asked about
    */
-  private record Seen(Prices prices, boolean ordered, int codeUses) {}
+  private record Seen(TierAvailability tiers, boolean ordered, int codeUses) {}
 
-  private static Seen find(EventMetadata metadata) {
+  private Seen find(EventMetadata metadata) {
     return find(metadata, "");
   }
 
-  private static Seen find(EventMetadata metadata, String code) {
+  private Seen find(EventMetadata metadata, String code) {
     Seen found =
         metadata
             .shard()
@@ -233,7 +234,7 @@ public final class PriceEndpoints {
                   return seen == null
                       ? null
                       : new Seen(
-                          seen.prices(),
+                          TierAvailability.of(seen, Math.max(view.wallMillis(), time.millis())),
                           view.money(metadata.number()).open() > 0,
                           code.isEmpty() ? 0 : seen.usesOf(code));
                 });

@@ -202,7 +202,9 @@ final class ReceiptBuilder {
         ZoneId.of(wording.timeZone()).getId(),
         place.displayedLabel(),
         ReceiptSeat.of(place.displayedLabel(), place.section(), place.row()),
-        wording.ticketTypes().getOrDefault(line.ticketType(), line.ticketType()),
+        line.typeName().isEmpty()
+            ? wording.ticketTypes().getOrDefault(line.ticketType(), line.ticketType())
+            : line.typeName(),
         quantity,
         price,
         price * quantity,

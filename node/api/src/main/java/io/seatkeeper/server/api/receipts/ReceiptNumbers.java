@@ -1,15 +1,18 @@
 package io.seatkeeper.server.api.receipts;
 
 import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.DocumentStore;
 import io.seatkeeper.server.api.context.EventArchive;
 import io.seatkeeper.server.api.context.WorkspaceScope;
+import io.seatkeeper.server.api.salesrules.CheckoutBodies.CheckoutSettings;
 import io.seatkeeper.server.problem.ProblemException;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 
 /**
  * Receipt numbers: the event's key in upper case and a sequence number, {@code GALA-2027-000123}.
@@ -17,10 +20,15 @@ import java.util.concurrent.ConcurrentHashMap;
  * gets a suffix: {@code GALA-2027/2-000001}. A restore begins a new series: {@code
  * GALA-2027/R3FA91C-000001}. The engine assigns sequence numbers without gaps. Orders paid before
  * feature version 10 have none, and use their reference instead.
+ *
+ * <p>An event can have short numbers instead, {@code E12/0123}. Its prefix is counted in the
+ * workspace, and stored before a receipt first shows it.
  */
 final class ReceiptNumbers {
   private final EventArchive archive;
   private final DocumentStore<Series> pinned;
+  private final DocumentStore<Series> prefixes;
+  private final DocumentStore<CheckoutSettings> settings;
   private final Map<Integer, String> beginnings = new ConcurrentHashMap<>();
 
   /** Which of the events with one key an event is, from 1. */
@@ -30,6 +38,8 @@ final class ReceiptNumbers {
   ReceiptNumbers(ApiContext context) {
     this.archive = context.archive();
     this.pinned = context.documentStore("series/", Series.class, new Series(0));
+    this.prefixes = context.documentStore("prefix/", Series.class, new Series(0));
+    this.settings = CheckoutSettings.store(context);
   }
 
   /**
@@ -41,14 +51,51 @@ final class ReceiptNumbers {
     String beginning = beginnings.get(order.event());
     if (beginning == null) {
       int series = series(order.workspace(), order.event(), event);
-      beginning = event.toUpperCase(Locale.ROOT) + (series == 1 ? "" : "/" + series);
+      String name = event + "." + series;
+      beginning =
+          prefixes.of(order.workspace(), name).revision() != 0 || isShort(order, event)
+              ? "E" + prefix(order.workspace(), name) + "/"
+              : event.toUpperCase(Locale.ROOT) + (series == 1 ? "" : "/" + series);
       beginnings.put(order.event(), beginning);
     }
     int restored = order.marks().receiptSeries();
+    if (beginning.endsWith("/")) {
+      return beginning
+          + (restored == 0 ? "" : "R%06X/".formatted(restored))
+          + "%04d".formatted(order.receipt());
+    }
     return beginning
         + (restored == 0 ? "" : "/R%06X".formatted(restored))
         + "-"
         + (order.receipt() == 0 ? order.reference() : "%06d".formatted(order.receipt()));
+  }
+
+  private boolean isShort(OrderView order, String event) {
+    boolean living = archive.living(null, order.event(), EventView::key) != null;
+    CheckoutSettings its =
+        living
+            ? settings.of(order.workspace(), event).record()
+            : settings.ofDeleted(order.workspace(), order.event());
+    return Boolean.TRUE.equals(its.shortReceiptNumbers());
+  }
+
+  private int prefix(String workspace, String name) {
+    int known = prefixes.of(workspace, name).record().series;
+    if (known > 0) {
+      return known;
+    }
+    Series next = change(prefixes, workspace, "last", last -> new Series(last.series + 1));
+    return change(prefixes, workspace, name, was -> was.series > 0 ? was : next).series;
+  }
+
+  private static Series change(
+      DocumentStore<Series> store, String workspace, String name, UnaryOperator<Series> change) {
+    try {
+      return store.change(workspace, name, change).record();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("interrupted while storing a receipt series", e);
+    }
   }
 
   /**
@@ -75,13 +122,9 @@ final class ReceiptNumbers {
 
   private int pin(String workspace, int number, Series series) {
     try {
-      return pinned
-          .change(workspace, Integer.toString(number), was -> was.series > 0 ? was : series)
-          .record()
+      return change(
+              pinned, workspace, Integer.toString(number), was -> was.series > 0 ? was : series)
           .series;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted while storing a receipt series", e);
     } catch (ProblemException e) {
       if (!e.problem().is(Rejection.BEHAVIOUR_TOO_OLD)) {
         throw e;

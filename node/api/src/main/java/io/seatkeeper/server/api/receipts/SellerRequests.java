@@ -30,8 +30,11 @@ public final class SellerRequests {
           @Nullable String address,
       @ApiDoc("The seller's tax number, for receipts.") @FieldLimits(most = 40)
           @Nullable String taxNumber,
-      @ApiDoc("The VAT number, for receipts.") @FieldLimits(most = 40) @Nullable String vatNumber) {
+      @ApiDoc("The VAT number, for receipts.") @FieldLimits(most = 40) @Nullable String vatNumber,
+      @ApiDoc("An email address or phone number for buyers' questions.")
+          @FieldLimits(most = EventDetailsBodies.LINE)
+          @Nullable String contact) {
     /** Nothing is said. */
-    public static final Seller NONE = new Seller(null, null, null, null, null, null, null);
+    public static final Seller NONE = new Seller(null, null, null, null, null, null, null, null);
   }
 }

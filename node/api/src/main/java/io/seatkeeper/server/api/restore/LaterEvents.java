@@ -223,7 +223,8 @@ final class LaterEvents {
                     line.quantity(),
                     line.ticketType(),
                     line.price(),
-                    line.fee()))
+                    line.fee(),
+                    line.typeName()))
         .toList();
   }
 }

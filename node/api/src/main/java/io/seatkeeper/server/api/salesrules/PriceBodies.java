@@ -6,6 +6,9 @@ import io.seatkeeper.core.command.Prices.Price;
 import io.seatkeeper.core.command.Prices.TicketType;
 import io.seatkeeper.core.engine.Limits;
 import io.seatkeeper.core.outcome.Change.EventFact;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.salesrules.TierBodies.PriceTier;
+import io.seatkeeper.server.api.salesrules.TierBodies.TypeAvailability;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.json.Json;
@@ -13,6 +16,7 @@ import io.seatkeeper.server.json.ResponseSchema;
 import io.seatkeeper.server.live.LiveAnnouncement;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Currency;
 import java.util.List;
@@ -24,14 +28,15 @@ public final class PriceBodies {
   private PriceBodies() {}
 
   /** What who watches an event is told at first, and whenever its prices change. */
-  public static LiveAnnouncement announcement(PromoCodeStore codes) {
+  public static LiveAnnouncement announcement(PromoCodeStore codes, TimeSource time) {
     return new LiveAnnouncement(
         "prices",
         Set.of(EventFact.PRICED),
         false,
         true,
-        (_, event) -> {
-          Prices prices = event.prices();
+        (view, event) -> {
+          TierAvailability prices =
+              TierAvailability.of(event, Math.max(view.wallMillis(), time.millis()));
           String workspace = event.workspace();
           String key = event.key();
           // The codes are another shard's, perhaps: they are read without this one's lock.
@@ -58,21 +63,28 @@ public final class PriceBodies {
           @Nullable Boolean takesCodes,
       @ApiDoc("The promo code applied to these prices.") @Nullable TakenCode code,
       @ApiDoc("The prices without the promo code; absent if no code is applied.")
-          @Nullable List<PriceOfTicket> fullPrices) {
+          @Nullable List<PriceOfTicket> fullPrices,
+      @ApiDoc("The status of each ticket type; absent if the event has no tiers.")
+          @Nullable List<TypeAvailability> availability,
+      @ApiDoc("Time until a tier starts or ends by its date; absent if none will.")
+          @Nullable Long tiersChangeInMillis) {
     /** The prices that everybody may see. */
-    public static PriceList of(Prices prices, EventPromoCodes codes) {
-      Prices shown = PromoCodeStore.without(prices, codes.hidden());
-      return of(shown, types(shown, List.of()), null, codes, null, null);
+    public static PriceList of(TierAvailability tiers, EventPromoCodes codes) {
+      Prices shown = PromoCodeStore.without(tiers.prices(), codes.hidden());
+      return of(shown, tiers, types(shown, List.of()), null, codes, null, null);
     }
 
     /** All prices, for the organiser. */
     public static PriceList ofAll(
-        Prices prices, EventPromoCodes codes, @Nullable List<String> notes) {
-      return of(prices, types(prices, codes.hidden()), notes, codes, null, null);
+        TierAvailability tiers, EventPromoCodes codes, @Nullable List<String> notes) {
+      Prices prices = tiers.prices();
+      return of(prices, tiers, types(prices, codes.hidden()), notes, codes, null, null);
     }
 
     /** What a buyer with a code sees and pays. */
-    public static PriceList with(Prices prices, EventPromoCodes codes, EventPromoCodes.Found code) {
+    public static PriceList with(
+        TierAvailability tiers, EventPromoCodes codes, EventPromoCodes.Found code) {
+      Prices prices = tiers.prices();
       List<String> opened = code.terms().opened();
       Prices shown =
           PromoCodeStore.without(
@@ -94,6 +106,7 @@ public final class PriceBodies {
                   .toList());
       return of(
           reduced,
+          tiers,
           types(reduced, List.of()),
           null,
           codes,
@@ -107,6 +120,7 @@ public final class PriceBodies {
 
     private static PriceList of(
         Prices prices,
+        TierAvailability tiers,
         List<TypeOfTicket> types,
         @Nullable List<String> notes,
         EventPromoCodes codes,
@@ -122,7 +136,11 @@ public final class PriceBodies {
           notes,
           codes.isEmpty() ? null : Boolean.TRUE,
           code,
-          fullPrices);
+          fullPrices,
+          tiers.prices().hasTiers()
+              ? prices.ticketTypes().stream().map(type -> TypeAvailability.of(type, tiers)).toList()
+              : null,
+          tiers.changesInMillis());
     }
 
     private static List<TypeOfTicket> types(Prices prices, List<String> hidden) {
@@ -130,7 +148,10 @@ public final class PriceBodies {
           .map(
               type ->
                   new TypeOfTicket(
-                      type.key(), type.name(), hidden.contains(type.key()) ? Boolean.TRUE : null))
+                      type.key(),
+                      type.name(),
+                      hidden.contains(type.key()) ? Boolean.TRUE : null,
+                      PriceTier.of(type.tier())))
           .toList();
     }
 
@@ -169,9 +190,10 @@ public final class PriceBodies {
     /**
      * What the log is told.
      *
+     * @param current has the tiers of the types for which none is given
      * @throws io.seatkeeper.server.problem.ProblemException when nobody pays in the currency
      */
-    public Prices checked() {
+    public Prices checked(Prices current) {
       if (!currency.isEmpty() && digits(currency) < 0) {
         throw Problem.of(
                 ProblemCode.VALUE_INVALID,
@@ -182,11 +204,24 @@ public final class PriceBodies {
             .at("/currency")
             .thrown();
       }
+      List<TicketType> types = new ArrayList<>();
+      for (TypeOfTicket type : ticketTypes) {
+        TicketType known = current.ticketType(type.key());
+        PriceTier tier =
+            type.tier() == null && known != null ? PriceTier.of(known.tier()) : type.tier();
+        types.add(
+            new TicketType(
+                type.key(),
+                type.name(),
+                tier == null
+                    ? Prices.Tier.NONE
+                    : tier.checked("/ticketTypes/" + types.size() + "/tier", types)));
+      }
       return new Prices(
           currency,
           feePerTicket,
           feePerOrder,
-          ticketTypes.stream().map(type -> new TicketType(type.key(), type.name())).toList(),
+          types,
           prices.stream()
               .map(price -> new Price(price.category(), price.ticketType(), price.amount()))
               .toList());
@@ -202,7 +237,8 @@ public final class PriceBodies {
           @FieldLimits(least = 1, most = Limits.TICKET_TYPE_NAME_CHARACTERS)
           String name,
       @ApiDoc("Whether it is hidden until a promo code unlocks it; unchanged if omitted.")
-          @Nullable Boolean needsCode) {}
+          @Nullable Boolean needsCode,
+      @Nullable PriceTier tier) {}
 
   /** What a ticket of a type costs in a category, in minor units. */
   @io.avaje.jsonb.Json

@@ -2,6 +2,8 @@ package io.seatkeeper.server.api.salesrules;
 
 import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.ApiFeature;
+import io.seatkeeper.server.api.context.DocumentStore;
+import io.seatkeeper.server.api.salesrules.CheckoutBodies.CheckoutSettings;
 
 /** Sales, prices and codes, for the features that sell. */
 public final class SalesRulesFeature extends ApiFeature {
@@ -9,6 +11,8 @@ public final class SalesRulesFeature extends ApiFeature {
   public final PromoCodeStore codes;
   public final PromoCodeValidator codeDesk;
   public final SaleRequestSupport sale;
+  public final DocumentStore<CheckoutSettings> checkout;
+  public final OnlineSaleGate onlineSale;
 
   public SalesRulesFeature(ApiContext context) {
     sales = new SaleBodies(context.time()::millis);
@@ -18,8 +22,11 @@ public final class SalesRulesFeature extends ApiFeature {
             codes, new CodeGuessLimiter(context.proxies(), context.time()), context.time());
     sale =
         new SaleRequestSupport(context.events(), context.dispatcher(), context.leases(), codeDesk);
+    checkout = CheckoutSettings.store(context);
+    onlineSale = new OnlineSaleGate(context.time());
     attach(codes);
+    attach(checkout);
     announce(sales.announcement());
-    announce(PriceBodies.announcement(codes));
+    announce(PriceBodies.announcement(codes, context.time()));
   }
 }

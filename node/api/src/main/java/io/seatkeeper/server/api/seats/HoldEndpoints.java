@@ -15,6 +15,7 @@ import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.RequestedObjects;
 import io.seatkeeper.server.api.salesrules.IdempotencyCacheHeadroom;
+import io.seatkeeper.server.api.salesrules.OnlineSaleGate;
 import io.seatkeeper.server.api.salesrules.SaleRequestSupport;
 import io.seatkeeper.server.api.seats.SeatRequests.BestAvailable;
 import io.seatkeeper.server.api.seats.SeatResponses.Held;
@@ -38,9 +39,11 @@ public final class HoldEndpoints {
       JsonBody.of(SeatRequests.HoldAcross.class);
 
   private final SaleRequestSupport sale;
+  private final OnlineSaleGate gate;
   private final IdempotencyCacheHeadroom reserve = new IdempotencyCacheHeadroom();
 
-  public HoldEndpoints(SaleRequestSupport sale) {
+  public HoldEndpoints(SaleRequestSupport sale, OnlineSaleGate gate) {
+    this.gate = gate;
     this.sale = sale;
   }
 
@@ -75,7 +78,11 @@ public final class HoldEndpoints {
               exchange,
               List.of(event),
               key,
-              about -> holdBest(exchange, about.getFirst(), token, key, best, access));
+              about ->
+                  gate.admit(
+                      exchange,
+                      about,
+                      () -> holdBest(exchange, about.getFirst(), token, key, best, access)));
       return;
     }
     if (body.objects() == null) {
@@ -110,7 +117,11 @@ public final class HoldEndpoints {
             exchange,
             requested.events(),
             key,
-            about -> holdChosen(exchange, token, key, requested, about, access.apply(about)));
+            about ->
+                gate.admit(
+                    exchange,
+                    about,
+                    () -> holdChosen(exchange, token, key, requested, about, access.apply(about))));
   }
 
   private void holdChosen(

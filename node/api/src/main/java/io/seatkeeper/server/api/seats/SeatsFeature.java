@@ -11,7 +11,7 @@ public final class SeatsFeature extends ApiFeature {
     SaleRequestSupport sale = terms.sale;
     FreeEventGuard freeEventGuard = new FreeEventGuard(context.shards());
     onClose(freeEventGuard::close);
-    addRoutes(new HoldEndpoints(sale).routes());
+    addRoutes(new HoldEndpoints(sale, terms.onlineSale).routes());
     addRoutes(new BookingEndpoints(sale, freeEventGuard).routes());
     addRoutes(new ReleaseEndpoints(sale).routes());
     addRoutes(new StatusEndpoints(sale).routes());

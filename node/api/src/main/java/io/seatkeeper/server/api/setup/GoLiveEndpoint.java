@@ -45,6 +45,7 @@ import java.util.concurrent.Semaphore;
  */
 final class GoLiveEndpoint {
   private static final JsonBody<RealStart> START = JsonBody.of(RealStart.class);
+  private static final String FOLDER = "trial/";
   private static final String NAME = "move";
   private static final int TOKEN_SECRET_BYTES = 32;
 
@@ -81,7 +82,7 @@ final class GoLiveEndpoint {
     this.keys = keys;
     this.mover = mover;
     this.webhooks = webhooks;
-    this.progress = context.documentStore("trial/", Progress.class, Progress.NONE);
+    this.progress = context.documentStore(FOLDER, Progress.class, Progress.NONE);
   }
 
   Route route() {
@@ -91,6 +92,12 @@ final class GoLiveEndpoint {
             RouteAccess.SECRET,
             Endpoint.blocking(this::start))
         .replaying(Route.Replay.BY_ENDPOINT);
+  }
+
+  static boolean isDone(Shard catalogue, String trial) {
+    Progress done =
+        catalogue.read(view -> DocumentStore.read(view, trial, FOLDER + NAME, Progress.class));
+    return done != null && !done.asked().isEmpty();
   }
 
   boolean isUnderWay(String trial) {

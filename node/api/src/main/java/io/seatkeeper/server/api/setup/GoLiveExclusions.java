@@ -23,7 +23,7 @@ final class GoLiveExclusions {
     TILLS,
     /** Passes and scans belong to the trial's tickets. */
     DOOR,
-    /** Keys and sessions: whoever tried the shop must not have the live one. */
+    /** Keys and sessions: a key that was passed around for testing must not open live sales. */
     KEYS,
     /** Live payments need live keys. Mail server and address hold for all workspaces. */
     CARD_KEYS,
@@ -44,6 +44,8 @@ final class GoLiveExclusions {
           Map.entry("wording", Reason.SALES),
           Map.entry("series", Reason.SALES),
           Map.entry("later", Reason.SALES),
+          Map.entry("prefix", Reason.SALES),
+          Map.entry("message", Reason.SALES),
           Map.entry("till", Reason.TILLS),
           Map.entry("collected", Reason.TILLS),
           Map.entry("doors", Reason.DOOR),
@@ -62,7 +64,17 @@ final class GoLiveExclusions {
 
   /** By the kind of a record of personal data. */
   static final Map<String, Reason> PEOPLE =
-      Map.of("order", Reason.SALES, "recipient", Reason.SALES, "mail", Reason.SALES);
+      Map.of(
+          "order",
+          Reason.SALES,
+          "recipient",
+          Reason.SALES,
+          "mail",
+          Reason.SALES,
+          "purchase",
+          Reason.SALES,
+          "consent",
+          Reason.SALES);
 
   static boolean isCopied(StoredDocument document) {
     return !PAPERS.containsKey(document.name().substring(0, document.name().indexOf('/')));

@@ -16,8 +16,8 @@ import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.JsonBody;
+import io.seatkeeper.server.mail.DirectMail;
 import io.seatkeeper.server.mail.EmailBody;
-import io.seatkeeper.server.mail.EmailMessage;
 import io.seatkeeper.server.mail.MailSettings;
 import io.seatkeeper.server.mail.SmtpClient;
 import io.seatkeeper.server.payment.Card;
@@ -31,18 +31,13 @@ import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.ticketing.page.EmailTexts;
 import io.seatkeeper.server.ticketing.page.PageTexts;
-import java.time.Duration;
 import java.util.List;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Tests the mail server and the card keys before buyers depend on them. */
 final class MailAndStripeProbe {
   private static final JsonBody<TestMail> MAIL = JsonBody.of(TestMail.class);
   private static final JsonBody<TestPayment> PAYMENT = JsonBody.of(TestPayment.class);
-
-  /** Less than a browser waits for the answer. */
-  private static final Duration MAIL_PATIENCE = Duration.ofSeconds(15);
 
   private static final long PAY_MILLIS = 600_000;
 
@@ -85,29 +80,17 @@ final class MailAndStripeProbe {
         new EmailBody()
             .from(profiles.letterhead(exchange.credential().workspace()))
             .link(emailTexts.test(), settings.pages());
-    String id = UUID.randomUUID() + settings.from().substring(settings.from().lastIndexOf('@'));
-    EmailMessage email =
-        new EmailMessage(
-            id,
-            wanted.to().strip(),
-            emailTexts.testSubject(),
-            body,
-            emailTexts.language(),
-            null,
-            "",
-            null,
-            List.of());
-    try (SmtpClient client = new SmtpClient(settings)) {
-      SmtpClient.Answer response = client.send(email, MAIL_PATIENCE);
-      return new Tried(
-          switch (response.delivery()) {
-            case SENT -> "works";
-            case AWAY -> "unreachable";
-            case LATER, REFUSED -> "refused";
-          },
-          response.reason(),
-          null);
-    }
+    SmtpClient.Answer response =
+        DirectMail.send(
+            settings, wanted.to().strip(), emailTexts.testSubject(), body, emailTexts.language());
+    return new Tried(
+        switch (response.delivery()) {
+          case SENT -> "works";
+          case AWAY -> "unreachable";
+          case LATER, REFUSED -> "refused";
+        },
+        response.reason(),
+        null);
   }
 
   private Tried pay(Exchange exchange) throws InterruptedException {

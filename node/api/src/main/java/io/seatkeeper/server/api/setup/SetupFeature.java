@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.setup;
 
+import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.ApiFeature;
 import io.seatkeeper.server.api.events.EventsFeature;
@@ -51,5 +52,10 @@ public final class SetupFeature extends ApiFeature {
     schedule(
         scheduler ->
             PeriodicTask.every(scheduler, EVERY_MILLIS, "certificate", certificates::look));
+  }
+
+  /** Whether a test workspace has handed its events over to the live one. Not for event loops. */
+  public static boolean hasGoneLive(Shard catalogue, String workspace) {
+    return GoLiveEndpoint.isDone(catalogue, workspace);
   }
 }

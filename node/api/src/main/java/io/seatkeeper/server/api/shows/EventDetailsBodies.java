@@ -119,23 +119,6 @@ public final class EventDetailsBodies {
           @FieldLimits(least = 1, most = CommonRequests.KEY)
           @Nullable String key) {}
 
-  /** A show as it is kept, with the event that it belongs to. */
-  @Json
-  @ResponseSchema
-  public record KeptShow(
-      @ApiDoc("The event's key.") String event,
-      @ApiDoc("The event's name.") String name,
-      @ApiDoc("Increases with each change; 0 if never set.") long revision,
-      Show show,
-      @ApiDoc(
-              "The organiser's message to buyers, which may be empty. Present only if the event is"
-                  + " cancelled.")
-          @Nullable String calledOff,
-      @ApiDoc("The name in the organiser's profile; absent if not set.") @Nullable String house,
-      @ApiDoc("The picture name of the organiser's logo.") @Nullable String logo,
-      @ApiDoc("Upcoming listed events with the same name; absent if there are none.")
-          @Nullable List<FurtherDate> otherDates) {}
-
   /** Another evening of the same show. */
   @Json
   @ResponseSchema

@@ -25,7 +25,7 @@ public final class EventDetailsFeature extends ApiFeature {
     profiles =
         new OrganiserProfileStore(
             context.documentStore("profile/", Profile.class, Profile.NONE), pictures);
-    board = new EventListingCache(context, book, schedule, calledOff, terms.codes, profiles);
+    board = new EventListingCache(context, book, schedule, calledOff, terms, profiles);
     attach(book);
     attach(calledOff);
     addRoutes(new PictureEndpoints(pictures).routes());

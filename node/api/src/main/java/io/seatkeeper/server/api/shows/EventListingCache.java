@@ -11,17 +11,22 @@ import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.context.DocumentStore;
 import io.seatkeeper.server.api.context.DocumentStore.Kept;
 import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.WorkspaceScope;
+import io.seatkeeper.server.api.salesrules.OnlineSaleGate;
 import io.seatkeeper.server.api.salesrules.PromoCodeStore;
+import io.seatkeeper.server.api.salesrules.SalesRulesFeature;
+import io.seatkeeper.server.api.salesrules.TierAvailability;
 import io.seatkeeper.server.api.shows.EventCancellationBodies.CalledOff;
 import io.seatkeeper.server.api.shows.EventDetailsBodies.FurtherDate;
 import io.seatkeeper.server.api.shows.EventDetailsBodies.Show;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.text.Letterhead;
 import io.seatkeeper.server.ticketing.page.EventListingSource;
+import io.seatkeeper.server.ticketing.page.LegalPages;
 import io.seatkeeper.server.ticketing.page.PublicEventListing;
 import java.time.Duration;
 import java.time.Instant;
@@ -57,8 +62,10 @@ public final class EventListingCache implements EventListingSource {
   private final EventSchedule schedule;
   private final EventCancellationStore calledOff;
   private final PromoCodeStore codes;
+  private final OnlineSaleGate onlineSale;
   private final OrganiserProfileStore profiles;
   private final Shard catalogue;
+  private final DocumentStore<LegalPages> sellers;
   private @Nullable CompletableFuture<List<PublicEventListing>> read;
   private long readNanos;
   private long readStores;
@@ -68,16 +75,18 @@ public final class EventListingCache implements EventListingSource {
       EventDetailsStore store,
       EventSchedule schedule,
       EventCancellationStore calledOff,
-      PromoCodeStore codes,
+      SalesRulesFeature terms,
       OrganiserProfileStore profiles) {
     this.time = context.time();
     this.events = context.events();
     this.catalogue = context.catalogue();
+    this.sellers = context.documentStore("seller/", LegalPages.class, LegalPages.NONE);
     this.profiles = profiles;
     this.store = store;
     this.schedule = schedule;
     this.calledOff = calledOff;
-    this.codes = codes;
+    this.codes = terms.codes;
+    this.onlineSale = terms.onlineSale;
   }
 
   @Override
@@ -150,6 +159,8 @@ public final class EventListingCache implements EventListingSource {
     Letterhead house = profiles.letterhead(event.workspace());
     List<String> hidden = codes.of(event).hidden();
     CalledOff off = calledOff.of(event.workspace(), key);
+    LegalPages legal = sellers.of(event.workspace(), "workspace").record();
+    boolean closed = onlineSale.isClosed(event);
     return event
         .shard()
         .read(
@@ -157,7 +168,15 @@ public final class EventListingCache implements EventListingSource {
               EventView seen = view.event(event.number());
               return seen == null || seen.sale().state() == SaleState.DRAFT
                   ? null
-                  : listed(seen, told, off, hidden, listed, house);
+                  : listed(
+                      seen,
+                      told,
+                      off,
+                      closed,
+                      TierAvailability.of(seen, time.millis()).advertised(hidden),
+                      listed,
+                      house,
+                      legal);
             });
   }
 
@@ -165,9 +184,11 @@ public final class EventListingCache implements EventListingSource {
       EventView event,
       Kept<Show> told,
       @Nullable CalledOff off,
-      List<String> hidden,
+      boolean closed,
+      Prices prices,
       boolean listed,
-      Letterhead house) {
+      Letterhead house,
+      LegalPages legal) {
     Show show = told.record();
     ShowTimeParser parser = ShowTimeParser.of(show);
     EventSale sale = event.sale();
@@ -185,14 +206,17 @@ public final class EventListingCache implements EventListingSource {
         text(show.organiser()),
         text(show.website()),
         text(show.picture()),
-        off == null ? state(event) : PublicEventListing.Sale.CALLED_OFF,
+        off != null
+            ? PublicEventListing.Sale.CALLED_OFF
+            : closed ? PublicEventListing.Sale.OVER : state(event),
         opensAt == Long.MAX_VALUE ? null : Instant.ofEpochMilli(opensAt),
-        least(PromoCodeStore.without(event.prices(), hidden)),
+        least(prices),
         event.prices().currency(),
         listed,
         Instant.ofEpochMilli(event.createdWallMillis()),
         changed(event, told, off),
-        house);
+        house,
+        legal);
   }
 
   private static Instant changed(EventView event, Kept<Show> told, @Nullable CalledOff off) {
@@ -225,7 +249,7 @@ public final class EventListingCache implements EventListingSource {
   /** Nobody gets a ticket without its fees, so the law of many countries wants them in it. */
   private static long least(Prices prices) {
     long least = prices.prices().stream().mapToLong(Prices.Price::amount).min().orElse(-1);
-    return least > 0 ? least + prices.feePerTicket() + prices.feePerOrder() : least;
+    return prices.withFees(least);
   }
 
   private static PublicEventListing.Place place(EventDetailsBodies.@Nullable Place place) {

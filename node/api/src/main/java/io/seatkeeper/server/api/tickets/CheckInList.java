@@ -85,11 +85,12 @@ record CheckInList(
       List<OrderView> changed = new ArrayList<>();
       Set<String> orders = new HashSet<>();
       Map<String, Integer> types = new HashMap<>();
-      List<TicketType> known = event.prices().ticketTypes();
+      List<TicketType> known = new ArrayList<>(event.prices().ticketTypes());
       known.forEach(type -> types.putIfAbsent(type.key(), types.size()));
       for (OrderView order : view.orders(number)) {
         orders.add(order.reference());
         if (TicketEligibility.hasTickets(order)) {
+          addRemovedTypes(order, number, known, types);
           if (TicketPlaceLookup.isChanged(order)) {
             changed.add(order);
           } else {
@@ -111,6 +112,19 @@ record CheckInList(
           types,
           places,
           changed);
+    }
+
+    /** Tickets keep their type after the organiser has removed it from the prices. */
+    private static void addRemovedTypes(
+        OrderView order, int event, List<TicketType> known, Map<String, Integer> types) {
+      for (OrderLine line : order.lines()) {
+        if (line.event() == event
+            && !line.typeName().isEmpty()
+            && known.size() < TicketCode.NO_TICKET_TYPE
+            && types.putIfAbsent(line.ticketType(), known.size()) == null) {
+          known.add(new TicketType(line.ticketType(), line.typeName()));
+        }
+      }
     }
 
     /** The orders that the places belong to. */

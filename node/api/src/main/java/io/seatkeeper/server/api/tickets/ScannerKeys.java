@@ -16,11 +16,13 @@ import io.seatkeeper.server.auth.ScannerToken;
 import io.seatkeeper.server.auth.ScannerToken.Door;
 import io.seatkeeper.server.auth.ScannerTokenSigner;
 import io.seatkeeper.server.auth.SigningKey;
+import io.seatkeeper.server.auth.StaffGrants;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +33,7 @@ public final class ScannerKeys {
   private final TimeSource time;
   private final Shard catalogue;
   private final DocumentStore<DoorSeries> series;
+  private final DocumentStore<StaffGrants> staff;
   private final Map<String, Keys> workspaces = new ConcurrentHashMap<>();
 
   private record Keys(ScannerTokenSigner passes, SigningKey tickets) {
@@ -50,6 +53,9 @@ public final class ScannerKeys {
   public ScannerKeys(Shard catalogue, CommandDispatcher dispatcher, TimeSource time) {
     this.time = time;
     this.catalogue = catalogue;
+    this.staff =
+        new DocumentStore<>(
+            catalogue, dispatcher, StaffGrants.FOLDER, StaffGrants.class, StaffGrants.NONE);
     // No event's deletion forgets these papers: what was ended must not open the next event.
     this.series =
         new DocumentStore<>(catalogue, dispatcher, "doors/", DoorSeries.class, new DoorSeries(0));
@@ -59,7 +65,7 @@ public final class ScannerKeys {
   ScannerToken make(Credential asking, List<String> events, String entrance, Instant until) {
     String workspace = asking.workspace();
     ScannerTokenSigner passes = keys(workspace).passes;
-    long maker = isListed(workspace, asking.keyHash()) ? passes.maker(asking.keyHash()) : 0;
+    long maker = listed(workspace).contains(asking.keyHash()) ? passes.maker(asking.keyHash()) : 0;
     List<Door> doors =
         events.stream().distinct().map(event -> new Door(event, series(workspace, event))).toList();
     return passes.make(maker, doors, entrance, until);
@@ -76,17 +82,18 @@ public final class ScannerKeys {
     return series.of(workspace, event).record().series();
   }
 
-  private List<WorkspaceKey> listed(String workspace) {
-    return catalogue.read(
-        view ->
-            view.workspaces().stream()
-                .filter(each -> each.workspace().equals(workspace))
-                .flatMap(each -> each.keys().stream())
-                .toList());
-  }
-
-  private boolean isListed(String workspace, String keyHash) {
-    return listed(workspace).stream().anyMatch(key -> key.hash().equals(keyHash));
+  /** The hashes of the API keys and staff accounts that can be revoked. */
+  private List<String> listed(String workspace) {
+    WorkspaceView found =
+        catalogue.read(ShardView::workspaces).stream()
+            .filter(each -> each.workspace().equals(workspace))
+            .findFirst()
+            .orElseThrow();
+    return Stream.concat(
+            found.keys().stream().map(WorkspaceKey::hash),
+            staff.of(workspace, StaffGrants.NAME).record().grants().stream()
+                .map(grant -> grant.keyHash(found)))
+        .toList();
   }
 
   /**
@@ -111,8 +118,7 @@ public final class ScannerKeys {
         token.doors().stream().anyMatch(door -> door.series() != series(workspace, door.event()));
     boolean revoked =
         token.maker() != 0
-            && listed(workspace).stream()
-                .noneMatch(key -> passes.maker(key.hash()) == token.maker());
+            && listed(workspace).stream().noneMatch(hash -> passes.maker(hash) == token.maker());
     if (closed || revoked) {
       throw ScannerTokenSigner.over();
     }

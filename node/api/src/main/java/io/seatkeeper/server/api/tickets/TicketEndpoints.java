@@ -76,7 +76,7 @@ public final class TicketEndpoints {
     String language = Objects.requireNonNullElse(exchange.query("lang"), "en");
     byte[] paper =
         new TicketPdf(new TicketTexts(texts, language), service.letterhead(exchange))
-            .print(tickets.tickets(), isForRoll(exchange));
+            .print(tickets.tickets(), service.buyerName(exchange, tickets), isForRoll(exchange));
     return ApiResponse.of(200, "application/pdf", paper)
         .with("content-disposition", "inline; filename=\"tickets.pdf\"");
   }

@@ -90,7 +90,8 @@ record TicketEventDetails(
         zone.isEmpty() ? timeZone : zone,
         place == null ? venue.name() : place.name(),
         place == null ? "" : text(place.street()),
-        place == null ? "" : text(place.town()));
+        place == null ? "" : text(place.town()),
+        told.ageLimit() == null || told.ageLimit() == 0 ? null : told.ageLimit());
   }
 
   private static String text(@Nullable String text) {

@@ -1,6 +1,7 @@
 package io.seatkeeper.server.api.tickets;
 
 import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
@@ -15,6 +16,7 @@ import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.orders.DirectBookings;
 import io.seatkeeper.server.api.orders.OrderMapper;
 import io.seatkeeper.server.api.orders.OrderService;
+import io.seatkeeper.server.api.salesrules.PriceBodies;
 import io.seatkeeper.server.api.shows.EventDetailsFeature;
 import io.seatkeeper.server.api.shows.EventDetailsStore;
 import io.seatkeeper.server.api.shows.OrganiserProfileStore;
@@ -28,7 +30,9 @@ import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.text.Letterhead;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import io.seatkeeper.server.ticketing.ticket.TicketBodies.Ticket;
+import io.seatkeeper.server.ticketing.ticket.TicketBodies.TicketPrice;
 import io.seatkeeper.server.ticketing.ticket.TicketBodies.TicketShow;
 import io.seatkeeper.server.ticketing.ticket.TicketBodies.Tickets;
 import io.seatkeeper.server.ticketing.ticket.TicketCode;
@@ -57,6 +61,7 @@ public final class TicketService {
   private final OrganiserProfileStore profiles;
   private final DirectBookings booked;
   private final TicketPlaceLookup places;
+  private final PersonalDataStore people;
   private final Map<String, SigningKey> keys = new ConcurrentHashMap<>();
   private final TicketSigner signer = new TicketSigner();
 
@@ -66,7 +71,9 @@ public final class TicketService {
       EventDetailsFeature shows,
       EventAuditLog auditLog,
       TicketPlaceLookup places,
+      PersonalDataStore people,
       TimeSource time) {
+    this.people = people;
     this.time = time;
     this.orders = orders;
     this.archive = archive;
@@ -201,6 +208,17 @@ public final class TicketService {
     return profiles.letterhead(event.workspace());
   }
 
+  /** The buyer's name, for a caller who may see the whole order; otherwise empty. */
+  String buyerName(Exchange exchange, Tickets tickets) {
+    EventMetadata event =
+        orders.events().findKept(WorkspaceScope.of(exchange), exchange.param("event"));
+    PersonalDataStore.Kept kept =
+        tickets.key() == null || !people.isOpen()
+            ? null
+            : people.buyer(event.workspace(), event.group(), tickets.order());
+    return kept == null ? "" : kept.buyer().name();
+  }
+
   Letterhead letterhead(Exchange exchange) {
     return letterhead(
         orders.events().findKept(WorkspaceScope.of(exchange), exchange.param("event")));
@@ -315,6 +333,7 @@ public final class TicketService {
       String code =
           valid && Secret.TICKET.isShown() ? signer.sign(code(event, place), signingKey) : null;
       Named named = event.named(place.object());
+      OrderLine line = lineOf(place);
       EventMetadata about = booking.event;
       String key =
           Secret.TICKET.shown(
@@ -338,12 +357,34 @@ public final class TicketService {
           named.seat(),
           event.categoryName(place.object()),
           place.ticketType(),
-          event.ticketTypeName(place.ticketType()),
+          line == null ? event.ticketTypeName(place.ticketType()) : line.typeNameIn(event.prices()),
           about.mode() == Mode.TEST,
           code,
           code == null || !paths ? null : TicketQrCode.of(code).path(),
           link,
-          origin + link);
+          origin + link,
+          price(line));
+    }
+
+    /** The line that has a ticket; null for a ticket without one. Places follow the lines. */
+    private @Nullable OrderLine lineOf(TicketPlace place) {
+      int before = booking.places.indexOf(place);
+      for (OrderLine line :
+          booking.order == null || before < 0 ? List.<OrderLine>of() : booking.order.lines()) {
+        before -= line.quantity();
+        if (before < 0) {
+          return line;
+        }
+      }
+      return null;
+    }
+
+    private @Nullable TicketPrice price(@Nullable OrderLine line) {
+      OrderView order = booking.order;
+      return line == null || order == null || line.amount() == 0
+          ? null
+          : new TicketPrice(
+              line.price() + line.fee(), order.currency(), PriceBodies.digits(order.currency()));
     }
 
     private TicketCode code(TicketEventDetails event, TicketPlace place) {

@@ -23,7 +23,13 @@ public final class TicketsFeature extends ApiFeature {
     scans = new ScanStore(context.shards(), context.dispatcher());
     tickets =
         new TicketService(
-            orders.orders, context.archive(), shows, auditLog, places, context.time());
+            orders.orders,
+            context.archive(),
+            shows,
+            auditLog,
+            places,
+            context.personalData(),
+            context.time());
     attach(scans);
     addRoutes(
         new CheckInEndpoints(

@@ -10,7 +10,7 @@ import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.WaitingRoomView;
 import io.seatkeeper.core.waitingroom.DrawSeedChain;
 import io.seatkeeper.core.waitingroom.QueueDraw;
-import io.seatkeeper.server.api.salesrules.PromoCodeStore;
+import io.seatkeeper.server.api.salesrules.TierAvailability;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.Base64Url;
 import io.seatkeeper.server.json.FieldLimits;
@@ -107,7 +107,9 @@ public final class QueueBodies {
   record Left(
       String category,
       @ApiDoc("The lowest price, in minor units.") @Nullable Long price,
-      long free) {}
+      long free,
+      @ApiDoc("What one ticket at the lowest price costs with all fees, in minor units.")
+          @Nullable Long priceWithFees) {}
 
   /**
    * The line of an event as it stands.
@@ -160,7 +162,7 @@ public final class QueueBodies {
         pace.apply(room.called()),
         free,
         event.prices().currency(),
-        left(event, PromoCodeStore.without(event.prices(), beside.hidden())),
+        left(event, TierAvailability.of(event, nowMillis).advertised(beside.hidden())),
         event.counts().held(),
         event.name(),
         draws.size() < 2 ? null : draws.subList(1, draws.size()),
@@ -237,7 +239,10 @@ public final class QueueBodies {
     List<Left> left = new ArrayList<>();
     for (int category = 0; category < free.length; category++) {
       Category about = categories.get(category);
-      left.add(new Left(about.label(), lowest(prices, about.key()), free[category]));
+      Long price = lowest(prices, about.key());
+      left.add(
+          new Left(
+              about.label(), price, free[category], price == null ? null : prices.withFees(price)));
     }
     return left;
   }

@@ -60,7 +60,16 @@ class MailRateLimiterTest {
       limiter.learn(
           "gala",
           new Buyer(
-              "gala", "o-" + order, "", "Ada@example.org", "", true, List.of(sent), true, null));
+              "gala",
+              "o-" + order,
+              "",
+              "Ada@example.org",
+              "",
+              true,
+              List.of(sent),
+              true,
+              null,
+              null));
     }
 
     assertThat(limiter.permits(ADA, "100", NOW)).isFalse();

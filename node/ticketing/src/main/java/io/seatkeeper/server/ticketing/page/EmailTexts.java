@@ -1,9 +1,5 @@
 package io.seatkeeper.server.ticketing.page;
 
-import java.math.BigDecimal;
-import java.text.NumberFormat;
-import java.util.Currency;
-import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -180,12 +176,7 @@ public final class EmailTexts {
 
   /** An amount in minor units, as people of the language write it. */
   public String amount(long amount, String currency, int digits) {
-    NumberFormat format =
-        NumberFormat.getCurrencyInstance(language.equals("en") ? Locale.UK : Locale.of(language));
-    format.setCurrency(Currency.getInstance(currency));
-    format.setMinimumFractionDigits(digits);
-    format.setMaximumFractionDigits(digits);
-    return format.format(BigDecimal.valueOf(amount, digits));
+    return ofTickets().amount(amount, currency, digits);
   }
 
   public String changedSubject(String event) {
@@ -261,8 +252,49 @@ public final class EmailTexts {
     return Stream.of(
             section,
             row.isEmpty() ? "" : ticketTexts.row() + " " + row,
-            seat.isEmpty() ? "" : ticketTexts.place(kind) + " " + seat)
+            seat.isEmpty() || kind.equals("area") ? seat : ticketTexts.place(kind) + " " + seat)
         .filter(part -> !part.isEmpty())
         .collect(Collectors.joining(", "));
+  }
+
+  /** The total that was paid, in minor units. */
+  public String paid(long amount, String currency, int digits) {
+    return text("mail.paid").replace("{amount}", amount(amount, currency, digits));
+  }
+
+  public String calendar() {
+    return text("shop.showCalendar");
+  }
+
+  /** The name of a legal page: {@code terms}, {@code privacy} or {@code imprint}. */
+  public String legalPage(String name) {
+    return text("common.legal." + name);
+  }
+
+  /** Why the recipient gets the organiser's message. */
+  public String messageReason(String event) {
+    return text("mail.messageReason").replace("{event}", event);
+  }
+
+  /** The sentence beside the checkout's marketing checkbox. */
+  public String marketingConsent(String organiser) {
+    return organiser.isEmpty()
+        ? text("shop.marketingConsent")
+        : text("shop.marketingConsentOf").replace("{organiser}", organiser);
+  }
+
+  /** A text of the emails to staff, such as {@code invitedSubject}. */
+  public String staff(String name, String organiser) {
+    String text =
+        switch (name) {
+          case "invitedSubject" -> text("mail.staffInvitedSubject");
+          case "invited" -> text("mail.staffInvited");
+          case "resetSubject" -> text("mail.staffResetSubject");
+          case "reset" -> text("mail.staffReset");
+          case "changedSubject" -> text("mail.staffChangedSubject");
+          case "changed" -> text("mail.staffChanged");
+          default -> text("mail.staffSetPassword");
+        };
+    return text.replace("{organiser}", organiser.isEmpty() ? "Seatkeeper" : organiser);
   }
 }

@@ -63,6 +63,8 @@ final class EventListingPage {
             letterhead(house),
             "items",
             items,
+            "legal",
+            all.getFirst().legal().html(texts, language),
             "find",
             find));
   }

@@ -13,7 +13,7 @@ enum PageTextBundles {
   DOOR("common door"),
   OFFICE(
       "common map about draw plan start words office orders refused sell lists money books setup"
-          + " cluster");
+          + " cluster staff audience");
 
   private final String parts;
 

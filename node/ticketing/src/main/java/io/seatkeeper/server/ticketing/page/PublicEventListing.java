@@ -42,7 +42,8 @@ public record PublicEventListing(
     boolean listed,
     Instant created,
     Instant changed,
-    Letterhead house) {
+    Letterhead house,
+    LegalPages legal) {
   /** Where it takes place; empty texts for what nobody gave. */
   public record Place(String name, String street, String postalCode, String town, String country) {
     /** Nobody said where. */

@@ -1,9 +1,12 @@
 package io.seatkeeper.server.ticketing.page;
 
+import java.math.BigDecimal;
+import java.text.NumberFormat;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.time.format.FormatStyle;
+import java.util.Currency;
 import java.util.Locale;
 
 /** The texts of PDF tickets in one language. */
@@ -68,5 +71,18 @@ public final class TicketTexts {
             .withLocale(locale)
             .format(time.atZone(zone));
     return text("ticket.doors").replace("{time}", at);
+  }
+
+  /** An amount in minor units, as people of the language write it. */
+  public String amount(long amount, String currency, int digits) {
+    NumberFormat format = NumberFormat.getCurrencyInstance(locale);
+    format.setCurrency(Currency.getInstance(currency));
+    format.setMinimumFractionDigits(digits);
+    format.setMaximumFractionDigits(digits);
+    return format.format(BigDecimal.valueOf(amount, digits));
+  }
+
+  public String ageLimit(int years) {
+    return text("ticket.ageLimit").replace("{years}", Integer.toString(years));
   }
 }

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param unconfirmed whether the address was said without the secret key, and nobody has shown that
  *     mail reaches the buyer there
  * @param told what the buyer knows of the order by mail; null when none said it
+ * @param checkout null when nothing was accepted or answered
  */
 @Json
 public record Buyer(
@@ -29,10 +30,16 @@ public record Buyer(
     boolean bought,
     List<BuyerMail> mails,
     boolean unconfirmed,
-    @Nullable NotifiedState told) {
+    @Nullable NotifiedState told,
+    @Nullable CheckoutRecord checkout) {
   public Buyer {
     // Buyers that an earlier release has kept have none.
     mails = mails == null ? List.of() : List.copyOf(mails);
+  }
+
+  /** What the buyer accepted and answered; never null. */
+  public CheckoutRecord checkoutOrNone() {
+    return checkout == null ? CheckoutRecord.NONE : checkout;
   }
 
   /** The newest mail of a kind; null when there was none. */
@@ -67,27 +74,30 @@ public record Buyer(
         bought,
         Stream.concat(others.stream(), Stream.of(other)).toList(),
         unconfirmed,
-        news == null ? told : news);
+        news == null ? told : news,
+        checkout);
   }
 
   /** The same without some mails, and with what the buyer knows then. */
   Buyer without(List<BuyerMail> gone, @Nullable NotifiedState known) {
     List<BuyerMail> left = mails.stream().filter(each -> !gone.contains(each)).toList();
-    return new Buyer(event, order, name, mail, language, bought, left, unconfirmed, known);
+    return new Buyer(
+        event, order, name, mail, language, bought, left, unconfirmed, known, checkout);
   }
 
   /** The same whose order has its places in another event by now. */
   public Buyer movedTo(String other) {
-    return new Buyer(other, order, name, mail, language, bought, mails, unconfirmed, told);
+    return new Buyer(
+        other, order, name, mail, language, bought, mails, unconfirmed, told, checkout);
   }
 
   /** The same whose order has been paid. */
   public Buyer whoBought() {
-    return new Buyer(event, order, name, mail, language, true, mails, unconfirmed, told);
+    return new Buyer(event, order, name, mail, language, true, mails, unconfirmed, told, checkout);
   }
 
   /** The same whom mail reaches. */
   public Buyer whoConfirmed() {
-    return new Buyer(event, order, name, mail, language, bought, mails, false, told);
+    return new Buyer(event, order, name, mail, language, bought, mails, false, told, checkout);
   }
 }

@@ -11,8 +11,8 @@ public record BuyerMail(
     @ApiDoc(
             "The reason for the email: `tickets`, `reservation` (instructions for paying later),"
                 + " `updated` (the order was changed), `cancelled`, `changed`, `reminder`,"
-                + " `confirmation` (verifies the buyer's address) or `orders` (links to all orders"
-                + " for the address).")
+                + " `confirmation` (verifies the buyer's address), `message-` with a message's id,"
+                + " or `orders` (links to all orders for the address).")
         String kind,
     @ApiDoc("Distinguishes emails of the same kind; a later one has a higher number.") long number,
     @ApiDoc(

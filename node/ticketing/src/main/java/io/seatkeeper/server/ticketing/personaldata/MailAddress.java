@@ -1,6 +1,9 @@
 package io.seatkeeper.server.ticketing.personaldata;
 
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.text.NormalizedText;
+import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** Email addresses as people type them. */
@@ -13,6 +16,30 @@ public final class MailAddress {
   /** A typed one as it is kept; none has joiners, but pasted ones bring them. */
   public static String typed(String text) {
     return NormalizedText.clean(text).replaceAll("\\p{Cf}", "");
+  }
+
+  /** The mailbox that an address reaches: lower case, and without what follows a plus. */
+  public static String mailbox(String mail) {
+    int at = mail.lastIndexOf('@');
+    int plus = mail.indexOf('+');
+    String person = plus > 0 && plus < at ? mail.substring(0, plus) + mail.substring(at) : mail;
+    return person.toLowerCase(Locale.ROOT);
+  }
+
+  /**
+   * A typed address, or empty.
+   *
+   * @throws io.seatkeeper.server.problem.ProblemException when it is not a single address
+   */
+  public static String checked(String text, String place) {
+    String mail = typed(text.strip());
+    if (!mail.isEmpty() && !isOne(mail)) {
+      throw Problem.of(
+              ProblemCode.VALUE_INVALID, "Enter a single email address, such as name@example.org.")
+          .at(place)
+          .thrown();
+    }
+    return mail;
   }
 
   /** Whether a text is one address, and nothing else. */

@@ -5,6 +5,7 @@ import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.json.ResponseSchema;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Request and response bodies for buyers' personal data. */
@@ -16,7 +17,7 @@ public final class PersonalDataRequests {
 
   /** Who buys an order. */
   @Json
-  @ApiDoc("Without a name and an address, the buyer's stored data is erased.")
+  @ApiDoc("Without a name, an address, terms and answers, the buyer's stored data is erased.")
   public record NewBuyer(
       @ApiDoc("The buyer's name.") @FieldLimits(most = NAME) @Nullable String name,
       @ApiDoc("The buyer's email address.") @FieldLimits(most = MAIL) @Nullable String mail,
@@ -25,7 +26,18 @@ public final class PersonalDataRequests {
           @Nullable String language,
       @ApiDoc("The order's key, which authorises its buyer to make this request. A shop omits it.")
           @FieldLimits(least = 1, most = 64)
-          @Nullable String key) {}
+          @Nullable String key,
+      @ApiDoc(
+              "Whether the buyer accepts the seller's terms. Their URL and the time are recorded."
+                  + " Unchanged if omitted.")
+          @Nullable Boolean acceptsTerms,
+      @ApiDoc(
+              "Whether the buyer agrees to marketing emails. Unchanged if omitted, unless the"
+                  + " address changes.")
+          @Nullable Boolean marketingConsent,
+      @ApiDoc("The answers to the event's checkout questions, by their keys. Unchanged if omitted.")
+          @FieldLimits(most = 20, each = 500)
+          @Nullable Map<String, String> answers) {}
 
   /** A buyer as kept; all but the order is empty when nothing is. */
   @Json
@@ -41,7 +53,12 @@ public final class PersonalDataRequests {
       @ApiDoc(
               "The delivery status of the order's emails, the newest of each kind. Only for the"
                   + " shop, and only if the node sends email.")
-          @Nullable List<BuyerMail> mails) {}
+          @Nullable List<BuyerMail> mails,
+      @Nullable CheckoutRecord checkout,
+      @ApiDoc(
+              value = "When the buyer agreed to marketing emails with this order; absent if not.",
+              format = "date-time")
+          @Nullable String marketingConsentAt) {}
 
   /**
    * What an event's page asks its buyers for.

@@ -240,6 +240,11 @@ public final class PersonalDataStore {
         List.of(PersonalDataChange.store(workspace, kind, key, revision, endsWallMillis, json)));
   }
 
+  /** Waits until this node has every change that any node has confirmed. It costs a log entry. */
+  public void catchUp(String workspace) throws InterruptedException {
+    forget(workspace, "rules", "none");
+  }
+
   /** Forgets a record of any kind; nothing happens where there is none. */
   public void forget(String workspace, String kind, String key) throws InterruptedException {
     change(

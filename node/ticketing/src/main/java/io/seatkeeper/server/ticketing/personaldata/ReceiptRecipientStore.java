@@ -60,6 +60,7 @@ public final class ReceiptRecipientStore {
               true,
               List.of(),
               false,
+              null,
               null);
       return new PersonalDataStore.Kept(group, 0, endsWallMillis, buyer);
     }

@@ -69,7 +69,17 @@ public final class TicketBodies {
           @Nullable String picture,
       @ApiDoc("The path of the ticket's own page. Anyone who has it can use the ticket.")
           String link,
-      @ApiDoc("The same link as an absolute URL.") String url) {}
+      @ApiDoc("The same link as an absolute URL.") String url,
+      @Nullable TicketPrice price) {}
+
+  /** What a ticket cost. */
+  @Json
+  @ResponseSchema(
+      "The ticket's price with its booking fee; absent if it was free or booked without an order.")
+  public record TicketPrice(
+      @ApiDoc("In minor units.") long amount,
+      @ApiDoc("ISO 4217.") String currency,
+      @ApiDoc("The currency's number of decimal places.") int currencyDigits) {}
 
   /** What a ticket says of its show; null and empty for what nobody has told. */
   @Json
@@ -81,7 +91,8 @@ public final class TicketBodies {
       @ApiDoc("The time zone in which the event's times are shown.") String timeZone,
       @ApiDoc("The venue's name.") String house,
       @ApiDoc("Empty if not set.") String street,
-      @ApiDoc("Empty if not set.") String town) {}
+      @ApiDoc("Empty if not set.") String town,
+      @ApiDoc("The minimum age; absent for none.") @Nullable Integer ageLimit) {}
 
   /** What a scanner needs to check tickets. */
   @Json

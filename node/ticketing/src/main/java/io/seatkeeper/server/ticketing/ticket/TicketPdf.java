@@ -9,6 +9,7 @@ import io.seatkeeper.server.ticketing.pdf.PdfPage;
 import io.seatkeeper.server.ticketing.pdf.PdfTextWriter;
 import io.seatkeeper.server.ticketing.pdf.PdfTextWriter.Style;
 import io.seatkeeper.server.ticketing.ticket.TicketBodies.Ticket;
+import io.seatkeeper.server.ticketing.ticket.TicketBodies.TicketPrice;
 import io.seatkeeper.server.ticketing.ticket.TicketBodies.TicketShow;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -59,16 +60,17 @@ public final class TicketPdf {
   }
 
   /** A document of A4 with valid tickets. */
-  public byte[] print(List<Ticket> tickets) {
-    return print(tickets, false);
+  public byte[] print(List<Ticket> tickets, String buyer) {
+    return print(tickets, buyer, false);
   }
 
   /**
    * A document with valid tickets.
    *
+   * @param buyer the name to print; empty for none
    * @param roll whether it is for a printer of receipts
    */
-  public byte[] print(List<Ticket> tickets, boolean roll) {
+  public byte[] print(List<Ticket> tickets, String buyer, boolean roll) {
     PdfDocument document =
         new PdfDocument(
             tickets.stream().map(Ticket::eventName).distinct().collect(Collectors.joining(", ")));
@@ -76,7 +78,8 @@ public final class TicketPdf {
     PdfImage logo = picture == null ? null : PdfImage.of(house.logo(), picture).orElse(null);
     int onAPage = roll ? 1 : ON_A_SHEET;
     for (int first = 0; first < tickets.size(); first += onAPage) {
-      Printer printer = new Printer(document.addPage(roll ? ROLL : PDRectangle.A4), logo, roll);
+      Printer printer =
+          new Printer(document.addPage(roll ? ROLL : PDRectangle.A4), logo, buyer, roll);
       for (int at = first; at < Math.min(first + onAPage, tickets.size()); at++) {
         if (roll) {
           printer.onRoll(tickets.get(at));
@@ -100,13 +103,15 @@ public final class TicketPdf {
     private final PdfPage page;
     private final PdfTextWriter writer;
     private final @Nullable PdfImage logo;
+    private final String buyer;
     private final float left;
     private final float width;
     private final Style plain;
     private final Style label;
 
     /** Printers for receipts know no grey. */
-    Printer(PdfPage page, @Nullable PdfImage logo, boolean roll) {
+    Printer(PdfPage page, @Nullable PdfImage logo, String buyer, boolean roll) {
+      this.buyer = buyer;
       this.page = page;
       this.writer = new PdfTextWriter(page);
       this.logo = logo;
@@ -172,13 +177,14 @@ public final class TicketPdf {
     private void place(Ticket ticket, float bottom) {
       String type =
           ticket.ticketTypeName().isEmpty() ? ticket.categoryName() : ticket.ticketTypeName();
+      String kind = texts.place(ticket.kind());
       List<Part> parts = new ArrayList<>();
       for (Part part :
           List.of(
               new Part(texts.entrance(), ticket.entrance()),
               new Part(texts.section(), ticket.section()),
               new Part(texts.row(), ticket.row()),
-              new Part(texts.place(ticket.kind()), ticket.seat()))) {
+              new Part(kind.equals(ticket.seat()) ? texts.section() : kind, ticket.seat()))) {
         if (writer.canWrite(part.name)) {
           parts.add(part);
         }
@@ -189,7 +195,19 @@ public final class TicketPdf {
         float above = writer.write(part.label, x, bottom + 44, label, room);
         x += Math.max(above, writer.write(part.name, x, bottom + 22, PLACE, room)) + 14;
       }
-      writer.write(type, left, bottom, plain, width);
+      TicketPrice price = ticket.price();
+      Integer age = ticket.show().ageLimit();
+      String details =
+          Stream.of(
+                  type,
+                  price == null
+                      ? ""
+                      : texts.amount(price.amount(), price.currency(), price.currencyDigits()),
+                  age == null ? "" : texts.ageLimit(age),
+                  writer.canWrite(buyer) ? buyer : "")
+              .filter(part -> !part.isEmpty())
+              .collect(Collectors.joining(" · "));
+      writer.write(details, left, bottom, plain, width);
     }
 
     private void code(Ticket ticket, float x, float top) {

@@ -35,7 +35,8 @@ class EventCalendarFeedsTest {
             true,
             CREATED,
             CREATED.plusSeconds(90),
-            Letterhead.NONE);
+            Letterhead.NONE,
+            LegalPages.NONE);
 
     String calendar =
         new String(EventCalendarFeeds.calendar(List.of(moved), "https://tickets.example"), UTF_8);

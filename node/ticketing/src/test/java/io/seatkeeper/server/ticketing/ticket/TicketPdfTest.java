@@ -38,7 +38,8 @@ class TicketPdfTest {
           "Europe/Berlin",
           "Theatre",
           "Main Street 1",
-          "Riverton");
+          "Riverton",
+          18);
 
   private static String code(int object) {
     return new TicketCode(1, object, 0, 2, 0, 3).signed(KEY);
@@ -64,12 +65,14 @@ class TicketPdfTest {
         code(object),
         "",
         "/o/gala",
-        "http://localhost/o/gala");
+        "http://localhost/o/gala",
+        new TicketBodies.TicketPrice(2650, "GBP", 2));
   }
 
   private static ReadPaper print(String language, Ticket... tickets) throws IOException {
     TicketTexts texts = new TicketTexts(new PageTexts(), language);
-    return ReadPaper.of(new TicketPdf(texts, Letterhead.NONE).print(List.of(tickets)));
+    return ReadPaper.of(
+        new TicketPdf(texts, Letterhead.NONE).print(List.of(tickets), "Ada Lovelace"));
   }
 
   @Test
@@ -176,7 +179,7 @@ class TicketPdfTest {
     List<Ticket> tickets =
         IntStream.range(0, 4).mapToObj(object -> ticket(object, "Hamlet", "", "C", "1")).toList();
     return ReadPaper.of(
-        new TicketPdf(new TicketTexts(new PageTexts(), "en"), house).print(tickets));
+        new TicketPdf(new TicketTexts(new PageTexts(), "en"), house).print(tickets, ""));
   }
 
   @Test

@@ -1,4 +1,4 @@
-package io.seatkeeper.server.api;
+package io.seatkeeper.server.auth;
 
 import io.seatkeeper.core.command.KeyRole;
 import io.seatkeeper.server.problem.Problem;
@@ -6,10 +6,10 @@ import io.seatkeeper.server.problem.ProblemCode;
 import org.jspecify.annotations.Nullable;
 
 /** The API's names for the roles of secret keys. */
-final class KeyRoleNames {
+public final class KeyRoleNames {
   private KeyRoleNames() {}
 
-  static String word(KeyRole role) {
+  public static String word(KeyRole role) {
     return switch (role) {
       case OWNER -> "owner";
       case BOX_OFFICE -> "box-office";
@@ -19,7 +19,7 @@ final class KeyRoleNames {
   }
 
   /** The role of a word; everything when none is said. */
-  static KeyRole of(@Nullable String word) {
+  public static KeyRole of(@Nullable String word) {
     if (word == null) {
       return KeyRole.OWNER;
     }

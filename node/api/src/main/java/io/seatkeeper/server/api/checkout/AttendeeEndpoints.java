@@ -1,0 +1,166 @@
+package io.seatkeeper.server.api.checkout;
+
+import io.seatkeeper.core.command.KeyRole;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.context.DocumentStore;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.export.CsvTable;
+import io.seatkeeper.server.api.export.DownloadSlots;
+import io.seatkeeper.server.api.export.StreamedRows;
+import io.seatkeeper.server.api.export.TableExport;
+import io.seatkeeper.server.api.export.XlsxTable;
+import io.seatkeeper.server.api.orders.OrderBodies.Line;
+import io.seatkeeper.server.api.orders.OrderMapper;
+import io.seatkeeper.server.api.salesrules.CheckoutBodies.CheckoutSettings;
+import io.seatkeeper.server.api.salesrules.PriceBodies;
+import io.seatkeeper.server.api.shows.EventDetailsStore;
+import io.seatkeeper.server.api.shows.ShowTimeParser;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
+import io.seatkeeper.server.ticketing.personaldata.Buyer;
+import io.seatkeeper.server.ticketing.personaldata.CheckoutRecord;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Exports an event's attendees: one row for each line of its paid, free and reserved orders. */
+final class AttendeeEndpoints {
+  private static final String PATH = "/v1/events/{event}/attendees";
+
+  private final ApiContext context;
+  private final EventDetailsStore shows;
+  private final DocumentStore<CheckoutSettings> settings;
+  private final MarketingConsents consents;
+  private final DownloadSlots downloads = new DownloadSlots();
+
+  AttendeeEndpoints(
+      ApiContext context,
+      EventDetailsStore shows,
+      DocumentStore<CheckoutSettings> settings,
+      MarketingConsents consents) {
+    this.context = context;
+    this.shows = shows;
+    this.settings = settings;
+    this.consents = consents;
+  }
+
+  List<Route> routes() {
+    return List.of(
+        Route.read(
+                PATH + ".csv",
+                RouteAccess.SECRET,
+                exchange -> export(exchange, _ -> new CsvTable()))
+            .allowing(KeyRole.BOX_OFFICE),
+        Route.read(
+                PATH + ".xlsx",
+                RouteAccess.SECRET,
+                exchange -> export(exchange, zone -> new XlsxTable("Attendees", zone)))
+            .allowing(KeyRole.BOX_OFFICE));
+  }
+
+  private void export(Exchange exchange, Function<ZoneId, TableExport> format) {
+    downloads.send(
+        exchange,
+        "attendees-" + exchange.param("event"),
+        () -> {
+          EventMetadata event = context.events().find(exchange);
+          List<OrderView> orders =
+              event.shard().read(view -> view.orders(event.number())).stream()
+                  .filter(order -> order.state().isBooked())
+                  .toList();
+          TableExport table =
+              format.apply(
+                  ShowTimeParser.of(shows.of(event.workspace(), event.key()).record()).zone());
+          return new StreamedRows<>(
+              table, orders.iterator(), new Rows(event, orders, table)::write);
+        });
+  }
+
+  private final class Rows {
+    private final EventMetadata event;
+    private final TableExport table;
+    private final OrderMapper mapper;
+
+    /** By key. A question that was removed keeps its column while anybody's answer is stored. */
+    private final Map<String, String> questions = new LinkedHashMap<>();
+
+    Rows(EventMetadata event, List<OrderView> orders, TableExport table) {
+      this.event = event;
+      this.table = table;
+      this.mapper = new OrderMapper(context.archive(), event.shard());
+      settings
+          .of(event.workspace(), event.key())
+          .record()
+          .questionsAsked()
+          .forEach(question -> questions.put(question.key(), question.label()));
+      orders.stream()
+          .flatMap(order -> Stream.ofNullable(buyerOf(order)))
+          .flatMap(buyer -> buyer.checkoutOrNone().answers().stream())
+          .forEach(answer -> questions.putIfAbsent(answer.key(), answer.question()));
+      Stream<String> fixed =
+          Stream.of(
+              "name",
+              "email",
+              "order",
+              "status",
+              "ticket type",
+              "place",
+              "tickets",
+              "price with fee",
+              "currency",
+              "ordered" + table.timesIn(),
+              "language",
+              "marketing consent" + table.timesIn(),
+              "terms accepted" + table.timesIn());
+      table.head(Stream.concat(fixed, questions.values().stream()).toArray(String[]::new));
+    }
+
+    private @Nullable Buyer buyerOf(OrderView order) {
+      PersonalDataStore.Kept kept =
+          context.personalData().buyer(order.workspace(), order.group(), order.reference());
+      return kept == null ? null : kept.buyer();
+    }
+
+    void write(OrderView order) {
+      Buyer buyer = buyerOf(order);
+      CheckoutRecord checkout = buyer == null ? CheckoutRecord.NONE : buyer.checkoutOrNone();
+      String status = order.awaitsPayment() ? "awaiting payment" : order.isFree() ? "free" : "paid";
+      for (Line line :
+          mapper.lines(
+              order.lines().stream().filter(each -> each.event() == event.number()).toList())) {
+        table
+            .cell(buyer == null ? "" : buyer.name())
+            .cell(buyer == null ? "" : buyer.mail())
+            .cell(order.reference())
+            .cell(status)
+            .cell(line.ticketTypeName())
+            .cell(line.displayedLabel())
+            .cell(line.quantity())
+            .amount(line.price() + line.fee(), PriceBodies.digits(order.currency()))
+            .cell(order.currency())
+            .time(order.openedWallMillis())
+            .cell(buyer == null ? "" : buyer.language());
+        time(consents.givenAt(order.workspace(), order.group(), order.reference()));
+        time(checkout.termsAcceptedAt());
+        questions.keySet().forEach(key -> table.cell(checkout.answerTo(key)));
+        table.end();
+      }
+    }
+
+    private void time(@Nullable String at) {
+      if (at == null) {
+        table.cell("");
+      } else {
+        table.time(Instant.parse(at).toEpochMilli());
+      }
+    }
+  }
+}

@@ -1,0 +1,100 @@
+package io.seatkeeper.server.api.checkout;
+
+import io.seatkeeper.core.chart.Venue;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.version.VersionedFeature;
+import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.context.CommandVersionGuard;
+import io.seatkeeper.server.api.context.DocumentEndpoint;
+import io.seatkeeper.server.api.context.DocumentStore;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.salesrules.CheckoutBodies.CheckoutQuestion;
+import io.seatkeeper.server.api.salesrules.CheckoutBodies.CheckoutSettings;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
+import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/** Endpoints for an event's checkout settings, which anyone can read. */
+final class CheckoutEndpoints {
+  private static final Pattern KEY = Pattern.compile("[A-Za-z0-9_-]+");
+
+  private final ApiContext context;
+  private final DocumentStore<CheckoutSettings> store;
+
+  CheckoutEndpoints(ApiContext context, DocumentStore<CheckoutSettings> store) {
+    this.context = context;
+    this.store = store;
+  }
+
+  List<Route> routes() {
+    return new DocumentEndpoint<>(
+            context.events(),
+            store,
+            CheckoutSettings.class,
+            this::checked,
+            (_, _, kept) -> ApiResponse.json(200, Json.type(CheckoutSettings.class), kept.record()),
+            context.time())
+        .routes("/v1/events/{event}/checkout", RouteAccess.OPEN);
+  }
+
+  private CheckoutSettings checked(EventMetadata event, CheckoutSettings wanted) {
+    // Older nodes would ignore these rules, and drop the answers when they update a buyer.
+    CommandVersionGuard.require(context.catalogue(), VersionedFeature.CHECKOUT_AND_STAFF);
+    if (Boolean.TRUE.equals(wanted.ticketList()) && !hasOnlyAreas(event.venue())) {
+      throw invalid(
+          "/ticketList", "The ticket list needs a seating chart that has only standing areas.");
+    }
+    Set<String> keys = new HashSet<>();
+    for (CheckoutQuestion question : wanted.questionsAsked()) {
+      check(question, "/questions/" + keys.size(), keys);
+    }
+    Boolean before = store.of(event.workspace(), event.key()).record().shortReceiptNumbers();
+    Boolean after = wanted.shortReceiptNumbers();
+    if (after != null && after != Boolean.TRUE.equals(before) && hasReceipts(event)) {
+      throw invalid(
+          "/shortReceiptNumbers",
+          "Receipts were already issued, and keep their numbers. Omit this field.");
+    }
+    return after == null ? wanted.withShortReceiptNumbers(before) : wanted;
+  }
+
+  private static boolean hasOnlyAreas(Venue venue) {
+    return IntStream.range(0, venue.objectCount())
+        .allMatch(object -> venue.areaOf(object) >= 0 || venue.object(object).isGone());
+  }
+
+  private static boolean hasReceipts(EventMetadata event) {
+    return event
+        .shard()
+        .read(view -> view.orders(event.number()).stream().anyMatch(OrderView::isTaken));
+  }
+
+  private static void check(CheckoutQuestion question, String place, Set<String> keys) {
+    if (!KEY.matcher(question.key()).matches() || !keys.add(question.key())) {
+      throw invalid(place + "/key", "Give each question its own key of letters, digits, _ and -.");
+    }
+    if (question.label().isBlank()) {
+      throw invalid(place + "/label", "Enter the question.");
+    }
+    List<String> options = Objects.requireNonNullElse(question.options(), List.of());
+    if (question.type().equals("choice") == options.isEmpty()
+        || options.stream().anyMatch(String::isBlank)) {
+      throw invalid(
+          place + "/options",
+          "A choice needs options that are not blank. Other questions have none.");
+    }
+  }
+
+  private static RuntimeException invalid(String place, String detail) {
+    return Problem.of(ProblemCode.VALUE_INVALID, detail).at(place).thrown();
+  }
+}

@@ -1,0 +1,118 @@
+package io.seatkeeper.server.api.checkout;
+
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.server.api.context.DocumentStore;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.orders.OrderService.Found;
+import io.seatkeeper.server.api.receipts.SellerEndpoints;
+import io.seatkeeper.server.api.salesrules.CheckoutBodies.CheckoutQuestion;
+import io.seatkeeper.server.api.salesrules.CheckoutBodies.CheckoutSettings;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.ticketing.personaldata.Buyer;
+import io.seatkeeper.server.ticketing.personaldata.CheckoutRecord;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Enforces an event's checkout settings before a buyer pays. Not for event loops. */
+public final class CheckoutGuard {
+  private final DocumentStore<CheckoutSettings> settings;
+  private final SellerEndpoints sellers;
+  private final PersonalDataStore people;
+  private final AddressLimit limit;
+
+  CheckoutGuard(
+      DocumentStore<CheckoutSettings> settings,
+      SellerEndpoints sellers,
+      PersonalDataStore people,
+      AddressLimit limit) {
+    this.settings = settings;
+    this.sellers = sellers;
+    this.people = people;
+    this.limit = limit;
+  }
+
+  /** Whether an event's purchase limit needs the buyer's address. */
+  public boolean needsAddress(EventMetadata event) {
+    return limitsByMail(event.workspace(), event.key())
+        && event
+            .shard()
+            .read(
+                view -> {
+                  EventView seen = view.event(event.number());
+                  return seen != null && seen.settings().purchaseLimit() > 0;
+                });
+  }
+
+  private boolean limitsByMail(String workspace, String event) {
+    return Boolean.TRUE.equals(settings.of(workspace, event).record().limitByMail());
+  }
+
+  /**
+   * Lets an open order be paid, and counts it towards its address's purchase limit.
+   *
+   * @throws io.seatkeeper.server.problem.ProblemException when something is missing, or the limit
+   *     is exceeded
+   */
+  public void admit(Found order) throws InterruptedException {
+    EventMetadata event = order.event();
+    CheckoutSettings asked = settings.of(event.workspace(), event.key()).record();
+    List<AddressLimit.Limited> limited =
+        AddressLimit.limited(order).stream()
+            .filter(each -> limitsByMail(event.workspace(), each.key()))
+            .toList();
+    String terms = Objects.requireNonNullElse(sellers.of(event.workspace()).terms(), "");
+    Required required =
+        new Required(
+            !limited.isEmpty(),
+            Boolean.TRUE.equals(asked.requiresTerms()) && !terms.isEmpty(),
+            asked.questionsAsked().stream()
+                .filter(each -> Boolean.TRUE.equals(each.required()))
+                .toList());
+    if (required.missing(null) == null) {
+      return;
+    }
+    Buyer buyer = buyerOf(order);
+    if (required.missing(buyer) != null) {
+      // Another node may have stored the buyer a moment ago.
+      people.catchUp(event.workspace());
+      buyer = buyerOf(order);
+    }
+    String missing = required.missing(buyer);
+    if (missing != null) {
+      throw Problem.of(
+              ProblemCode.CHECKOUT_INCOMPLETE,
+              "The order needs " + missing + ". Send it with PUT …/buyer, then pay.")
+          .thrown();
+    }
+    for (AddressLimit.Limited each : limited) {
+      limit.count(order, each, Objects.requireNonNull(buyer).mail());
+    }
+  }
+
+  private @Nullable Buyer buyerOf(Found order) {
+    PersonalDataStore.Kept kept =
+        people.buyer(order.event().workspace(), order.event().group(), order.order().reference());
+    return kept == null ? null : kept.buyer();
+  }
+
+  private record Required(boolean address, boolean terms, List<CheckoutQuestion> questions) {
+    /** The first thing that a buyer has not given; null for none. */
+    @Nullable String missing(@Nullable Buyer buyer) {
+      CheckoutRecord given = buyer == null ? CheckoutRecord.NONE : buyer.checkoutOrNone();
+      if (address && (buyer == null || buyer.mail().isEmpty())) {
+        return "the buyer's email address";
+      }
+      if (terms && given.terms() == null) {
+        return "the buyer's acceptance of the terms";
+      }
+      return questions.stream()
+          .filter(question -> given.answerTo(question.key()).isEmpty())
+          .map(question -> "an answer to " + question.key())
+          .findFirst()
+          .orElse(null);
+    }
+  }
+}

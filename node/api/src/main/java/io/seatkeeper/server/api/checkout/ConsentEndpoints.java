@@ -1,0 +1,80 @@
+package io.seatkeeper.server.api.checkout;
+
+import io.seatkeeper.core.command.KeyRole;
+import io.seatkeeper.server.api.export.CsvTable;
+import io.seatkeeper.server.api.export.DownloadSlots;
+import io.seatkeeper.server.api.export.StreamedRows;
+import io.seatkeeper.server.api.export.TableExport;
+import io.seatkeeper.server.api.export.XlsxTable;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Endpoint;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
+import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.json.JsonBody;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.Forgotten;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.Person;
+import io.vertx.core.http.HttpMethod;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** Endpoints that export and withdraw marketing consents. */
+final class ConsentEndpoints {
+  private static final String PATH = "/v1/marketing-consents";
+  private static final JsonBody<Person> PERSON = JsonBody.of(Person.class);
+
+  private final MarketingConsents consents;
+  private final DownloadSlots downloads = new DownloadSlots();
+
+  ConsentEndpoints(MarketingConsents consents) {
+    this.consents = consents;
+  }
+
+  List<Route> routes() {
+    return List.of(
+        Route.get(PATH + ".csv", RouteAccess.SECRET, exchange -> export(exchange, CsvTable::new)),
+        Route.get(
+            PATH + ".xlsx",
+            RouteAccess.SECRET,
+            exchange -> export(exchange, () -> new XlsxTable("Consents", ZoneId.of("UTC")))),
+        Route.change(
+                HttpMethod.POST,
+                PATH + "/withdrawals",
+                RouteAccess.SECRET,
+                Endpoint.blocking(this::withdraw))
+            .allowing(KeyRole.BOX_OFFICE));
+  }
+
+  private void export(Exchange exchange, Supplier<TableExport> format) {
+    downloads.send(
+        exchange,
+        "marketing-consents",
+        () -> {
+          TableExport table = format.get();
+          table.head(
+              "email", "name", "language", "given" + table.timesIn(), "event", "order", "wording");
+          return new StreamedRows<>(
+              table,
+              consents.given(exchange.credential().workspace()).iterator(),
+              consent ->
+                  table
+                      .cell(consent.mail())
+                      .cell(consent.name())
+                      .cell(consent.language())
+                      .time(Instant.parse(consent.givenAt()).toEpochMilli())
+                      .cell(consent.event())
+                      .cell(consent.order())
+                      .cell(consent.wording())
+                      .end());
+        });
+  }
+
+  private ApiResponse withdraw(Exchange exchange) throws InterruptedException {
+    int records =
+        consents.withdraw(exchange.credential().workspace(), exchange.body(PERSON).mail());
+    return ApiResponse.json(200, Json.type(Forgotten.class), new Forgotten(records));
+  }
+}

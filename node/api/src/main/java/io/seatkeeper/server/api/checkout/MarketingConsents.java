@@ -1,0 +1,209 @@
+package io.seatkeeper.server.api.checkout;
+
+import io.avaje.jsonb.JsonType;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.workspace.WorkspaceView;
+import io.seatkeeper.replication.personaldata.PersonalDataChange;
+import io.seatkeeper.replication.personaldata.PersonalDataRecord;
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.context.WorkspaceScope;
+import io.seatkeeper.server.api.orders.OrderOperations;
+import io.seatkeeper.server.api.orders.OrdersFeature;
+import io.seatkeeper.server.api.shows.OrganiserProfileStore;
+import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.scheduling.PeriodicTask;
+import io.seatkeeper.server.ticketing.page.EmailTexts;
+import io.seatkeeper.server.ticketing.page.PageTexts;
+import io.seatkeeper.server.ticketing.personaldata.Buyer;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores marketing consents, one for each order. A consent is pending, and expires, until its order
+ * is bought. From then on it outlives the buyer's other data, until it is withdrawn or erased.
+ */
+public final class MarketingConsents {
+  static final String KIND = "consent";
+
+  private static final String PENDING = "pending/";
+  private static final String GIVEN = "given/";
+  private static final long EVERY_MILLIS = 60_000;
+  private static final JsonType<Consent> CONSENT = Json.lenient(Consent.class);
+
+  private final ApiContext context;
+  private final PersonalDataStore people;
+  private final OrdersFeature orders;
+  private final OrganiserProfileStore profiles;
+  private final PageTexts texts;
+
+  /**
+   * @param wording the sentence that the checkout showed; empty if a shop's server sent the consent
+   */
+  @io.avaje.jsonb.Json
+  record Consent(
+      String mail,
+      String name,
+      String event,
+      String order,
+      String language,
+      String givenAt,
+      String wording) {}
+
+  MarketingConsents(
+      ApiContext context, OrdersFeature orders, OrganiserProfileStore profiles, PageTexts texts) {
+    this.context = context;
+    this.people = context.personalData();
+    this.orders = orders;
+    this.profiles = profiles;
+    this.texts = texts;
+  }
+
+  /** When an order's buyer consented; null if not. */
+  public @Nullable String givenAt(String workspace, String group, String order) {
+    Consent consent = find(workspace, group, order);
+    return consent == null ? null : consent.givenAt;
+  }
+
+  private @Nullable Consent find(String workspace, String group, String order) {
+    PersonalDataRecord given = people.record(workspace, KIND, GIVEN + order + "/" + group);
+    PersonalDataRecord record =
+        given == null ? people.record(workspace, KIND, PENDING + order + "/" + group) : given;
+    return record == null ? null : parse(record);
+  }
+
+  /**
+   * Follows a change of an order's buyer. A consent does not pass to another address.
+   *
+   * @param consents null to leave it as it is
+   * @param byBuyer whether the buyer sent it, and has thus read our wording
+   */
+  public void update(EventMetadata event, Buyer buyer, @Nullable Boolean consents, boolean byBuyer)
+      throws InterruptedException {
+    String workspace = event.workspace();
+    Consent before = find(workspace, event.group(), buyer.order());
+    if (before != null
+        && before.mail.equalsIgnoreCase(buyer.mail())
+        && !Boolean.FALSE.equals(consents)) {
+      return;
+    }
+    forget(workspace, event.group(), buyer.order());
+    if (Boolean.TRUE.equals(consents) && !buyer.mail().isEmpty()) {
+      Consent consent =
+          new Consent(
+              buyer.mail(),
+              buyer.name(),
+              event.key(),
+              buyer.order(),
+              buyer.language(),
+              context.time().instant().toString(),
+              byBuyer ? wording(workspace, buyer.language()) : "");
+      people.store(
+          workspace,
+          KIND,
+          PENDING + buyer.order() + "/" + event.group(),
+          PersonalDataChange.ANY_REVISION,
+          orders.times.endWallMillis(workspace, event.key(), false),
+          CONSENT.toJsonBytes(consent));
+    }
+  }
+
+  private String wording(String workspace, String language) {
+    return new EmailTexts(texts, language).marketingConsent(profiles.letterhead(workspace).name());
+  }
+
+  /** Forgets the consent of one order, if it has one. */
+  public void forget(String workspace, String group, String order) throws InterruptedException {
+    if (find(workspace, group, order) != null) {
+      people.change(
+          List.of(
+              removal(workspace, GIVEN + order + "/" + group),
+              removal(workspace, PENDING + order + "/" + group)));
+    }
+  }
+
+  /** Forgets all consents of an address, and returns how many there were. */
+  int withdraw(String workspace, String mail) throws InterruptedException {
+    List<PersonalDataChange> removals =
+        people.index().about(workspace, mail).stream()
+            .filter(record -> record.kind().equals(KIND))
+            .map(record -> removal(workspace, record.key()))
+            .toList();
+    people.change(removals);
+    return removals.size();
+  }
+
+  /** The consents of bought orders. */
+  Stream<Consent> given(String workspace) throws InterruptedException {
+    confirmBought(workspace);
+    return people.records(workspace, KIND, GIVEN).stream().map(MarketingConsents::parse);
+  }
+
+  ScheduledTask start(Scheduler scheduler) {
+    return PeriodicTask.every(
+        scheduler,
+        EVERY_MILLIS,
+        "marketing-consents",
+        () -> {
+          if (people.isLeader()) {
+            for (WorkspaceView workspace : context.catalogue().read(ShardView::workspaces)) {
+              confirmBought(workspace.workspace());
+            }
+          }
+        });
+  }
+
+  private void confirmBought(String workspace) throws InterruptedException {
+    List<PersonalDataRecord> bought =
+        people.records(workspace, KIND, PENDING).stream()
+            .filter(record -> isBought(workspace, parse(record)))
+            .toList();
+    for (List<PersonalDataRecord> batch :
+        bought.stream().gather(Gatherers.windowFixed(100)).toList()) {
+      List<PersonalDataChange> changes = new ArrayList<>();
+      for (PersonalDataRecord record : batch) {
+        changes.add(PersonalDataChange.forget(workspace, KIND, record.key(), record.revision()));
+        changes.add(
+            PersonalDataChange.store(
+                workspace,
+                KIND,
+                GIVEN + record.key().substring(PENDING.length()),
+                PersonalDataChange.ANY_REVISION,
+                Long.MAX_VALUE,
+                record.bytes().toArray()));
+      }
+      // If one was withdrawn meanwhile, the next round confirms the others.
+      OrderOperations.tolerating(() -> people.change(changes), Rejection.PAPER_CHANGED);
+    }
+  }
+
+  private boolean isBought(String workspace, Consent consent) {
+    try {
+      return orders
+          .orders
+          .find(WorkspaceScope.of(workspace), consent.event, consent.order)
+          .isBought();
+    } catch (ProblemException e) {
+      if (e.problem().status() == 404) {
+        return false;
+      }
+      throw e;
+    }
+  }
+
+  private static PersonalDataChange removal(String workspace, String key) {
+    return PersonalDataChange.forget(workspace, KIND, key, PersonalDataChange.ANY_REVISION);
+  }
+
+  private static Consent parse(PersonalDataRecord record) {
+    return CONSENT.fromJson(record.bytes().toArray());
+  }
+}

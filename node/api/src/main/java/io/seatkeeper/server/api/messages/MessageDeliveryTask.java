@@ -1,0 +1,131 @@
+package io.seatkeeper.server.api.messages;
+
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.context.DocumentStore;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.context.WorkspaceScope;
+import io.seatkeeper.server.api.mails.EventMessages.Delivery;
+import io.seatkeeper.server.api.mails.EventMessages.Message;
+import io.seatkeeper.server.api.mails.EventMessages.Stored;
+import io.seatkeeper.server.api.mails.NotificationService;
+import io.seatkeeper.server.scheduling.PeriodicTask;
+import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.Kept;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Queues the emails of unfinished messages, on the leader of the personal data log. Each buyer's
+ * record notes the message, so another node resumes without gaps or repeats.
+ */
+final class MessageDeliveryTask {
+  private static final long EVERY_MILLIS = 1000;
+  private static final long HOUR_MILLIS = Duration.ofHours(1).toMillis();
+
+  /** A round reads every buyer of the event, so a larger audience is read less often. */
+  private static final long PAUSE_NANOS_PER_RECIPIENT = Duration.ofMillis(1).toNanos() / 2;
+
+  private final ApiContext context;
+  private final DocumentStore<Stored> store;
+  private final NotificationService service;
+  private long pausedUntilNanos;
+
+  MessageDeliveryTask(
+      ApiContext context, DocumentStore<Stored> store, NotificationService service) {
+    this.context = context;
+    this.store = store;
+    this.service = service;
+    this.pausedUntilNanos = context.time().nanos();
+  }
+
+  ScheduledTask start(Scheduler scheduler) {
+    return PeriodicTask.every(scheduler, EVERY_MILLIS, "messages", this::round);
+  }
+
+  /** How far a message has come. */
+  Delivery progress(EventMetadata event, Message message) {
+    Delivery result = message.result();
+    return result != null ? result : count(audience(event, message), message);
+  }
+
+  private List<Kept> audience(EventMetadata event, Message message) {
+    return service.audience(event, message.kind(), message.createdMillis());
+  }
+
+  private static Delivery count(List<Kept> audience, Message message) {
+    List<String> states =
+        audience.stream()
+            .flatMap(kept -> Stream.ofNullable(kept.buyer().mail(message.kind())))
+            .map(BuyerMail::state)
+            .toList();
+    int sent = Collections.frequency(states, BuyerMail.SENT);
+    return new Delivery(
+        audience.size(),
+        sent,
+        states.size() - sent - Collections.frequency(states, BuyerMail.WAITING));
+  }
+
+  private void round() throws InterruptedException {
+    if (!context.personalData().isLeader()
+        || !service.sends()
+        || context.time().nanos() - pausedUntilNanos < 0) {
+      return;
+    }
+    long recipients = 0;
+    for (DocumentStore.Kept<Stored> stored : store.all()) {
+      for (Message message : stored.record().messages()) {
+        EventMetadata event =
+            message.result() == null
+                ? context.events().findOrNull(WorkspaceScope.of(stored.workspace()), stored.name())
+                : null;
+        recipients += event == null ? 0 : deliver(event, message);
+      }
+    }
+    pausedUntilNanos = context.time().nanos() + recipients * PAUSE_NANOS_PER_RECIPIENT;
+  }
+
+  private int deliver(EventMetadata event, Message message) throws InterruptedException {
+    List<Kept> audience = audience(event, message);
+    List<Kept> unqueued =
+        audience.stream().filter(kept -> kept.buyer().mail(message.kind()) == null).toList();
+    service.queue(
+        event, unqueued.stream().limit(allowance(audience, message)).toList(), message.kind());
+    Delivery delivery = count(audience, message);
+    if (delivery.sent() + delivery.failed() == delivery.recipients()) {
+      store.change(
+          event.workspace(),
+          event.key(),
+          before ->
+              new Stored(
+                  before.messages().stream()
+                      .map(each -> each.id().equals(message.id()) ? each.finished(delivery) : each)
+                      .toList()));
+    }
+    return audience.size();
+  }
+
+  /**
+   * The emails that may be queued now: the hourly limit, less those waiting or sent in the last
+   * hour.
+   */
+  private long allowance(List<Kept> audience, Message message) {
+    if (message.perHour() == 0) {
+      return Long.MAX_VALUE;
+    }
+    long hourAgo = context.time().millis() - HOUR_MILLIS;
+    long recent =
+        audience.stream()
+            .flatMap(kept -> Stream.ofNullable(kept.buyer().mail(message.kind())))
+            .filter(
+                mail ->
+                    mail.state().equals(BuyerMail.WAITING)
+                        || Instant.parse(mail.at()).toEpochMilli() > hourAgo)
+            .count();
+    return Math.max(0, message.perHour() - recent);
+  }
+}

@@ -1,0 +1,197 @@
+package io.seatkeeper.server.api.messages;
+
+import io.seatkeeper.core.command.KeyRole;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.version.VersionedFeature;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.context.CommandVersionGuard;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.mails.EventMessages;
+import io.seatkeeper.server.api.mails.EventMessages.Delivery;
+import io.seatkeeper.server.api.mails.EventMessages.Message;
+import io.seatkeeper.server.api.mails.EventMessages.Stored;
+import io.seatkeeper.server.api.mails.NotificationService;
+import io.seatkeeper.server.api.messages.MessageBodies.MessageDraft;
+import io.seatkeeper.server.api.messages.MessageBodies.MessagePreview;
+import io.seatkeeper.server.api.messages.MessageBodies.NewMessage;
+import io.seatkeeper.server.api.messages.MessageBodies.SentMessage;
+import io.seatkeeper.server.api.messages.MessageBodies.SentMessages;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Endpoint;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
+import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.json.JsonBody;
+import io.seatkeeper.server.mail.DirectMail;
+import io.seatkeeper.server.mail.EmailBody;
+import io.seatkeeper.server.mail.MailSettings;
+import io.seatkeeper.server.mail.SmtpClient;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.text.NormalizedText;
+import io.seatkeeper.server.ticketing.personaldata.MailAddress;
+import io.vertx.core.http.HttpMethod;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** Endpoints that preview, send and list messages to an event's buyers. */
+final class MessageEndpoints {
+  private static final String PATH = "/v1/events/{event}/messages";
+  private static final JsonBody<NewMessage> NEW = JsonBody.of(NewMessage.class);
+  private static final JsonBody<MessageDraft> DRAFT = JsonBody.of(MessageDraft.class);
+
+  /** Every buyer's record notes each message. */
+  private static final int MAX_PER_EVENT = 30;
+
+  private final ApiContext context;
+  private final EventMessages messages;
+  private final NotificationService service;
+  private final MessageDeliveryTask delivery;
+
+  MessageEndpoints(
+      ApiContext context,
+      EventMessages messages,
+      NotificationService service,
+      MessageDeliveryTask delivery) {
+    this.context = context;
+    this.messages = messages;
+    this.service = service;
+    this.delivery = delivery;
+  }
+
+  List<Route> routes() {
+    return List.of(
+        Route.read(PATH, RouteAccess.SECRET, Endpoint.blocking(this::list))
+            .allowing(KeyRole.READER, KeyRole.BOX_OFFICE),
+        Route.change(HttpMethod.POST, PATH, RouteAccess.SECRET, Endpoint.blocking(this::send)),
+        Route.ask(PATH + "/previews", RouteAccess.SECRET, Endpoint.blocking(this::preview)));
+  }
+
+  private ApiResponse list(Exchange exchange) {
+    EventMetadata event = context.events().find(exchange);
+    List<SentMessage> items =
+        messages.store().of(event.workspace(), event.key()).record().messages().reversed().stream()
+            .map(message -> describe(event, message))
+            .toList();
+    return ApiResponse.json(200, Json.type(SentMessages.class), new SentMessages(items));
+  }
+
+  private SentMessage describe(EventMetadata event, Message message) {
+    Delivery progress = delivery.progress(event, message);
+    return new SentMessage(
+        message.id(),
+        message.subject(),
+        message.text(),
+        Instant.ofEpochMilli(message.createdMillis()).toString(),
+        message.result() == null ? "sending" : "sent",
+        progress.recipients(),
+        progress.sent(),
+        progress.failed());
+  }
+
+  private ApiResponse send(Exchange exchange) throws InterruptedException {
+    NewMessage body = exchange.body(NEW);
+    String subject = checkedSubject(body.subject(), body.text());
+    EventMetadata event = context.events().find(exchange);
+    CommandVersionGuard.require(context.catalogue(), VersionedFeature.CHECKOUT_AND_STAFF);
+    var _ = server(event);
+    // A retry has the same id. Orders are stamped by the log's clock, which may be ahead.
+    String id = HexFormat.of().toHexDigits(exchange.commandKey("message").identityHigh());
+    long now = Math.max(context.time().millis(), event.shard().read(ShardView::wallMillis));
+    Message message =
+        new Message(
+            id,
+            subject,
+            body.text().strip(),
+            now,
+            Objects.requireNonNullElse(body.perHour(), 0),
+            null);
+    Reply reply =
+        messages
+            .store()
+            .change(event.workspace(), event.key(), before -> with(before, message))
+            .reply();
+    Message stored =
+        messages.store().of(event.workspace(), event.key()).record().messages().stream()
+            .filter(each -> each.id().equals(id))
+            .findFirst()
+            .orElse(message);
+    return CommandDispatcher.stamped(
+        ApiResponse.json(201, Json.type(SentMessage.class), describe(event, stored)), reply);
+  }
+
+  private static Stored with(Stored before, Message message) {
+    if (before.messages().stream().anyMatch(each -> each.id().equals(message.id()))) {
+      return before;
+    }
+    if (before.messages().size() >= MAX_PER_EVENT) {
+      throw Problem.of(
+              ProblemCode.MESSAGE_LIMIT_REACHED,
+              "An event can have at most "
+                  + MAX_PER_EVENT
+                  + " messages. Export the attendees to write to them again.")
+          .thrown();
+    }
+    return new Stored(Stream.concat(before.messages().stream(), Stream.of(message)).toList());
+  }
+
+  private ApiResponse preview(Exchange exchange) throws InterruptedException {
+    MessageDraft draft = exchange.body(DRAFT);
+    String subject = checkedSubject(draft.subject(), draft.text());
+    EventMetadata event = context.events().find(exchange);
+    String language = Objects.requireNonNullElse(draft.language(), "en");
+    EmailBody body = messages.preview(event, draft.text(), language, exchange.buyersOrigin());
+    if (draft.testTo() != null) {
+      SmtpClient.Answer answer =
+          DirectMail.send(
+              server(event),
+              MailAddress.checked(draft.testTo(), "/testTo"),
+              subject,
+              body,
+              language);
+      if (answer.delivery() != SmtpClient.Delivery.SENT) {
+        throw Problem.of(
+                ProblemCode.MAIL_NOT_POSSIBLE,
+                "The mail server did not accept the test email: " + answer.reason())
+            .thrown();
+      }
+    }
+    int recipients = service.audience(event, "", Long.MAX_VALUE).size();
+    return ApiResponse.json(
+        200,
+        Json.type(MessagePreview.class),
+        new MessagePreview(recipients, subject, body.plain(), body.html(language)));
+  }
+
+  private MailSettings server(EventMetadata event) {
+    service.requireServer();
+    MailSettings settings = context.mail().settings();
+    if (settings == null || !context.mail().serves(event.workspace())) {
+      throw Problem.of(
+              ProblemCode.MAIL_NOT_POSSIBLE,
+              "The test workspace sends no email after going live. Use a key of the live"
+                  + " workspace.")
+          .thrown();
+    }
+    return settings;
+  }
+
+  private static String checkedSubject(String typed, String text) {
+    String subject = NormalizedText.clean(typed);
+    if (subject.isBlank() || NormalizedText.hasControls(subject)) {
+      throw Problem.of(ProblemCode.VALUE_INVALID, "Enter a subject of one line.")
+          .at("/subject")
+          .thrown();
+    }
+    if (text.isBlank()) {
+      throw Problem.of(ProblemCode.VALUE_INVALID, "Enter the message.").at("/text").thrown();
+    }
+    return subject;
+  }
+}

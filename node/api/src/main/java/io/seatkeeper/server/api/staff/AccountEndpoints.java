@@ -1,0 +1,167 @@
+package io.seatkeeper.server.api.staff;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.seatkeeper.core.command.KeyRole;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.shows.OrganiserProfileStore;
+import io.seatkeeper.server.api.staff.StaffBodies.AccountChange;
+import io.seatkeeper.server.api.staff.StaffBodies.ChangedAccount;
+import io.seatkeeper.server.api.staff.StaffBodies.StaffMember;
+import io.seatkeeper.server.api.staff.StaffBodies.TotpSecret;
+import io.seatkeeper.server.api.staff.StaffStore.Stored;
+import io.seatkeeper.server.auth.StaffGrants;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Endpoint;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
+import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.json.JsonBody;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.ticketing.ticket.TicketQrCode;
+import java.net.URLEncoder;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Endpoints for the account of the person who is logged in. Every change needs the password. */
+final class AccountEndpoints {
+  private static final String PATH = "/admin/account";
+  private static final JsonBody<AccountChange> CHANGE = JsonBody.of(AccountChange.class);
+
+  private final StaffStore store;
+  private final StaffLogin login;
+  private final StaffEmails emails;
+  private final OrganiserProfileStore profiles;
+  private final TimeSource time;
+
+  AccountEndpoints(
+      StaffStore store,
+      StaffLogin login,
+      StaffEmails emails,
+      OrganiserProfileStore profiles,
+      TimeSource time) {
+    this.store = store;
+    this.login = login;
+    this.emails = emails;
+    this.profiles = profiles;
+    this.time = time;
+  }
+
+  List<Route> routes() {
+    return List.of(
+        Route.get(PATH, RouteAccess.SECRET, Endpoint.blocking(this::read))
+            .allowing(KeyRole.values()),
+        Route.ask(PATH, RouteAccess.SECRET, Endpoint.blocking(this::change))
+            .allowing(KeyRole.values()));
+  }
+
+  private StaffAccount own(Exchange exchange) {
+    String id = StaffGrants.accountOf(exchange.credential());
+    return Optional.ofNullable(id)
+        .flatMap(store::byId)
+        .filter(stored -> stored.workspace().equals(exchange.credential().workspace()))
+        .orElseThrow(
+            () ->
+                Problem.of(
+                        ProblemCode.STAFF_ACCOUNT_NEEDED,
+                        "A key has no account. Log in with an email address and a password.")
+                    .thrown())
+        .account();
+  }
+
+  private ApiResponse read(Exchange exchange) {
+    return ApiResponse.json(200, Json.type(StaffMember.class), StaffMember.of(own(exchange)));
+  }
+
+  private ApiResponse change(Exchange exchange) throws InterruptedException {
+    AccountChange body = exchange.body(CHANGE);
+    Stored stored = login.withPassword(exchange, own(exchange).login(), body.password());
+    StaffAccount account = stored.account();
+    SecondFactor factor = account.secondFactor();
+    return switch (body.action()) {
+      case "change-password" ->
+          save(
+              stored,
+              account.withPassword(login.hash(required(body.newPassword(), "newPassword"))),
+              null);
+      case "begin-totp" -> beginTotp(stored);
+      case "enable-totp" -> withNewCodes(stored, confirmed(factor, required(body.code(), "code")));
+      case "disable-totp" -> save(stored, account.with(factor.disabled()), null);
+      default -> withNewCodes(stored, factor);
+    };
+  }
+
+  private ApiResponse beginTotp(Stored stored) throws InterruptedException {
+    if (stored.account().secondFactor().enabled()) {
+      throw Problem.of(
+              ProblemCode.VALUE_INVALID,
+              "Two-factor authentication is already on. Turn it off first.")
+          .at("/action")
+          .thrown();
+    }
+    StaffAccount account = stored.account().with(stored.account().secondFactor().begun());
+    store.save(stored, account);
+    String house = profiles.letterhead(stored.workspace()).name();
+    String issuer = encoded(house.isEmpty() ? "Seatkeeper" : house.replace(":", ""));
+    String secret = account.secondFactor().secret();
+    TicketQrCode code =
+        TicketQrCode.of(
+            "otpauth://totp/"
+                + encoded(account.login())
+                + "?secret="
+                + secret
+                + "&issuer="
+                + issuer);
+    return changed(account, null, new TotpSecret(secret, code.path(), code.size()));
+  }
+
+  private static String encoded(String text) {
+    return URLEncoder.encode(text, UTF_8).replace("+", "%20");
+  }
+
+  private SecondFactor confirmed(SecondFactor factor, String code) {
+    SecondFactor enabled = factor.afterCode(code, time.millis());
+    if (enabled == null) {
+      throw Problem.of(
+              ProblemCode.VALUE_INVALID,
+              "The code is wrong. Check the phone's clock, and enter the code that the app shows"
+                  + " now.")
+          .at("/code")
+          .thrown();
+    }
+    return enabled;
+  }
+
+  private ApiResponse withNewCodes(Stored stored, SecondFactor factor) throws InterruptedException {
+    List<String> codes = SecondFactor.newRecoveryCodes();
+    return save(stored, stored.account().with(factor.withRecoveryCodes(codes)), codes);
+  }
+
+  private ApiResponse save(Stored stored, StaffAccount account, @Nullable List<String> codes)
+      throws InterruptedException {
+    store.save(stored, account);
+    emails.notifyOfChange(stored);
+    return changed(account, codes, null);
+  }
+
+  static ApiResponse changed(
+      StaffAccount account, @Nullable List<String> codes, @Nullable TotpSecret secret) {
+    return ApiResponse.json(
+            200,
+            Json.type(ChangedAccount.class),
+            new ChangedAccount(StaffMember.of(account), codes, secret))
+        .with("cache-control", "no-store");
+  }
+
+  private static String required(@Nullable String value, String field) {
+    if (value == null) {
+      throw Problem.of(ProblemCode.FIELD_MISSING, "This action needs " + field + ".")
+          .at("/" + field)
+          .thrown();
+    }
+    return value;
+  }
+}

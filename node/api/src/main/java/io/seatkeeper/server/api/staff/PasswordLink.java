@@ -1,0 +1,36 @@
+package io.seatkeeper.server.api.staff;
+
+import io.seatkeeper.server.auth.WorkspaceKeys;
+import java.time.Duration;
+import java.util.HexFormat;
+
+/**
+ * A new single-use link that sets an account's password. Only its hash is stored.
+ *
+ * @param token the secret part of the link
+ */
+record PasswordLink(String token, StaffAccount.Link stored) {
+  static final Duration INVITATION = Duration.ofDays(7);
+  static final Duration RESET = Duration.ofHours(1);
+
+  private static final int TOKEN_BYTES = 20;
+
+  static PasswordLink validFor(Duration time, long nowMillis) {
+    String token = HexFormat.of().formatHex(StaffSecrets.random(TOKEN_BYTES));
+    return new PasswordLink(
+        token,
+        new StaffAccount.Link(WorkspaceKeys.hash(token), nowMillis, nowMillis + time.toMillis()));
+  }
+
+  static boolean opens(String token, StaffAccount account, long nowMillis) {
+    StaffAccount.Link link = account.link();
+    return link != null
+        && nowMillis < link.untilMillis()
+        && link.tokenHash().equals(WorkspaceKeys.hash(token));
+  }
+
+  @Override
+  public String toString() {
+    return "a password link";
+  }
+}

@@ -1,0 +1,95 @@
+package io.seatkeeper.server.api.staff;
+
+import io.seatkeeper.server.api.shows.OrganiserProfileStore;
+import io.seatkeeper.server.api.staff.StaffStore.Stored;
+import io.seatkeeper.server.mail.ActiveMailServer;
+import io.seatkeeper.server.mail.DirectMail;
+import io.seatkeeper.server.mail.EmailBody;
+import io.seatkeeper.server.mail.MailSettings;
+import io.seatkeeper.server.mail.SmtpClient;
+import io.seatkeeper.server.text.Letterhead;
+import io.seatkeeper.server.ticketing.page.EmailTexts;
+import io.seatkeeper.server.ticketing.page.PageTexts;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Sends the emails to staff. They bypass the outbox, which stores no links. */
+final class StaffEmails {
+  private static final Logger LOG = LoggerFactory.getLogger(StaffEmails.class);
+
+  private final ActiveMailServer server;
+  private final OrganiserProfileStore profiles;
+  private final PageTexts texts;
+
+  StaffEmails(ActiveMailServer server, OrganiserProfileStore profiles, PageTexts texts) {
+    this.server = server;
+    this.profiles = profiles;
+    this.texts = texts;
+  }
+
+  /** The page that sets a password. Behind the hash, the token reaches no log. */
+  static String link(String origin, String token) {
+    return origin + "/admin#password=" + token;
+  }
+
+  boolean canSend() {
+    return server.sends();
+  }
+
+  /**
+   * Sends an email, and returns whether the mail server accepted it.
+   *
+   * @param kind {@code invited}, {@code reset} or {@code changed}
+   * @param token for the link that sets a password; null for none
+   */
+  boolean send(Stored to, String kind, @Nullable String token) throws InterruptedException {
+    MailSettings settings = server.settings();
+    if (settings == null) {
+      return false;
+    }
+    StaffAccount account = to.account();
+    Letterhead house = profiles.letterhead(to.workspace());
+    EmailTexts words = new EmailTexts(texts, account.language());
+    EmailBody body =
+        new EmailBody()
+            .from(house)
+            .paragraph(words.greeting(account.name()))
+            .paragraph(words.staff(kind, house.name()));
+    if (token != null) {
+      // Never the request's own host, which its sender chooses.
+      body.button(words.staff("setPassword", house.name()), link(settings.pages(), token));
+    }
+    SmtpClient.Answer answer =
+        DirectMail.send(
+            settings,
+            account.login(),
+            words.staff(kind + "Subject", house.name()),
+            body,
+            words.language());
+    if (answer.delivery() != SmtpClient.Delivery.SENT) {
+      LOG.warn("The mail server did not accept an email to {}", account);
+    }
+    return answer.delivery() == SmtpClient.Delivery.SENT;
+  }
+
+  /** Tells a person that their login has changed, without delaying the response. */
+  void notifyOfChange(Stored to) {
+    inBackground(() -> send(to, "changed", null));
+  }
+
+  static void inBackground(Callable<?> work) {
+    Thread.ofVirtual()
+        .name("staff-mail")
+        .start(
+            () -> {
+              try {
+                var _ = work.call();
+              } catch (Exception e) {
+                // Without its text, which may have an address in it.
+                LOG.warn("Could not send an email to staff: {}", e.getClass().getSimpleName());
+              }
+            });
+  }
+}

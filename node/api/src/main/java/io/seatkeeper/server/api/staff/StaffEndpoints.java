@@ -1,0 +1,181 @@
+package io.seatkeeper.server.api.staff;
+
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.version.VersionedFeature;
+import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.context.CommandVersionGuard;
+import io.seatkeeper.server.api.staff.StaffBodies.Invitation;
+import io.seatkeeper.server.api.staff.StaffBodies.NewStaffMember;
+import io.seatkeeper.server.api.staff.StaffBodies.Reinvitation;
+import io.seatkeeper.server.api.staff.StaffBodies.StaffMember;
+import io.seatkeeper.server.api.staff.StaffBodies.StaffMembers;
+import io.seatkeeper.server.api.staff.StaffBodies.StaffRole;
+import io.seatkeeper.server.api.staff.StaffStore.Stored;
+import io.seatkeeper.server.auth.KeyRoleNames;
+import io.seatkeeper.server.auth.StaffGrants;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Endpoint;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
+import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.json.JsonBody;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.text.NormalizedText;
+import io.seatkeeper.server.ticketing.personaldata.MailAddress;
+import io.seatkeeper.server.ticketing.ticket.TicketQrCode;
+import io.vertx.core.http.HttpMethod;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+
+/** Endpoints with which an owner invites, lists, changes and removes staff. */
+final class StaffEndpoints {
+  private static final String PATH = "/v1/staff";
+  private static final String ONE = PATH + "/{account}";
+  private static final int MAX_ACCOUNTS = 500;
+  private static final int ID_BYTES = 6;
+  private static final JsonBody<NewStaffMember> NEW = JsonBody.of(NewStaffMember.class);
+  private static final JsonBody<StaffRole> ROLE = JsonBody.of(StaffRole.class);
+  private static final JsonBody<Reinvitation> AGAIN = JsonBody.of(Reinvitation.class);
+
+  private final ApiContext context;
+  private final StaffStore store;
+  private final StaffEmails emails;
+
+  StaffEndpoints(ApiContext context, StaffStore store, StaffEmails emails) {
+    this.context = context;
+    this.store = store;
+    this.emails = emails;
+  }
+
+  List<Route> routes() {
+    return List.of(
+        Route.get(PATH, RouteAccess.SECRET, Endpoint.blocking(this::list)),
+        Route.change(HttpMethod.POST, PATH, RouteAccess.SECRET, Endpoint.blocking(this::invite)),
+        Route.put(ONE + "/role", RouteAccess.SECRET, Endpoint.blocking(this::setRole)),
+        Route.change(
+            HttpMethod.POST,
+            ONE + "/invitations",
+            RouteAccess.SECRET,
+            Endpoint.blocking(this::inviteAgain)),
+        Route.delete(ONE, RouteAccess.SECRET, Endpoint.blocking(this::remove)));
+  }
+
+  private String workspace(Exchange exchange) {
+    String workspace = store.workspace().workspace();
+    if (!exchange.credential().workspace().equals(workspace)) {
+      throw Problem.of(
+              ProblemCode.REAL_WORKSPACE_NEEDED,
+              "Staff accounts belong to the live workspace. Use one of its keys.")
+          .thrown();
+    }
+    return workspace;
+  }
+
+  private ApiResponse list(Exchange exchange) {
+    var _ = workspace(exchange);
+    List<StaffMember> items =
+        store.all().stream()
+            .map(each -> StaffMember.of(each.account()))
+            .sorted(Comparator.comparing(StaffMember::name, String.CASE_INSENSITIVE_ORDER))
+            .toList();
+    return ApiResponse.json(200, Json.type(StaffMembers.class), new StaffMembers(items));
+  }
+
+  private ApiResponse invite(Exchange exchange) throws InterruptedException {
+    NewStaffMember body = exchange.body(NEW);
+    String workspace = workspace(exchange);
+    CommandVersionGuard.require(context.catalogue(), VersionedFeature.CHECKOUT_AND_STAFF);
+    String name = NormalizedText.clean(body.name());
+    String mail = MailAddress.checked(body.mail(), "/mail");
+    if (name.isBlank() || NormalizedText.hasControls(name) || mail.isEmpty()) {
+      throw Problem.of(
+              ProblemCode.VALUE_INVALID, "Enter the person's name, on one line, and email address.")
+          .at(mail.isEmpty() ? "/mail" : "/name")
+          .thrown();
+    }
+    context.personalData().catchUp(workspace);
+    if (store.byLogin(mail).isPresent()) {
+      throw Problem.of(
+              ProblemCode.STAFF_EXISTS,
+              "This address already has an account. Send it a new invitation instead.")
+          .at("/mail")
+          .thrown();
+    }
+    if (store.all().size() >= MAX_ACCOUNTS) {
+      throw Problem.of(Rejection.TOO_MUCH_STATE, "staff accounts").thrown();
+    }
+    StaffAccount account =
+        StaffAccount.invited(
+            HexFormat.of().formatHex(StaffSecrets.random(ID_BYTES)),
+            name,
+            mail,
+            Objects.requireNonNullElse(body.language(), ""),
+            KeyRoleNames.of(Objects.requireNonNullElse(body.role(), "door")));
+    return invitation(exchange, new Stored(workspace, 0, account), account);
+  }
+
+  private ApiResponse inviteAgain(Exchange exchange) throws InterruptedException {
+    boolean reset = Boolean.TRUE.equals(exchange.body(AGAIN).resetSecondFactor());
+    Stored stored = other(exchange);
+    return invitation(
+        exchange, stored, reset ? stored.account().with(SecondFactor.NONE) : stored.account());
+  }
+
+  private ApiResponse invitation(Exchange exchange, Stored stored, StaffAccount account)
+      throws InterruptedException {
+    PasswordLink link = PasswordLink.validFor(PasswordLink.INVITATION, context.time().millis());
+    store.save(stored, account.with(link.stored()));
+    String url = StaffEmails.link(exchange.buyersOrigin(), link.token());
+    TicketQrCode code = TicketQrCode.of(url);
+    Invitation invitation =
+        new Invitation(
+            account.id(),
+            url,
+            code.path(),
+            code.size(),
+            emails.send(stored, "invited", link.token()));
+    return ApiResponse.json(201, Json.type(Invitation.class), invitation)
+        .with("cache-control", "no-store");
+  }
+
+  private ApiResponse setRole(Exchange exchange) throws InterruptedException {
+    StaffRole body = exchange.body(ROLE);
+    Stored stored = other(exchange);
+    store.save(stored, stored.account().withRole(KeyRoleNames.of(body.role())));
+    return ApiResponse.empty(204);
+  }
+
+  private ApiResponse remove(Exchange exchange) throws InterruptedException {
+    store.remove(other(exchange));
+    return ApiResponse.empty(204);
+  }
+
+  /**
+   * The path's account. Owners cannot lock themselves out, or change their login without their
+   * password.
+   */
+  private Stored other(Exchange exchange) throws InterruptedException {
+    context.personalData().catchUp(workspace(exchange));
+    String id = exchange.param("account");
+    if (id.equals(StaffGrants.accountOf(exchange.credential()))) {
+      throw Problem.of(
+              ProblemCode.VALUE_INVALID,
+              "This is your own account. Ask another owner, or use a secret key.")
+          .about("account")
+          .thrown();
+    }
+    return store
+        .byId(id)
+        .orElseThrow(
+            () ->
+                Problem.of(
+                        ProblemCode.STAFF_UNKNOWN,
+                        "There is no staff account with this id. List them with GET /v1/staff.")
+                    .about("account")
+                    .thrown());
+  }
+}

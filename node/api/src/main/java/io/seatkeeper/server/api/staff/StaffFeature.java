@@ -1,0 +1,23 @@
+package io.seatkeeper.server.api.staff;
+
+import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.context.ApiFeature;
+import io.seatkeeper.server.api.shows.EventDetailsFeature;
+import io.seatkeeper.server.api.texts.CustomTextsFeature;
+import io.seatkeeper.server.auth.ApiKeyCache;
+
+/** The routes and the task for staff accounts. */
+public final class StaffFeature extends ApiFeature {
+  public final StaffLogin login;
+
+  public StaffFeature(
+      ApiContext context, EventDetailsFeature shows, CustomTextsFeature texts, ApiKeyCache keys) {
+    StaffStore store = new StaffStore(context, keys);
+    StaffEmails emails = new StaffEmails(context.mail(), shows.profiles, texts.texts.pages());
+    login = new StaffLogin(store, keys, context.proxies(), context.time());
+    addRoutes(new StaffEndpoints(context, store, emails).routes());
+    addRoutes(new PasswordEndpoints(store, login, emails, context.time()).routes());
+    addRoutes(new AccountEndpoints(store, login, emails, shows.profiles, context.time()).routes());
+    schedule(store::start);
+  }
+}

@@ -1,0 +1,182 @@
+package io.seatkeeper.server.auth;
+
+import static io.seatkeeper.server.http.TestShop.sound;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.eatthepath.otp.TimeBasedOneTimePasswordGenerator;
+import io.seatkeeper.server.http.TestPost;
+import io.seatkeeper.server.http.TestServer;
+import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.server.http.TestStaff;
+import io.seatkeeper.testsupport.Until;
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Path;
+import java.security.InvalidKeyException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import javax.crypto.spec.SecretKeySpec;
+import org.bouncycastle.util.encoders.Base32;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Invitations, passwords, second factors and recovery codes. */
+class StaffAccountTest {
+  private static final String OTHER_PASSWORD = "another long password";
+
+  @TempDir static Path directory;
+  @AutoClose private static TestPost post;
+  @AutoClose private static TestServer server;
+
+  @BeforeAll
+  static void start() {
+    post = TestPost.open();
+    server =
+        TestServer.start(
+            TestServer.adjustableConfig(directory)
+                .withMail(post.settings("https://tickets.example")));
+  }
+
+  @BeforeEach
+  void resetRateLimits() {
+    server.advance(Duration.ofMinutes(2));
+  }
+
+  private static Response setPassword(JsonObject proof) {
+    return server.post("/admin/password", proof.put("password", OTHER_PASSWORD).encode(), null);
+  }
+
+  private static String mailedToken(TestStaff member, String subject) {
+    Predicate<TestPost.Received> wanted = letter -> letter.subject().contains(subject);
+    Until.holds(
+        "the email has come", () -> post.lettersTo(member.mail()).stream().anyMatch(wanted));
+    return TestStaff.tokenIn(
+        post.lettersTo(member.mail()).stream()
+            .filter(wanted)
+            .toList()
+            .getLast()
+            .text("text/plain"));
+  }
+
+  private static int status(Map<String, String> session) {
+    return server.send("GET", "/admin/account", null, null, session).status();
+  }
+
+  private static JsonObject change(Map<String, String> session, JsonObject body) {
+    return new JsonObject(
+        sound(
+                server.send(
+                    "POST",
+                    "/admin/account",
+                    null,
+                    body.put("password", TestStaff.PASSWORD).encode(),
+                    session))
+            .body());
+  }
+
+  private static String code(String secret) throws InvalidKeyException {
+    return new TimeBasedOneTimePasswordGenerator()
+        .generateOneTimePasswordString(
+            new SecretKeySpec(Base32.decode(secret), "HmacSHA1"), server.time().instant());
+  }
+
+  /** Returns the secret, once the code that confirmed it has expired. */
+  private static String enableTotp(TestStaff member) throws InvalidKeyException {
+    Map<String, String> session = member.join();
+    String secret =
+        change(session, JsonObject.of("action", "begin-totp"))
+            .getJsonObject("totpSecret")
+            .getString("secret");
+    change(session, JsonObject.of("action", "enable-totp", "code", code(secret)));
+    server.advance(Duration.ofMinutes(1));
+    return secret;
+  }
+
+  @Test
+  void shouldAcceptAnEmailedInvitationOnce() {
+    String token = mailedToken(TestStaff.invite(server, "once@example.org", "door"), "invitation");
+
+    sound(setPassword(JsonObject.of("token", token)));
+
+    assertThat(setPassword(JsonObject.of("token", token)).code()).isEqualTo("LINK_INVALID");
+  }
+
+  @Test
+  void shouldNotAcceptAnInvitationAfterAWeek() {
+    TestStaff member = TestStaff.invite(server, "late@example.org", "door");
+
+    server.advance(Duration.ofDays(7));
+
+    assertThat(setPassword(member.newPassword()).code()).isEqualTo("LINK_INVALID");
+  }
+
+  @Test
+  void shouldEndSessionsAndTheOldPasswordOnAReset() {
+    TestStaff member = TestStaff.invite(server, "reset@example.org", "door");
+    Map<String, String> session = member.join();
+    assertThat(status(session)).isEqualTo(200);
+
+    sound(server.post("/admin/password-resets", "{\"mail\":\"Reset@example.org\"}", null));
+    sound(setPassword(JsonObject.of("token", mailedToken(member, "Reset"))));
+
+    assertThat(status(session)).isEqualTo(401);
+    assertThat(member.logIn(TestStaff.PASSWORD, null).code()).isEqualTo("LOGIN_FAILED");
+    assertThat(member.logIn(OTHER_PASSWORD, null).status()).isEqualTo(200);
+  }
+
+  @Test
+  void shouldRateLimitWrongPasswords() {
+    TestStaff member = TestStaff.invite(server, "guessed@example.org", "door");
+    member.join();
+
+    IntStream.range(0, 5).forEach(guess -> member.logIn("guess " + guess, null));
+
+    assertThat(member.logIn(TestStaff.PASSWORD, null).code()).isEqualTo("TOO_MANY_REQUESTS");
+  }
+
+  @Test
+  void shouldRequireAFreshCodeOnceTotpIsOn() throws InvalidKeyException {
+    TestStaff member = TestStaff.invite(server, "totp@example.org", "box-office");
+    String code = code(enableTotp(member));
+
+    assertThat(member.logIn(TestStaff.PASSWORD, null).code()).isEqualTo("SECOND_FACTOR_NEEDED");
+    assertThat(member.logIn(TestStaff.PASSWORD, code).status()).isEqualTo(200);
+    assertThat(member.logIn(TestStaff.PASSWORD, code).code()).isEqualTo("LOGIN_FAILED");
+  }
+
+  @Test
+  void shouldLockCodesAfterFiveWrongOnes() throws InvalidKeyException {
+    TestStaff member = TestStaff.invite(server, "locked@example.org", "box-office");
+    String secret = enableTotp(member);
+
+    IntStream.range(0, 5).forEach(_ -> member.logIn(TestStaff.PASSWORD, "wrong"));
+
+    assertThat(member.logIn(TestStaff.PASSWORD, code(secret)).code())
+        .isEqualTo("TOO_MANY_REQUESTS");
+  }
+
+  @Test
+  void shouldLetAnOwnerUseEachRecoveryCodeOnce() {
+    TestStaff owner = TestStaff.invite(server, "owner@example.org", "owner");
+    Object code = sound(setPassword(owner.newPassword())).list("recoveryCodes").getFirst();
+    JsonObject proof = JsonObject.of("mail", owner.mail(), "recoveryCode", code);
+
+    sound(setPassword(proof));
+
+    assertThat(setPassword(proof).code()).isEqualTo("LOGIN_FAILED");
+  }
+
+  @Test
+  void shouldKeepAnAccountWhenABuyerWithItsAddressIsErased() {
+    TestStaff member = TestStaff.invite(server, "both@example.org", "door");
+    member.join();
+
+    sound(server.post("/v1/people/removal", "{\"mail\":\"both@example.org\"}"));
+
+    assertThat(member.logIn(TestStaff.PASSWORD, null).status()).isEqualTo(200);
+  }
+}

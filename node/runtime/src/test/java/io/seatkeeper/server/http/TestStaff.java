@@ -1,0 +1,54 @@
+package io.seatkeeper.server.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vertx.core.json.JsonObject;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** A person who was invited to a test server's staff. */
+public record TestStaff(TestServer server, String id, String mail, String token) {
+  public static final String PASSWORD = "correct horse battery";
+
+  public static TestStaff invite(TestServer server, String mail, String role) {
+    TestServer.Response invited =
+        server.post("/v1/staff", JsonObject.of("name", "Ada", "mail", mail, "role", role).encode());
+    assertThat(invited.status()).as(invited.body()).isEqualTo(201);
+    return new TestStaff(
+        server,
+        String.valueOf(invited.json("id")),
+        mail,
+        tokenIn(String.valueOf(invited.json("url"))));
+  }
+
+  /** The token of the password link in a text. */
+  public static String tokenIn(String text) {
+    return text.replaceFirst("(?s).*#password=(\\w+).*", "$1");
+  }
+
+  /** The headers of a browser that got this response to its login. */
+  public static Map<String, String> session(TestServer.Response login) {
+    assertThat(login.status()).as(login.body()).isEqualTo(200);
+    return Map.of(
+        "Cookie",
+        login.header("set-cookie").split(";", 2)[0],
+        "Seatkeeper-CSRF",
+        String.valueOf(login.json("csrf")));
+  }
+
+  public JsonObject newPassword() {
+    return JsonObject.of("token", token, "password", PASSWORD);
+  }
+
+  /** Accepts the invitation, and returns the headers of a new session. */
+  public Map<String, String> join() {
+    server.post("/admin/password", newPassword().encode(), null);
+    return session(logIn(PASSWORD, null));
+  }
+
+  public TestServer.Response logIn(String password, @Nullable String code) {
+    JsonObject login = JsonObject.of("mail", mail, "password", password);
+    return server.post(
+        "/admin/session", (code == null ? login : login.put("code", code)).encode(), null);
+  }
+}

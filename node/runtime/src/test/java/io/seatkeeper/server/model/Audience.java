@@ -1,0 +1,167 @@
+package io.seatkeeper.server.model;
+
+import static io.seatkeeper.server.model.Run.EVENT;
+import static io.seatkeeper.server.model.Run.ORDER;
+import static io.seatkeeper.server.model.Run.objects;
+
+import io.seatkeeper.server.model.Ledger.Event;
+import io.seatkeeper.server.model.Ledger.Order;
+import io.seatkeeper.server.model.Ledger.Stage;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Price tiers, checkout answers, consents, messages and the attendee export. */
+final class Audience {
+  static final String SUBJECT = "Message";
+  static final int TIER_QUANTITY = 1000;
+
+  private static final String CONSENTS = "/v1/marketing-consents.csv";
+
+  private Audience() {}
+
+  static boolean hasTier(Event event) {
+    return event.key.endsWith(".friday") || event.key.endsWith(".concert");
+  }
+
+  /** Adds a question and the consent to a checkout, and a buyer answers both. */
+  static void consent(Run run) {
+    run.order(order -> order.is(Stage.BOOKED) && !order.mail.isEmpty())
+        .ifPresent(
+            order -> {
+              String owner = order.event.workspace.owner();
+              JsonObject question = JsonObject.of("key", "diet", "label", "Diet", "type", "text");
+              run.change(
+                  owner,
+                  "PUT " + EVENT + "/checkout",
+                  JsonObject.of("asksMarketingConsent", true, "questions", List.of(question)),
+                  order.event.key);
+              JsonObject buyer =
+                  JsonObject.of(
+                      "name",
+                      "Buyer",
+                      "mail",
+                      order.mail,
+                      "marketingConsent",
+                      true,
+                      "answers",
+                      JsonObject.of("diet", "Ask " + order.mail));
+              run.change(owner, "PUT " + ORDER + "/buyer", buyer, order.event.key, order.reference);
+              Fault.require(
+                  "a consent is exported",
+                  run.text(owner, CONSENTS).contains(order.mail),
+                  order.reference);
+              if (run.random.nextBoolean()) {
+                run.change(
+                    owner,
+                    "POST /v1/marketing-consents/withdrawals",
+                    JsonObject.of("mail", order.mail));
+                run.ledger.unsubscribed.put(order, order.mail);
+              } else {
+                run.ledger.unsubscribed.remove(order);
+              }
+            });
+  }
+
+  static void message(Run run) {
+    Event event = run.pick(run.ledger.events);
+    String owner = event.workspace.owner();
+    String subject = run.unique(SUBJECT);
+    JsonObject message = JsonObject.of("subject", subject, "text", "Doors open at eight.");
+    if (run.trial != null && !event.workspace.isLive()) {
+      run.refused(owner, "POST " + EVENT + "/messages", message, event.key);
+      return;
+    }
+    run.eventually(() -> MailChecks.all(run));
+    run.change(owner, "POST " + EVENT + "/messages", message, event.key);
+    Run.Sent sent = run.history.removeLast();
+    run.send(sent.method(), sent.path(), owner, sent.body(), sent.headers());
+    run.eventually(
+        () ->
+            Fault.require(
+                "a message is sent",
+                objects(run.read(owner, sent.path()), "items").stream()
+                    .allMatch(each -> each.getString("state").equals("sent")),
+                subject));
+    for (Order order : run.ledger.orders) {
+      boolean attends =
+          order.is(Stage.AUTHORISED, Stage.RESERVED, Stage.BOOKED)
+              && order.seats.stream().anyMatch(seat -> seat.event() == event);
+      if (!order.mail.isEmpty() && !order.is(Stage.AUTHORISED)) {
+        Fault.requireEqual(
+            "a message reaches each buyer of its event once, and nobody else",
+            run.node.post.lettersTo(order.mail).stream()
+                .filter(letter -> letter.subject().equals(subject))
+                .count(),
+            attends ? 1L : 0L);
+      }
+    }
+  }
+
+  /** A buyer cancels an unpaid reservation. A paid order cannot be cancelled that way. */
+  static void withdraw(Run run) {
+    run.order(
+            order ->
+                !order.key.isEmpty()
+                    && (order.is(Stage.RESERVED) || (order.is(Stage.BOOKED) && !order.free)))
+        .ifPresent(
+            order -> {
+              String route = "POST " + ORDER + "/withdrawal";
+              String key = order.event.workspace.browser();
+              JsonObject body = JsonObject.of("key", order.key);
+              if (order.is(Stage.BOOKED)) {
+                run.refused(key, route, body, order.event.key, order.reference);
+              } else {
+                run.change(key, route, body, order.event.key, order.reference);
+                order.end();
+              }
+            });
+  }
+
+  static void checkTiers(Run run) {
+    for (Event event : run.ledger.events.stream().filter(Audience::hasTier).toList()) {
+      JsonObject prices = run.read(event.workspace.owner(), "/v1/events/" + event.key + "/prices");
+      Fault.requireEqual(
+          "a tier has left what no order has",
+          objects(prices, "availability").getFirst().getLong("remaining"),
+          TIER_QUANTITY
+              - run.ledger.orders.stream()
+                  .filter(order -> !order.is(Stage.ENDED) && !isGuest(order))
+                  .flatMap(order -> order.seats.stream())
+                  .filter(seat -> seat.event() == event)
+                  .count());
+    }
+  }
+
+  private static boolean isGuest(Order order) {
+    return order.key.isEmpty();
+  }
+
+  static void checkExports(Run run) {
+    for (Event event : run.ledger.events) {
+      String attendees =
+          run.text(event.workspace.boxOffice(), "/v1/events/" + event.key + "/attendees.csv");
+      for (Order order : run.ledger.orders) {
+        Fault.requireEqual(
+            "the attendee export has a row for each booked or reserved seat",
+            attendees.lines().filter(line -> line.contains(order.reference)).count(),
+            order.seats.stream()
+                .filter(seat -> seat.event() == event && !order.is(Stage.OPEN, Stage.ENDED))
+                .count());
+      }
+      run.ledger
+          .erased
+          .values()
+          .forEach(
+              mail ->
+                  Fault.require(
+                      "no erased address or answer is exported", !attendees.contains(mail), mail));
+      String consents = run.text(event.workspace.owner(), CONSENTS);
+      Stream.concat(run.ledger.erased.values().stream(), run.ledger.unsubscribed.values().stream())
+          .forEach(
+              mail ->
+                  Fault.require(
+                      "a withdrawn consent stays withdrawn", !consents.contains(mail), mail));
+    }
+  }
+}

@@ -1,0 +1,98 @@
+package io.seatkeeper.systemtests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.server.cli.NodeProcess.Surroundings;
+import io.seatkeeper.server.http.ApiClient;
+import io.seatkeeper.server.http.TestHouse;
+import io.seatkeeper.server.http.TestPost;
+import io.seatkeeper.testsupport.Until;
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A node is killed in the middle of a message to all buyers. */
+@Timeout(900)
+class MessageRestartTest {
+  private static final int BUYERS = Integer.getInteger("seatkeeper.buyers", 400);
+  private static final Duration PATIENCE = Duration.ofMinutes(6);
+  private static final String EVENT = "/v1/events/gig";
+  private static final String SUBJECT = "Doors at eight";
+
+  @TempDir private Path folder;
+
+  @Test
+  void shouldReachEveryBuyer() throws Exception {
+    try (TestPost post = TestPost.open()) {
+      String mail =
+          "mail: {host: 127.0.0.1, port: %d, security: none, from: tickets@example.org, pages:"
+              + " 'https://tickets.example'}";
+      Path config = Files.writeString(folder.resolve("node.yaml"), mail.formatted(post.port()));
+      try (RunningNode node =
+              RunningNode.start(
+                  folder.resolve("node"), Surroundings.NONE, "--config", config.toString());
+          ApiClient shop = new ApiClient(node.url(), node.secretKey())) {
+        node.createEvent("gig", new TestHouse(1, 1, 0, 0, BUYERS));
+        IntStream.range(0, BUYERS)
+            .boxed()
+            .gather(Gatherers.mapConcurrent(16, buyer -> buy(shop, buyer)))
+            .forEach(_ -> {});
+        Until.holds(
+            "the tickets are sent",
+            PATIENCE,
+            () -> shop.get("/metrics").contains("seatkeeper_mail_sent_total " + BUYERS));
+
+        long start = System.nanoTime();
+        shop.post(EVENT + "/messages", "{'subject':'" + SUBJECT + "','text':'We open earlier.'}");
+        Until.holds(
+            "a tenth is sent", PATIENCE, () -> progress(shop).getInteger("sent") >= BUYERS / 10);
+        node.killAndRestart();
+        long beforeKill = post.letters().stream().filter(MessageRestartTest::isMessage).count();
+        Until.holds(
+            "the message is sent",
+            PATIENCE,
+            () -> progress(shop).getString("state").equals("sent"));
+        long seconds = Duration.ofNanos(System.nanoTime() - start).toSeconds();
+
+        List<TestPost.Received> received =
+            post.letters().stream().filter(MessageRestartTest::isMessage).toList();
+        System.out.printf(
+            "%d emails to %d buyers in %d s, %d before the restart%n",
+            received.size(), BUYERS, seconds, beforeKill);
+        assertThat(progress(shop).getInteger("sent")).isEqualTo(BUYERS);
+        assertThat(received.stream().map(each -> each.header("To")).distinct()).hasSize(BUYERS);
+        assertThat(received.stream().map(each -> each.header("Message-ID")).distinct())
+            .hasSize(BUYERS);
+      }
+    }
+  }
+
+  private static boolean isMessage(TestPost.Received mail) {
+    return mail.subject().equals(SUBJECT);
+  }
+
+  private static JsonObject progress(ApiClient shop) {
+    return new JsonObject(shop.get(EVENT + "/messages")).getJsonArray("items").getJsonObject(0);
+  }
+
+  private static String buy(ApiClient shop, int buyer) {
+    String token =
+        "{'holdToken':'"
+            + new JsonObject(shop.post("/v1/hold-tokens", "{}")).getString("holdToken")
+            + "'";
+    shop.post(EVENT + "/holds", token + ",'objects':[{'label':'GA1','quantity':1}]}");
+    String order =
+        EVENT
+            + "/orders/"
+            + new JsonObject(shop.post(EVENT + "/orders", token + "}")).getString("order");
+    shop.put(order + "/buyer", "{'mail':'fan" + buyer + "@example.org'}");
+    return shop.post(order + "/confirmation", "{'payment':''}");
+  }
+}
