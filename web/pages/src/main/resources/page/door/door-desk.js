@@ -5,7 +5,7 @@ import { DoorRefusal, askNode } from './door-link.js';
 import { IN, OUT, UNDONE } from './door-scans.js';
 import { DoorStore } from './door-store.js';
 import { TicketCheck } from './ticket-code.js';
-import { verdictOn } from './door-verdict.js';
+import { oldTicketOf, verdictOn } from './door-verdict.js';
 
 /**
  * @typedef {import('./door-verdict.js').Verdict} Verdict
@@ -226,7 +226,7 @@ export class DoorDesk {
   async scan(text, goingOut) {
     const code = this.check ? await this.check.read(text) : null;
     const event = this.events.find(({ about }) => about.number === code?.event) ?? null;
-    const verdict = verdictOn(text, code, event, this.door?.entrance ?? '', goingOut);
+    const verdict = (code && !event && oldTicketOf(code, this.events)) || verdictOn(text, code, event, this.door?.entrance ?? '', goingOut);
     if (verdict.good && verdict.event && verdict.ticket) {
       await this.note(verdict.event, verdict.ticket, goingOut ? OUT : IN, false);
     }

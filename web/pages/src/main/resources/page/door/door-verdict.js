@@ -3,7 +3,7 @@
 /**
  * What is said of a ticket: whether its owner may pass, and why not.
  *
- * @typedef {'in' | 'out' | 'notTicket' | 'notOurs' | 'otherDate' | 'cancelled' | 'moved' | 'alreadyIn' | 'otherEntrance' | 'notIn'} Reason
+ * @typedef {'in' | 'out' | 'notTicket' | 'notOurs' | 'otherDate' | 'otherTicket' | 'cancelled' | 'moved' | 'alreadyIn' | 'otherEntrance' | 'notIn'} Reason
  * @typedef {{
  *   good: boolean, reason: Reason, event: import('./door-event.js').DoorEvent | null, ticket: import('./door-scans.js').Ticket | null,
  *   label: string, type: string, name: string, isNew: boolean,
@@ -49,6 +49,17 @@ export function verdictOn(text, code, event, entrance, goingOut) {
     return { ...named, reason: 'cancelled' };
   }
   return { ...passing(event, code, entrance, goingOut, named), isNew: !place };
+}
+
+/**
+ * The verdict on a ticket for another date whose order has places here, as after an exchange; null if it has none.
+ * @param {import('./ticket-code.js').Code} code
+ * @param {import('./door-event.js').DoorEvent[]} events
+ * @returns {Verdict | null}
+ */
+export function oldTicketOf(code, events) {
+  const [found] = events.flatMap(({ places }) => places.ofOrder(code.order).map(({ object, name }) => ({ name, place: places.labelOf(object) })));
+  return found ? { ...verdictOn('', code, null, '', false), ...found, reason: 'otherTicket' } : null;
 }
 
 /**

@@ -46,6 +46,8 @@ export function reasonWords({ reason, entry, entrance, place, isNew }) {
       return text('otherEntrance', { entrance });
     case 'otherDate':
       return text('otherDate');
+    case 'otherTicket':
+      return text('otherTicket', { place });
     case 'moved':
       return place ? text('moved', { place }) : text('movedDate');
     case 'cancelled':

@@ -26,7 +26,7 @@ export class OfficeDates extends OfficePart {
     times: { state: true },
     weekdays: { state: true },
     same: { state: true },
-    made: { state: true },
+    made: { state: true }, drafts: { state: true },
   };
 
   static styles = office;
@@ -44,6 +44,8 @@ export class OfficeDates extends OfficePart {
     this.same = false;
     /** @type {{key: string, startsAt: string}[]} */
     this.made = [];
+    /** @type {string[]} the keys of the dates that were added as drafts, and are not yet on sale */
+    this.drafts = [];
     this.wish = new WishOnce();
   }
 
@@ -70,7 +72,18 @@ export class OfficeDates extends OfficePart {
       const path = eventPath(this.event, 'copies');
       const { items } = await this.wish.ask(wish, (/** @type {string} */ key) => this.desk.post(path, wish, key));
       this.made = items;
+      this.drafts = wish.sameSale ? [] : items.map((/** @type {{key: string}} */ { key }) => key);
       this.say(text('made', { count: items.length }));
+    });
+  }
+
+  openAll() {
+    return this.attempt(async () => {
+      for (const key of this.drafts) {
+        await this.desk.put(eventPath(key, 'sale', 'state'), { state: 'on-sale' });
+      }
+      this.drafts = [];
+      this.say(text('allOpened'));
     });
   }
 
@@ -94,7 +107,8 @@ export class OfficeDates extends OfficePart {
       ${dates.length > MOST_DATES ? html`<p class="notice warn">${text('tooMany', { most: MOST_DATES })}</p>` : nothing}
       <div class="line"><button class="go" id="make" ?disabled=${this.busy || dates.length === 0 || dates.length > MOST_DATES}>${dates.length > 0 ? text('make', { count: dates.length }) : text('addDates')}</button></div>
       ${this.made.length > 0 ? html`<ul>${this.made.map(({ key, startsAt }) => html`
-        <li><a href=${eventPlace(key)}>${dateOf({ startsAt, timeZone: this.zone })}</a></li>`)}</ul>` : nothing}</form>`;
+        <li><a href=${eventPlace(key)}>${dateOf({ startsAt, timeZone: this.zone })}</a></li>`)}</ul>` : nothing}
+      ${this.drafts.length > 0 ? html`<div><button type="button" class="plain" id="open-all" ?disabled=${this.busy} @click=${this.openAll}>${text('openAll')}</button></div>` : nothing}</form>`;
   }
 }
 

@@ -1,4 +1,5 @@
 import { css, html, nothing } from 'lit';
+import './office-days.js';
 import './office-plot.js';
 import { eventPath } from './office-desk.js';
 import { OfficePart } from './office-part.js';
@@ -57,6 +58,7 @@ export class OfficeFigures extends OfficePart {
       ${this.renderMinute(figures.series)}
       ${moneys.map((one) => this.renderMoney(one))}
       ${moneys.length > 0 ? html`<p class="hint">${text('moneyHint')}</p>` : nothing}
+      <office-days .desk=${this.desk} .event=${this.event} .zone=${this.zone}></office-days>
       ${this.renderPlots(figures.series)}
       <section class="card line ends"><div><h2>${text('spreadsheets')}</h2><p class="hint">${text('spreadsheetsHint')}</p></div>
         <div class="line"><a class="button small go" id="to-books" href=${eventPlace(this.event, 'books')}>${text('tab.books')}</a>

@@ -28,6 +28,11 @@ function words({ what, quantity }) {
   return quantity > 1 ? text('several', { happened, quantity }) : happened;
 }
 
+/** An exchange or a partial refund is recorded as the state that the order had already. */
+function isChange({ what, order }, earlier) {
+  return what.startsWith(OF_ORDER) && earlier.find((item) => item.order === order && item.what.startsWith(OF_ORDER))?.what === what;
+}
+
 /** A status in words; one of the organiser's own, such as `press`, as it is. */
 function statusOf(status = '') {
   return STATUSES.includes(status) ? text(`status.${status}`) : status;
@@ -122,9 +127,9 @@ export class OfficeHistory extends OfficePart {
     const [seats, orders] = [!this.object, !this.order];
     return html`<div class="scroll" tabindex="0" role="region" aria-label=${text('history')}><table id="history">
       <thead><tr><th>${text('when')}</th>${seats ? html`<th>${text('seat')}</th>` : nothing}<th>${text('what')}</th><th class="wide">${text('before')}</th><th>${text('after')}</th>${orders ? html`<th class="wide">${text('by')}</th>` : nothing}<th>${text('key')}</th></tr></thead>
-      <tbody>${this.items.map((item) => html`<tr><td>${when(item.at, this.zone)}</td>
+      <tbody>${this.items.map((item, at) => html`<tr><td>${when(item.at, this.zone)}</td>
         ${seats ? html`<td>${item.label ? this.place('seat', item.label, this.desk.names.seat(item.label)) : ''}</td>` : nothing}
-        <td>${words(item)}</td><td class="wide">${statusOf(item.previousStatus)}</td><td>${statusOf(item.status)}${item.blocked ? ` · ${text('blocked')}` : ''}</td>
+        <td>${isChange(item, this.items.slice(at + 1)) ? text('orderChanged') : words(item)}</td><td class="wide">${statusOf(item.previousStatus)}</td><td>${statusOf(item.status)}${item.blocked ? ` · ${text('blocked')}` : ''}</td>
         ${orders ? html`<td class="wide">${item.order ? this.place('orders', item.order) : item.token ? html`<code>${item.token}</code>` : ''}</td>` : nothing}
         <td>${this.staff.get(item.key) ?? item.key ?? ''}</td></tr>`)}</tbody></table></div>`;
   }

@@ -52,6 +52,7 @@ export class OfficeOrders extends OfficePart {
       this.names = new Map([...more ? this.names : [], ...names.map(({ order, name }) => [order, name])]);
       this.orders = more ? [...this.orders, ...items] : items;
       this.next = next;
+      this.desk.names.learnOf(items.filter((order) => eveningOf(order) !== this.event)).then(() => this.requestUpdate(), () => {});
     });
   }
 
@@ -89,7 +90,7 @@ export class OfficeOrders extends OfficePart {
     if (orders.length === 0) {
       return html`<p class="empty">${this.state ? text('noneSuch') : text('none')}</p>`;
     }
-    return html`<div class="scroll" tabindex="0" role="region" aria-label=${text('title')}>${orderTable(orders, { zone: this.zone, names: this.names, event: this.event })}</div>
+    return html`<div class="scroll" tabindex="0" role="region" aria-label=${text('title')}>${orderTable(orders, { zone: this.zone, names: this.names, event: this.event, evenings: this.desk.names })}</div>
       ${this.next ? html`<div><button class="plain" @click=${() => this.load(true)}>${text('more')}</button></div>` : nothing}`;
   }
 }

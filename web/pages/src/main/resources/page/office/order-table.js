@@ -68,7 +68,7 @@ function renderOrder(order, { zone, names, event, evenings, choose }) {
   };
   return html`<tr>
     <td><a href=${eventPlace(event ?? eveningOf(order), 'orders', order.order)} @click=${chosen}>${name ? html`${name}<small>${order.order}</small>` : html`<code>${order.order}</code>`}</a></td>
-    <td class="what">${evenings ? html`<b>${evenings.evening(eveningOf(order), order.eventName)}</b><br>` : nothing}
+    <td class="what">${evenings && eveningOf(order) !== event ? html`<b>${evenings.evening(eveningOf(order), order.eventName)}</b><br>` : nothing}
       ${linesName(order.lines.slice(0, MOST_NAMED))}${order.lines.length > MOST_NAMED ? ' …' : ''}</td>
     <td class="state">${pill(orderWords(order.state, order.total))}</td>
     <td class="number">${price(order.total)}

@@ -31,10 +31,12 @@ class MessageRestartTest {
   @Test
   void shouldReachEveryBuyer() throws Exception {
     try (TestPost post = TestPost.open()) {
-      String mail =
-          "mail: {host: 127.0.0.1, port: %d, security: none, from: tickets@example.org, pages:"
-              + " 'https://tickets.example'}";
-      Path config = Files.writeString(folder.resolve("node.yaml"), mail.formatted(post.port()));
+      Path config =
+          Files.writeString(
+              folder.resolve("node.yaml"),
+              ("mail: {host: 127.0.0.1, port: %d, security: none, from: tickets@example.org, pages:"
+                      + " 'https://tickets.example'}")
+                  .formatted(post.port()));
       try (RunningNode node =
               RunningNode.start(
                   folder.resolve("node"), Surroundings.NONE, "--config", config.toString());

@@ -57,7 +57,7 @@ final class PriceTierTest {
 
   /** Holds seats with a token of their own, and returns their order. An empty type is left open. */
   private Command order(String reference, String type, int... seats) {
-    long token = seats[0] + 1;
+    long token = seats[0] + 1L;
     house.done(house.hold(token, event, seats));
     OrderItem[] items =
         Arrays.stream(seats)

@@ -85,7 +85,7 @@ public final class Api implements AutoCloseable {
     CheckoutFeature checkout =
         with(new CheckoutFeature(context, terms, shows, texts, orders, receipts));
     money = with(new PaymentsFeature(context, terms, shows, orders, receipts, checkout));
-    with(new SettlementsFeature(shows, texts, receipts, money));
+    with(new SettlementsFeature(context, shows, texts, receipts, money));
     TicketsFeature tickets = with(new TicketsFeature(context, shows, texts, orders));
     ChangesFeature changes = with(new ChangesFeature(context, shows, tickets, outside.webhooks()));
     MailsFeature mails =

@@ -31,6 +31,8 @@ public record StaffGrants(List<Grant> grants) {
   }
 
   /**
+   * What one account may do.
+   *
    * @param role the name of a {@link KeyRole}
    * @param generation raised to end the account's sessions and scanner codes
    */

@@ -137,6 +137,27 @@ final class Audience {
     return order.key.isEmpty();
   }
 
+  static void checkDailySales(Run run) {
+    for (Event event : run.ledger.events) {
+      List<JsonObject> days =
+          objects(
+              run.read(event.workspace.reader(), "/v1/events/" + event.key + "/daily-sales"),
+              "items");
+      List<Ledger.Seat> seats =
+          run.ledger.orders.stream()
+              .filter(order -> !order.is(Stage.OPEN, Stage.ENDED))
+              .flatMap(order -> order.seats.stream())
+              .filter(seat -> seat.event() == event)
+              .toList();
+      Fault.requireEqual(
+          "the days add up to the booked tickets",
+          List.of(
+              days.stream().mapToLong(day -> day.getLong("tickets")).sum(),
+              days.stream().mapToLong(day -> day.getLong("amount")).sum()),
+          List.of((long) seats.size(), seats.stream().mapToLong(Ledger.Seat::amount).sum()));
+    }
+  }
+
   static void checkExports(Run run) {
     for (Event event : run.ledger.events) {
       String attendees =

@@ -70,6 +70,7 @@ record Scenario(List<Step> steps) {
           OrderChecks::importedEvents,
           OrderChecks::erasures,
           Audience::checkTiers,
+          Audience::checkDailySales,
           Audience::checkExports,
           ListChecks::orders,
           ListChecks::events,

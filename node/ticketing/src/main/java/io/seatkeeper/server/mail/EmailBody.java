@@ -13,17 +13,6 @@ public final class EmailBody {
   /** The content ID of the attached logo. */
   static final String LOGO = "logo@seatkeeper";
 
-  private static final String PAGE =
-      """
-      <!doctype html>
-      <html lang="%s"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1"></head>
-      <body style="margin:0;padding:16px 8px;background:#f1f2f6">
-      <table role="presentation" align="center" width="100%%" cellpadding="0" cellspacing="0" style="max-width:560px;font:16px/1.5 Helvetica,Arial,sans-serif;color:#181a22;word-break:break-word">
-      <tr><td style="padding:24px;background:#ffffff;border-radius:12px">
-      %s%s</td></tr>
-      <tr><td style="padding:16px 24px;font-size:13px;color:#55596a">%s</td></tr>
-      </table></body></html>
-      """;
   private static final String LINK = "color:#0b57d0";
   private static final String BUTTON =
       "display:inline-block;padding:12px"
@@ -112,7 +101,17 @@ public final class EmailBody {
   }
 
   public String html(String language) {
-    return PAGE.formatted(escaped(language), head(), html, String.join(" · ", htmlFooter));
+    return """
+    <!doctype html>
+    <html lang="%s"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1"></head>
+    <body style="margin:0;padding:16px 8px;background:#f1f2f6">
+    <table role="presentation" align="center" width="100%%" cellpadding="0" cellspacing="0" style="max-width:560px;font:16px/1.5 Helvetica,Arial,sans-serif;color:#181a22;word-break:break-word">
+    <tr><td style="padding:24px;background:#ffffff;border-radius:12px">
+    %s%s</td></tr>
+    <tr><td style="padding:16px 24px;font-size:13px;color:#55596a">%s</td></tr>
+    </table></body></html>
+    """
+        .formatted(escaped(language), head(), html, String.join(" · ", htmlFooter));
   }
 
   private String head() {

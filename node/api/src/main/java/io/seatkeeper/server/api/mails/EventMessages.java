@@ -36,6 +36,8 @@ public final class EventMessages implements EventAttachedData {
   public record Stored(List<Message> messages) {}
 
   /**
+   * One message.
+   *
    * @param perHour the most emails an hour; 0 for no limit
    * @param result null until every email has left the outbox
    */

@@ -83,6 +83,7 @@ public final class MailsFeature extends ApiFeature {
     onClose(task::close);
     schedule(task::start);
     schedule(lost::start);
+    schedule(new PaymentReminders(context, feature, desk)::start);
     MailMetrics.watch(context.metrics(), outboxSender);
   }
 }

@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class NotificationService {
   static final String TICKETS = "tickets";
   static final String RESERVATION = "reservation";
+  static final String PAYMENT_REMINDER = "payment-reminder";
   static final String UPDATED = "updated";
   static final String CANCELLED = "cancelled";
   static final String CHANGED = "changed";

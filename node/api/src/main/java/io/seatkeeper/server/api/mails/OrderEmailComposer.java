@@ -92,7 +92,7 @@ public final class OrderEmailComposer {
     EmailDraft draft =
         switch (queuedEmail.kind()) {
           case NotificationService.CANCELLED -> unticketed.ended(found, buyer, emailTexts);
-          case NotificationService.RESERVATION ->
+          case NotificationService.RESERVATION, NotificationService.PAYMENT_REMINDER ->
               unticketed.reservation(queuedEmail, found, buyer, emailTexts);
           case String kind
               when kind.equals(NotificationService.CHANGED)

@@ -168,7 +168,8 @@ final class TicketEmails {
       tellCancelledDates(body, orderEventDetails, found, words);
       body.paragraph(words.updated(its.order()));
       shows.forEach(show -> body.panel(facts(show, words.ofTickets()) + "\n" + places(show)));
-      body.paragraph(money);
+      body.paragraph(money)
+          .paragraph(order.refundDue() > 0 ? UnticketedEmails.refundMethod(order, words) : "");
       body.paragraph(order.owed() == 0 ? "" : words.owed(order.owed(), currency, digits));
       Buffer paper = paper();
       body.paragraph(paper == null ? "" : words.attached());

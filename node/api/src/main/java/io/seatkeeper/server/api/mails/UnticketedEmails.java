@@ -53,8 +53,11 @@ final class UnticketedEmails {
             .paragraph(OrderEmailComposer.greeting(buyer, texts));
     TicketEmails.tellCancelledDates(body, orderEventDetails, found, texts);
     boolean showChanged = email.kind().equals(NotificationService.CHANGED);
+    boolean reminds = email.kind().equals(NotificationService.PAYMENT_REMINDER);
     if (showChanged) {
       body.paragraph(texts.changed());
+    } else if (reminds) {
+      body.paragraph(texts.paymentReminder(order.reference()));
     } else {
       body.paragraph(texts.reserved(order.reference(), email.number() > 1));
     }
@@ -71,7 +74,9 @@ final class UnticketedEmails {
     String subject =
         showChanged
             ? texts.changedSubject(document.eventName())
-            : texts.reservedSubject(document.eventName());
+            : reminds
+                ? texts.paymentReminderSubject(document.eventName())
+                : texts.reservedSubject(document.eventName());
     return new EmailDraft(subject, body, null, OrderNotificationRule.told(order));
   }
 
@@ -135,6 +140,14 @@ final class UnticketedEmails {
     return new EmailDraft(subject, body, null, OrderNotificationRule.told(order));
   }
 
+  /** How money comes back that was paid by bank transfer; empty for other payments. */
+  static String refundMethod(OrderView order, EmailTexts texts) {
+    OfflinePayment paid = OfflinePayment.of(order);
+    return paid != null && paid.way() == OfflinePayment.Way.TRANSFER
+        ? texts.refundByTransfer()
+        : "";
+  }
+
   /** A refund from before the cancellation is not promised again. */
   private static void tellMoney(EmailBody body, OrderView order, Buyer buyer, EmailTexts texts) {
     long untold = OrderNotificationRule.moneyBack(order) - buyer.knownMoneyBack();
@@ -148,6 +161,7 @@ final class UnticketedEmails {
     int digits = PriceBodies.digits(order.currency());
     if (coming > 0) {
       body.paragraph(texts.money(coming, order.currency(), digits));
+      body.paragraph(refundMethod(order, texts));
     }
     if (untold > coming) {
       body.paragraph(texts.refundedEarlier(untold - coming, order.currency(), digits));

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The request and response bodies of messages to an event's buyers. */
 public final class MessageBodies {
-  private static final int SUBJECT = 200;
-  private static final int TEXT = 4000;
+  static final int SUBJECT = 200;
+  static final int TEXT = 4000;
 
   private MessageBodies() {}
 

@@ -13,6 +13,7 @@ import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.AskedOfB
 public final class OrdersFeature extends ApiFeature {
   public final OrderService orders;
   public final OrderSearch search;
+  public final UnpaidOrderSearch unpaid;
   public final PaymentProcessor payments;
   public final OrderOperations operations;
   public final BuyerRetentionPolicy times;
@@ -56,7 +57,7 @@ public final class OrdersFeature extends ApiFeature {
     addRoutes(new OrderLists(orders, context, shows.book).routes());
     addRoutes(new CorrectionEndpoints(orders, operations, times).route());
     addRoutes(new OrderStepEndpoints(orders, operations).routes());
-    UnpaidOrderSearch unpaid = new UnpaidOrderSearch(context.orderIndex(), pages);
+    unpaid = new UnpaidOrderSearch(context.orderIndex(), pages);
     context.orderIndex().add(unpaid);
     addRoutes(unpaid.route());
   }

@@ -5,6 +5,7 @@ import static io.seatkeeper.core.command.KeyRole.READER;
 
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardView.OrderKey;
 import io.seatkeeper.server.api.index.OrderIndex;
 import io.seatkeeper.server.api.index.OrderProjection;
 import io.seatkeeper.server.api.orders.OrderPages.Row;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * Searches a workspace's orders that are paid by bank transfer or at the counter: those awaiting
  * payment, and those that staff look up to match a payment they have received.
  */
-final class UnpaidOrderSearch implements OrderProjection {
+public final class UnpaidOrderSearch implements OrderProjection {
   private static final String SCHEMA =
       """
       CREATE TABLE pay_later_orders (
@@ -46,6 +47,8 @@ final class UnpaidOrderSearch implements OrderProjection {
       """;
 
   private static final String AWAITED = SELECT.formatted("awaited", "awaited");
+
+  private static final String DUE = SELECT.formatted("awaited", "awaited AND position < ?4");
 
   /** Staff who search have money for the order, whatever its state. */
   private static final String MATCHING =
@@ -93,6 +96,20 @@ final class UnpaidOrderSearch implements OrderProjection {
 
   private static String canonical(BigDecimal amount) {
     return amount.stripTrailingZeros().toString();
+  }
+
+  /** The orders awaiting payment whose deadline is between two times. */
+  public List<OrderKey> dueBetween(String workspace, long fromMillis, long untilMillis) {
+    return index
+        .query(
+            sql ->
+                sql.list(
+                    DUE,
+                    Row::of,
+                    workspace, Long.toString(fromMillis / 1000), Integer.MAX_VALUE, Long.toString(untilMillis / 1000)))
+        .stream()
+        .map(Row::key)
+        .toList();
   }
 
   Route route() {

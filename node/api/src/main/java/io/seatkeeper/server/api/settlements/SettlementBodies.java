@@ -22,6 +22,22 @@ public final class SettlementBodies {
       @ApiDoc("One sheet per currency.") List<BooksSheet> sheets,
       @ApiDoc("For a date range: the tills that were open during it.") List<Till> tills) {}
 
+  /** An event's sales by day. */
+  @Json
+  @ResponseSchema
+  public record DailySales(
+      @ApiDoc("The days with sales, earliest first.") List<DayOfSales> items) {}
+
+  /** What was ordered on one day, in one currency, and is still booked. */
+  @Json
+  @ResponseSchema
+  public record DayOfSales(
+      @ApiDoc("The day, such as 2027-03-05.") String day,
+      @ApiDoc("The number of tickets, including unpaid reservations.") int tickets,
+      @ApiDoc("Their prices and fees per ticket, in minor units.") long amount,
+      @ApiDoc("ISO 4217; empty for events without prices.") String currency,
+      @ApiDoc("The currency's number of decimal places.") int currencyDigits) {}
+
   /** All that is of one currency. */
   @Json
   @ResponseSchema(as = "SettlementSheet")

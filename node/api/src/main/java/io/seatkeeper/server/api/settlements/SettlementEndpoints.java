@@ -175,7 +175,7 @@ final class SettlementEndpoints {
     }
   }
 
-  private static ZoneId zone(Exchange exchange) {
+  static ZoneId zone(Exchange exchange) {
     try {
       return ZoneId.of(Objects.requireNonNullElse(exchange.query(ZONE), "UTC"));
     } catch (DateTimeException _) {

@@ -1,14 +1,17 @@
 package io.seatkeeper.server.api.settlements;
 
+import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.ApiFeature;
 import io.seatkeeper.server.api.payments.PaymentsFeature;
 import io.seatkeeper.server.api.receipts.ReceiptsFeature;
 import io.seatkeeper.server.api.shows.EventDetailsFeature;
 import io.seatkeeper.server.api.texts.CustomTextsFeature;
+import java.util.List;
 
 /** The routes for settlements. */
 public final class SettlementsFeature extends ApiFeature {
   public SettlementsFeature(
+      ApiContext context,
       EventDetailsFeature shows,
       CustomTextsFeature texts,
       ReceiptsFeature receipts,
@@ -16,5 +19,6 @@ public final class SettlementsFeature extends ApiFeature {
     addRoutes(
         new SettlementEndpoints(receipts.paid, money.tills, shows.profiles, texts.texts.pages())
             .routes());
+    addRoutes(List.of(new DailySalesEndpoint(context.events()).route()));
   }
 }

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The request and response bodies of staff accounts. */
 public final class StaffBodies {
-  private static final int MAIL = 254;
-  private static final int PASSWORD = 200;
+  static final int MAIL = 254;
+  static final int PASSWORD = 200;
 
   private StaffBodies() {}
 

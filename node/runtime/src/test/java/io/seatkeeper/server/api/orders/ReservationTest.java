@@ -91,6 +91,16 @@ class ReservationTest {
   }
 
   @Test
+  void shouldRemindADayBeforeTheDeadline() {
+    TestShop shop = TestShop.open(server, "reminded");
+    reserve(shop, shop.order("Stalls-A-1"));
+
+    server.advance(Duration.ofHours(49));
+
+    assertThat(mail(shop, 2)).contains("Payment reminder: Show", "Amount: €67.50", "IBAN: ");
+  }
+
+  @Test
   void shouldTellOfANewTime() {
     TestShop shop = TestShop.open(server, "moved");
     reserve(shop, shop.order("Stalls-A-1"));

@@ -113,6 +113,18 @@ public final class EmailTexts {
   }
 
   /** What happens if the money of a transfer, or at the counter, does not come in time. */
+  public String paymentReminderSubject(String event) {
+    return text("mail.paymentReminderSubject").replace("{event}", event);
+  }
+
+  public String paymentReminder(String order) {
+    return text("mail.paymentReminder").replace("{order}", order);
+  }
+
+  public String refundByTransfer() {
+    return text("mail.refundByTransfer");
+  }
+
   public String paymentHint(String way) {
     return text(way.equals("transfer") ? "order.transferHint" : "order.counterHint");
   }

@@ -101,6 +101,16 @@ final class EventListingHandler {
                     .orElse(null)));
   }
 
+  /** Continues with the markup of the seller's legal links, which all events share. */
+  void legal(HttpServerRequest request, Consumer<String> then) {
+    with(
+        shows ->
+            then.accept(
+                shows.isEmpty()
+                    ? ""
+                    : shows.getFirst().legal().html(texts, VisitorLanguage.of(request))));
+  }
+
   /** What search engines and shared links find in the head of an event's page. */
   String head(HttpServerRequest request, @Nullable PublicEventListing show) {
     String origin = OwnOrigin.of(request);

@@ -18,7 +18,7 @@ final class EventListingTexts {
   EventListingTexts(PageTexts texts, String language) {
     this.texts = texts;
     this.language = language;
-    this.locale = Locale.of(language);
+    this.locale = language.equals("en") ? Locale.UK : Locale.of(language);
   }
 
   /** One of the pages' texts. */

@@ -164,7 +164,16 @@ public final class PageHandler implements Handler<HttpServerRequest> {
     if (EventListingHandler.has(path)) {
       shows.answer(request, path);
     } else if (path.equals(LostOrderPage.PATH)) {
-      send(request, lost.document(), Map.of());
+      shows.legal(
+          request,
+          legal ->
+              send(
+                  request,
+                  lost.document(),
+                  VisitorLanguage.of(request),
+                  Map.of(),
+                  Map.of("legal", legal),
+                  null));
     } else if (BOX_OFFICE_PATHS.contains(path)) {
       send(request, boxOfficeDocument, Map.of());
     } else if (path.equals(CARD_TEST)) {
@@ -232,13 +241,16 @@ public final class PageHandler implements Handler<HttpServerRequest> {
     letCachesKeep(request);
     // The shop takes the line's place in the same document, unless it is on a page of its own.
     CardForm cards = shop.isEmpty() ? cards(key) : null;
-    send(
+    shows.legal(
         request,
-        lineDocument,
-        VisitorLanguage.of(request),
-        Map.of("event", event, "key", key, "shop", shop),
-        Map.of("cards", attributes(cards), "mails", lost.attribute()),
-        cards);
+        legal ->
+            send(
+                request,
+                lineDocument,
+                VisitorLanguage.of(request),
+                Map.of("event", event, "key", key, "shop", shop),
+                Map.of("cards", attributes(cards), "mails", lost.attribute(), "legal", legal),
+                cards));
   }
 
   /** The page where places are chosen, and paid for where there is a key. */

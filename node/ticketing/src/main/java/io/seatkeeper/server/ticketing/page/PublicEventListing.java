@@ -4,6 +4,7 @@ import io.seatkeeper.server.text.Letterhead;
 import io.seatkeeper.server.text.SearchText;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +50,9 @@ public record PublicEventListing(
     /** Nobody said where. */
     public static final Place NONE = new Place("", "", "", "", "");
 
+    private static final List<String> TOWN_FIRST =
+        List.of("GB", "IE", "US", "CA", "AU", "NZ", "IN", "ZA");
+
     /** The name and the town, with what there is of them. */
     String brief() {
       return name.isEmpty() || town.isEmpty() ? name + town : name + ", " + town;
@@ -56,7 +60,9 @@ public record PublicEventListing(
 
     /** The address in one line. */
     String whole() {
-      String line = (postalCode + " " + town).strip();
+      String line =
+          (TOWN_FIRST.contains(country) ? town + " " + postalCode : postalCode + " " + town)
+              .strip();
       return String.join(
           ", ",
           java.util.stream.Stream.of(name, street, line).filter(part -> !part.isEmpty()).toList());
