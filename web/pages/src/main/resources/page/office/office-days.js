@@ -1,10 +1,12 @@
 // @ts-check
 import { css, html, nothing } from 'lit';
+import { timeAt } from './formats.js';
+import { language } from './language.js';
 import { eventPath } from './office-desk.js';
 import { OfficePart } from './office-part.js';
 import { office } from './office-style.js';
 import { money } from './price-list.js';
-import { language, textsOf } from './texts.js';
+import { textsOf } from './texts.js';
 
 const text = textsOf('office');
 
@@ -49,11 +51,10 @@ export class OfficeDays extends OfficePart {
 
   render() {
     const most = Math.max(...this.days.map(({ tickets }) => tickets));
-    const date = new Intl.DateTimeFormat(language, { weekday: 'short', day: 'numeric', month: 'short', timeZone: 'UTC' });
     return this.days.length === 0 ? nothing : html`<section class="card stack tight" id="days"><h2>${text('days.title')}</h2>
       <div class="scroll" tabindex="0" role="region" aria-label=${text('days.title')}><table>
         <thead><tr><th>${text('days.day')}</th><th colspan="2">${text('days.tickets')}</th><th class="number">${text('days.amount')}</th></tr></thead>
-        <tbody>${this.days.map(({ day, tickets, amount, currency, currencyDigits }) => html`<tr><td>${date.format(Date.parse(day))}</td>
+        <tbody>${this.days.map(({ day, tickets, amount, currency, currencyDigits }) => html`<tr><td>${timeAt(day, 'UTC', { weekday: 'short', day: 'numeric', month: 'short' })}</td>
           <td class="number">${tickets.toLocaleString(language)}</td><td class="share"><i .style=${`width:${(100 * tickets) / most}%`}></i></td>
           <td class="number">${currency ? money(amount, currency, currencyDigits) : ''}</td></tr>`)}</tbody></table></div></section>`;
   }

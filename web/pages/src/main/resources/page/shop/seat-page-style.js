@@ -231,7 +231,7 @@ export const style = css`
     .inside { padding: 8px 16px 0; }
     main .legend { display: none; }
     .banner { left: 14px; right: 14px; top: calc(var(--heading, 46px) + 20px); }
-    .house seatkeeper-map { top: calc(max(var(--heading, 0px), 66px) - 4px); }
+    .house seatkeeper-map { top: max(var(--heading, 0px) + 14px, 62px); }
     .told { bottom: 18px; left: 14px; right: 66px; width: auto; max-width: none; transform: none; }
     .house:not([data-shows~='house']) .told { inset: 12px 12px auto; }
     .house:not([data-shows~='house']) .tools { display: none; }

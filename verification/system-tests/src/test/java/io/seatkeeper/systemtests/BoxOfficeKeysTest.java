@@ -75,7 +75,7 @@ class BoxOfficeKeysTest {
   @Test
   void shouldShowANewKeyOnce() {
     clerk.logIn().click("text=Settings");
-    clerk.click("text=Staff");
+    clerk.click("text=API keys");
     clerk.find("#key-secret").getByText("In use here").waitFor();
     clerk.fill("#name", "till");
     clerk.page().keyboard().press("Enter");

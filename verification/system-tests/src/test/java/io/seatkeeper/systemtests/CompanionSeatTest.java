@@ -110,7 +110,9 @@ class CompanionSeatTest {
     visitor.click("seatkeeper-list .item:has-text('Row A')");
 
     visitor
-        .find("[aria-label='Section S, row A, seat 9, Stalls, €40–€65, companion seat, available']")
+        .find(
+            "[aria-label='Section S, row A, seat 9, Stalls, €41.50–€66.50, companion seat,"
+                + " available']")
         .waitFor();
   }
 

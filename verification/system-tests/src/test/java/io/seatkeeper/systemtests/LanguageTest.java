@@ -65,7 +65,7 @@ class LanguageTest {
       buyer.find(".ticket").getByText("Gebucht").waitFor();
       assertInside(buyer);
       buyer.click("a.order");
-      buyer.awaitText("Die Plätze gehören Ihnen, und die Bestellung ist bezahlt.");
+      buyer.find("order-page #state").getByText("Gebucht").waitFor();
       assertThat(buyer.page().evaluate(LANGUAGE)).isEqualTo("de");
       buyer.assertContent();
     }

@@ -63,7 +63,7 @@ class ListFilterTest {
     openList();
     assertThat(listed()).containsExactly("Floor", "Section S");
 
-    buyer.find("#most").selectOption("Up to €30");
+    buyer.find("#most").selectOption("Up to €31.50");
 
     buyer.find("seatkeeper-list #all").waitFor();
     assertThat(listed()).containsExactly("Floor");

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.server.cli.NodeProcess.Surroundings;
 import io.seatkeeper.server.http.ApiClient;
 import io.seatkeeper.server.http.TestHouse;
-import io.seatkeeper.server.http.TestPost;
 import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
@@ -30,7 +29,7 @@ class MessageRestartTest {
 
   @Test
   void shouldReachEveryBuyer() throws Exception {
-    try (TestPost post = TestPost.open()) {
+    try (MailCounter post = new MailCounter()) {
       Path config =
           Files.writeString(
               folder.resolve("node.yaml"),
@@ -49,35 +48,31 @@ class MessageRestartTest {
         Until.holds(
             "the tickets are sent",
             PATIENCE,
-            () -> shop.get("/metrics").contains("seatkeeper_mail_sent_total " + BUYERS));
+            () -> post.withSubject("Your tickets").size() >= BUYERS);
 
         long start = System.nanoTime();
         shop.post(EVENT + "/messages", "{'subject':'" + SUBJECT + "','text':'We open earlier.'}");
         Until.holds(
-            "a tenth is sent", PATIENCE, () -> progress(shop).getInteger("sent") >= BUYERS / 10);
+            "a tenth is sent", PATIENCE, () -> post.withSubject(SUBJECT).size() >= BUYERS / 10);
         node.killAndRestart();
-        long beforeKill = post.letters().stream().filter(MessageRestartTest::isMessage).count();
+        int beforeKill = post.withSubject(SUBJECT).size();
         Until.holds(
             "the message is sent",
             PATIENCE,
-            () -> progress(shop).getString("state").equals("sent"));
+            () ->
+                post.withSubject(SUBJECT).size() >= BUYERS
+                    && progress(shop).getString("state").equals("sent"));
         long seconds = Duration.ofNanos(System.nanoTime() - start).toSeconds();
 
-        List<TestPost.Received> received =
-            post.letters().stream().filter(MessageRestartTest::isMessage).toList();
+        List<MailCounter.Mail> received = post.withSubject(SUBJECT);
         System.out.printf(
             "%d emails to %d buyers in %d s, %d before the restart%n",
             received.size(), BUYERS, seconds, beforeKill);
         assertThat(progress(shop).getInteger("sent")).isEqualTo(BUYERS);
-        assertThat(received.stream().map(each -> each.header("To")).distinct()).hasSize(BUYERS);
-        assertThat(received.stream().map(each -> each.header("Message-ID")).distinct())
-            .hasSize(BUYERS);
+        assertThat(received.stream().map(MailCounter.Mail::to).distinct()).hasSize(BUYERS);
+        assertThat(received.stream().map(MailCounter.Mail::id).distinct()).hasSize(BUYERS);
       }
     }
-  }
-
-  private static boolean isMessage(TestPost.Received mail) {
-    return mail.subject().equals(SUBJECT);
   }
 
   private static JsonObject progress(ApiClient shop) {

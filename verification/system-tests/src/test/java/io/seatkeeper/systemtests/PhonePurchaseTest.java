@@ -139,9 +139,9 @@ class PhonePurchaseTest {
   @Test
   void shouldShowPricesAndLeaveTheFiguresToTheOrganiser() {
     try (PageVisitor buyer = pages.show("'purchaseLimit':20").visit(SMALL)) {
-      buyer.page().getByText("€40–€65").waitFor();
+      buyer.page().getByText("€41.50–€66.50").waitFor();
       assertThat(buyer.find("aside").innerText())
-          .contains("Stalls", "30 left", "Floor", "€30")
+          .contains("Stalls", "30 left", "Floor", "€31.50")
           .doesNotContain("sold per second");
       assertThat(buyer.find(".pulse, #proof").count()).isZero();
     }
@@ -150,7 +150,7 @@ class PhonePurchaseTest {
   @Test
   void shouldLookForNothingDearerThanTheBuyerWants() {
     try (PageVisitor buyer = pages.show("'purchaseLimit':20").visit(SMALL)) {
-      buyer.find("#most").selectOption("Up to €30");
+      buyer.find("#most").selectOption("Up to €31.50");
       buyer.page().getByText("Find 2 tickets · €63").click();
 
       buyer.awaitHeard("Held for you: Floor.");

@@ -55,9 +55,9 @@ public final class EmailBody {
   public EmailBody panel(String text) {
     String[] parts = text.strip().split("\n", 2);
     plain.append(text.strip()).append("\n\n");
-    html.append("<p style=\"padding:14px 16px;border-radius:8px;background:#f1f2f6\"><b>")
+    html.append("<p style=\"padding:14px 16px;border-radius:8px;background:#f1f2f6\"><strong>")
         .append(escaped(parts[0]))
-        .append("</b>")
+        .append("</strong>")
         .append(parts.length == 1 ? "" : "<br>\n" + lines(parts[1]))
         .append("</p>\n");
     return this;

@@ -111,7 +111,7 @@ class ShowTest {
 
     Until.holds("the page has it", () -> page("/e/gala", "en").contains("Old Harbour"));
     assertThat(page("/e/gala", "en"))
-        .containsPattern("og:description\" content=\"[^\"]*March 5, 2099[^\"]*Old Harbour Theatre")
+        .containsPattern("og:description\" content=\"[^\"]*5 March 2099[^\"]*Old Harbour Theatre")
         .contains("Line one (https://example.org)");
   }
 

@@ -81,7 +81,8 @@ class TicketPdfTest {
 
     assertThat(paper.text().lines())
         .contains("Hamlet", "A tragedy", "Samstag, 16. Januar 2027, 19:30", "Einlass ab 18:45")
-        .contains("Theatre, Main Street 1, Riverton", "Parkett", "C", "14", "Adult")
+        .contains("Theatre, Main Street 1, Riverton", "Parkett", "C", "14")
+        .contains("Adult · 26,50\u00a0£ · Ab 18 Jahren · Ada Lovelace")
         .contains("K7Q2-9XFD-1");
   }
 

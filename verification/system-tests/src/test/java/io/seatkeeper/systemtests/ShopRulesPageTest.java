@@ -1,0 +1,257 @@
+package io.seatkeeper.systemtests;
+
+import static io.seatkeeper.server.http.TestShop.sound;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Browser;
+import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.server.http.TestServer;
+import io.seatkeeper.server.http.TestShop;
+import io.seatkeeper.server.http.TestShop.Opened;
+import io.seatkeeper.server.http.TestStaff;
+import io.seatkeeper.systemtests.PageVisitor.Look;
+import io.seatkeeper.testsupport.Chromium;
+import java.nio.file.Path;
+import java.time.Instant;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Prices, tiers, closed booking and reservations, as buyers and staff see them. */
+@Tag("slow")
+class ShopRulesPageTest {
+  private static final String TRANSFER =
+      "{'transfer':{'days':7,'holder':'Theatre','iban':'DE02120300000000202051'}}";
+
+  @TempDir private static Path folder;
+  @AutoClose private static TestServer server;
+  @AutoClose private static Chromium chromium;
+  private static Browser browser;
+  private static String pages;
+
+  @BeforeAll
+  static void start() {
+    server = TestServer.start(folder.resolve("test"));
+    pages = "http://127.0.0.1:" + server.port();
+    chromium = new Chromium();
+    browser = chromium.launch();
+    sound(
+        server.post(
+            "/v1/charts/floor",
+            json(
+                """
+                {'name':'Floor','categories':{'list':[{'key':1,'label':'Floor'}]},'subChart':{'generalAdmissionAreas':[
+                 {'label':'Floor','capacity':50,'categoryKey':1,'center':{'x':0,'y':0},'width':100,'height':50}]}}\
+                """)));
+  }
+
+  private static String json(String text) {
+    return text.replace('\'', '"');
+  }
+
+  private static void put(String path, String body) {
+    sound(server.put(path, json(body)));
+  }
+
+  private static PageVisitor buyer(String event) {
+    PageVisitor buyer = new PageVisitor(browser, Look.PHONE);
+    buyer.page().navigate(pages + "/e/" + event);
+    return buyer;
+  }
+
+  private static BoxOfficeClerk clerk(String place) {
+    return new BoxOfficeClerk(browser, Look.LIGHT, pages, server.secretKey()).logIn().go(place);
+  }
+
+  /** One early bird is left. */
+  private static void createGig(String event) {
+    sound(server.post("/v1/events", json("{'key':'" + event + "','chart':'floor','name':'Gig'}")));
+    put("/v1/events/" + event + "/checkout", "{'ticketList':true}");
+    put(
+        "/v1/events/" + event + "/prices",
+        """
+        {'currency':'EUR','feePerTicket':0,'feePerOrder':0,
+         'ticketTypes':[{'key':'early','name':'Early bird','tier':{'quantity':1}},{'key':'late','name':'Final release','tier':{'after':'early'}}],
+         'prices':[{'category':'1','ticketType':'early','amount':800},{'category':'1','ticketType':'late','amount':1200}]}\
+        """);
+  }
+
+  private static Opened reserve(TestShop shop) {
+    put(shop.path("/payment-ways"), TRANSFER);
+    Opened order = shop.order("Stalls-A-1");
+    sound(shop.step(order, "payment", json("{'way':'transfer'}")));
+    return order;
+  }
+
+  @Test
+  void shouldIncludeFeesInTheFirstPrice() {
+    TestShop.open(server, "fees");
+
+    try (PageVisitor buyer = buyer("fees")) {
+      buyer.awaitText("€32.50–€67.50");
+    }
+  }
+
+  @Test
+  void shouldAnnounceANewTotalOfAHeldBasket() {
+    TestShop shop = TestShop.open(server, "repriced");
+    try (PageVisitor buyer = buyer("repriced")) {
+      buyer.hold("Stalls-A-1");
+
+      put(shop.path("/prices"), TestShop.PRICES.replace("6500", "7500"));
+
+      buyer.awaitText("Your total has changed from €67.50 to €77.50.");
+    }
+  }
+
+  @Test
+  void shouldShowBothPricesOfABasketThatSpansTwoTiers() {
+    createGig("spanning");
+    try (PageVisitor buyer = buyer("spanning")) {
+      buyer.click("li[data-type=early] .add");
+      buyer.click("li[data-type=early] .add");
+      buyer.awaitText("Get tickets · €20");
+
+      buyer.click("#get-tickets");
+
+      buyer.awaitText("Pay €20.00");
+    }
+  }
+
+  @Test
+  void shouldNotChargeMoreUnannouncedWhenATierSellsOut() {
+    createGig("lost");
+    try (PageVisitor slow = buyer("lost");
+        PageVisitor quick = buyer("lost")) {
+      slow.click("li[data-type=early] .add");
+      quick.click("li[data-type=early] .add");
+      quick.click("#get-tickets");
+      quick.awaitText("Pay €8.00");
+
+      slow.click("#get-tickets");
+
+      slow.awaitText("from €8.00 to €12.00");
+    }
+  }
+
+  @Test
+  void shouldCloseBookingBeforeAnybodyHoldsSeatsThatCannotBePaid() {
+    try (TestServer live =
+            TestServer.start(
+                TestServer.config(folder.resolve("live")).withWorkspace("house", Mode.LIVE));
+        PageVisitor buyer = new PageVisitor(browser, Look.PHONE)) {
+      TestShop shop = TestShop.open(live, "tonight");
+      sound(
+          live.put(
+              shop.path("/show"), json("{'startsAt':'" + Instant.now().plusSeconds(3600) + "'}")));
+      sound(live.put(shop.path("/payment-ways"), json("{'counter':{'hoursBefore':2}}")));
+
+      buyer.page().navigate("http://127.0.0.1:" + live.port() + "/e/tonight");
+
+      buyer.awaitText("Online booking has closed.");
+      assertThat(buyer.find("#best:enabled").count()).isZero();
+    }
+  }
+
+  @Test
+  void shouldLetABuyerCancelAReservation() {
+    TestShop shop = TestShop.open(server, "withdrawn");
+    Opened order = reserve(shop);
+    try (PageVisitor buyer = new PageVisitor(browser, Look.PHONE)) {
+      buyer.page().navigate(pages + "/o/withdrawn/" + order.order() + "?key=" + order.key());
+
+      buyer.click("reservation-cancel summary");
+      buyer.click("#cancel-reservation");
+
+      buyer.awaitGone("reservation-cancel");
+      assertThat(shop.status("Stalls-A-1")).isEqualTo("free");
+    }
+  }
+
+  @Test
+  void shouldMarkAReservationAsPaidOnTheOrder() {
+    TestShop shop = TestShop.open(server, "paid");
+    Opened order = reserve(shop);
+    try (BoxOfficeClerk clerk = clerk("event/paid/orders/" + order.order())) {
+      clerk.click("#mark-paid");
+
+      clerk.awaitText("has been marked as paid");
+      assertThat(shop.state(order)).isEqualTo("captured");
+    }
+  }
+
+  @Test
+  void shouldKeepTypedTaxRatesInTheirRows() {
+    TestShop.open(server, "taxed");
+    try (BoxOfficeClerk clerk = clerk("event/taxed/prices")) {
+      clerk.click("#add-type");
+      clerk
+          .find("office-prices thead input:not([type=checkbox]):not([type=number])")
+          .nth(2)
+          .fill("Student");
+      clerk.fill("[aria-label^='Adult, '][name^=percent]", "5");
+      clerk.fill("[aria-label^='Booking fees'][name^=percent]", "20");
+
+      clerk.click("office-prices #save");
+
+      assertThat(clerk.find("[aria-label^='Student, '][name^=percent]").inputValue()).isEmpty();
+      assertThat(clerk.find("[aria-label^='Booking fees'][name^=percent]").inputValue())
+          .isEqualTo("20");
+    }
+  }
+
+  @Test
+  void shouldStartANewEventWithTheBankDetailsOfAnEarlierOne() {
+    put(TestShop.open(server, "earlier").path("/payment-ways"), TRANSFER);
+    put("/v1/events/earlier/show", "{'startsAt':'2099-03-05T19:30:00Z'}");
+    try (BoxOfficeClerk clerk = clerk("new/admission")) {
+      clerk.fill("#name", "Second hall");
+      clerk.fill("#capacity", "80");
+      clerk.fill("#price-1", "10");
+
+      clerk.click("#create");
+
+      clerk.find("office-sale").waitFor();
+      assertThat(server.get("/v1/events/second-hall/payment-ways").body()).contains("DE02");
+    }
+  }
+
+  @Test
+  void shouldGiveTicketsAwayAtTheCounter() {
+    TestShop shop = TestShop.open(server, "comps");
+    try (BoxOfficeClerk clerk = clerk("event/comps/till")) {
+      clerk.click("#open-till");
+      clerk.click("#best");
+
+      clerk.click("#complimentary");
+      clerk.click("#cash");
+
+      clerk.find("#sold").waitFor();
+      assertThat(server.get(shop.path("/attendees.csv")).body()).contains(",free,");
+    }
+  }
+
+  @Test
+  void shouldLeadFromTheFirstKeyToTheLiveShop() {
+    try (TestServer node = TestServer.start(folder.resolve("gone"));
+        BoxOfficeClerk clerk =
+            new BoxOfficeClerk(
+                browser, Look.PHONE, "http://127.0.0.1:" + node.port(), node.secretKey())) {
+      TestStaff owner = TestStaff.invite(node, "owner@example.org", "owner");
+      owner.join();
+      node.createEvent("gala");
+      sound(node.post("/v1/real-workspace", json("{'endTrial':true}")));
+
+      clerk.logIn().awaitText("Your shop is live");
+      clerk.show("gone-live");
+      clerk.click("#to-live");
+      clerk.fill("#mail", owner.mail());
+      clerk.fill("#password", TestStaff.PASSWORD);
+      clerk.page().keyboard().press("Enter");
+
+      clerk.find("a[href*='event/gala']").first().waitFor();
+    }
+  }
+}
