@@ -106,7 +106,10 @@ public final class UnpaidOrderSearch implements OrderProjection {
                 sql.list(
                     DUE,
                     Row::of,
-                    workspace, Long.toString(fromMillis / 1000), Integer.MAX_VALUE, Long.toString(untilMillis / 1000)))
+                    workspace,
+                    Long.toString(fromMillis / 1000),
+                    Integer.MAX_VALUE,
+                    Long.toString(untilMillis / 1000)))
         .stream()
         .map(Row::key)
         .toList();
