@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -41,10 +40,8 @@ class MessageRestartTest {
                   folder.resolve("node"), Surroundings.NONE, "--config", config.toString());
           ApiClient shop = new ApiClient(node.url(), node.secretKey())) {
         node.createEvent("gig", new TestHouse(1, 1, 0, 0, BUYERS));
-        IntStream.range(0, BUYERS)
-            .boxed()
-            .gather(Gatherers.mapConcurrent(16, buyer -> buy(shop, buyer)))
-            .forEach(_ -> {});
+        // One at a time: a node that has just started rejects a burst as overload.
+        IntStream.range(0, BUYERS).forEach(buyer -> buy(shop, buyer));
         Until.holds(
             "the tickets are sent",
             PATIENCE,
@@ -79,7 +76,7 @@ class MessageRestartTest {
     return new JsonObject(shop.get(EVENT + "/messages")).getJsonArray("items").getJsonObject(0);
   }
 
-  private static String buy(ApiClient shop, int buyer) {
+  private static void buy(ApiClient shop, int buyer) {
     String token =
         "{'holdToken':'"
             + new JsonObject(shop.post("/v1/hold-tokens", "{}")).getString("holdToken")
@@ -90,6 +87,6 @@ class MessageRestartTest {
             + "/orders/"
             + new JsonObject(shop.post(EVENT + "/orders", token + "}")).getString("order");
     shop.put(order + "/buyer", "{'mail':'fan" + buyer + "@example.org'}");
-    return shop.post(order + "/confirmation", "{'payment':''}");
+    shop.post(order + "/confirmation", "{'payment':''}");
   }
 }
