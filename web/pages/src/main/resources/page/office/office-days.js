@@ -10,9 +10,6 @@ import { textsOf } from './texts.js';
 
 const text = textsOf('office');
 
-/** The node reads all of the event's orders for it. */
-const EVERY_MILLIS = 60_000;
-
 /** An event's sales by day, the latest first. */
 export class OfficeDays extends OfficePart {
   static properties = { event: {}, zone: {}, days: { state: true } };
@@ -32,21 +29,19 @@ export class OfficeDays extends OfficePart {
     this.days = [];
   }
 
-  connectedCallback() {
-    super.connectedCallback();
-    this.repeat(EVERY_MILLIS, () => this.load());
-  }
-
-  /** @param {Map<string, unknown>} changed */
+  /**
+   * It does not poll, because the node reads all of the event's orders for it.
+   * @param {Map<string, unknown>} changed
+   */
   updated(changed) {
-    if (changed.get('zone') !== undefined && this.days.length > 0) {
-      this.load().catch((error) => this.refused(error));
+    if (changed.has('event') || changed.has('zone')) {
+      this.load();
     }
   }
 
-  async load() {
-    const { items } = await this.desk.get(`${eventPath(this.event, 'daily-sales')}?${new URLSearchParams({ timeZone: this.zone || 'UTC' })}`);
-    this.days = items.reverse();
+  load() {
+    const path = `${eventPath(this.event, 'daily-sales')}?${new URLSearchParams({ timeZone: this.zone || 'UTC' })}`;
+    return this.latest(() => this.desk.get(path), (/** @type {{items: OfficeDays['days']}} */ { items }) => (this.days = items.reverse()));
   }
 
   render() {

@@ -15,16 +15,24 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Semaphore;
 
 /** An SMTP server that keeps only headers, for more recipients than {@code TestPost} can hold. */
 final class MailCounter implements AutoCloseable {
   private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
   private final Queue<Mail> mails = new ConcurrentLinkedQueue<>();
 
+  private final Semaphore allowance = new Semaphore(0);
+
   record Mail(String to, String subject, String id) {}
 
   MailCounter() throws IOException {
     Thread.ofVirtual().start(this::accept);
+  }
+
+  /** Accepts so many more emails. Beyond them, it drops the connection. */
+  void allow(int emails) {
+    allowance.release(emails);
   }
 
   int port() {
@@ -54,6 +62,9 @@ final class MailCounter implements AutoCloseable {
       out.write("220 ready\r\n".getBytes(ISO_8859_1));
       for (String line = in.readLine(); line != null; line = in.readLine()) {
         if (line.equals("DATA")) {
+          if (!allowance.tryAcquire()) {
+            return;
+          }
           out.write("354 go on\r\n".getBytes(ISO_8859_1));
           receive(in);
         }

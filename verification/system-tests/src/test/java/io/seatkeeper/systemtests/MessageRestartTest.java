@@ -40,6 +40,7 @@ class MessageRestartTest {
                   folder.resolve("node"), Surroundings.NONE, "--config", config.toString());
           ApiClient shop = new ApiClient(node.url(), node.secretKey())) {
         node.createEvent("gig", new TestHouse(1, 1, 0, 0, BUYERS));
+        post.allow(BUYERS);
         // One at a time: a node that has just started rejects a burst as overload.
         IntStream.range(0, BUYERS).forEach(buyer -> buy(shop, buyer));
         Until.holds(
@@ -47,12 +48,15 @@ class MessageRestartTest {
             PATIENCE,
             () -> post.withSubject("Your tickets").size() >= BUYERS);
 
+        post.allow(BUYERS / 10);
         long start = System.nanoTime();
         shop.post(EVENT + "/messages", "{'subject':'" + SUBJECT + "','text':'We open earlier.'}");
         Until.holds(
             "a tenth is sent", PATIENCE, () -> post.withSubject(SUBJECT).size() >= BUYERS / 10);
         node.killAndRestart();
         int beforeKill = post.withSubject(SUBJECT).size();
+        assertThat(beforeKill).isLessThan(BUYERS);
+        post.allow(2 * BUYERS);
         Until.holds(
             "the message is sent",
             PATIENCE,

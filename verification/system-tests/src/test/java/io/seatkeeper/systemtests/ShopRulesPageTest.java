@@ -11,6 +11,7 @@ import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.http.TestStaff;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Chromium;
+import io.seatkeeper.testsupport.Until;
 import java.nio.file.Path;
 import java.time.Instant;
 import org.junit.jupiter.api.AutoClose;
@@ -152,6 +153,31 @@ class ShopRulesPageTest {
 
       buyer.awaitText("Online booking has closed.");
       assertThat(buyer.find("#best:enabled").count()).isZero();
+    }
+  }
+
+  @Test
+  void shouldLinkTheLegalPagesFromTheWaitingRoom() {
+    TestShop shop = TestShop.open(server, "queued");
+    put("/v1/seller", "{'name':'Theatre Ltd','privacy':'https://theatre.example/privacy'}");
+    put(shop.path("/show"), "{'startsAt':'2099-03-06T19:30:00Z'}");
+    put(shop.path("/waiting-room"), "{'on':true}");
+
+    Until.holds(
+        "the waiting room has the link",
+        () ->
+            server
+                .get("/e/queued")
+                .body()
+                .contains("id=\"legal\"><a href=\"https://theatre.example/privacy\""));
+  }
+
+  @Test
+  void shouldShowSalesByDay() {
+    reserve(TestShop.open(server, "daily"));
+
+    try (BoxOfficeClerk clerk = clerk("event/daily/live")) {
+      assertThat(clerk.find("#days tbody").innerText()).contains("€66.50");
     }
   }
 

@@ -106,7 +106,7 @@ public record Prices(
     return null;
   }
 
-  /** What an order of one ticket at this price costs. Free tickets carry no fees. */
+  /** The all-in price of a one-ticket order. Free tickets carry no fees. */
   public long withFees(long amount) {
     return amount > 0 ? amount + feePerTicket + feePerOrder : amount;
   }

@@ -48,7 +48,7 @@ public final class ApiKeyCache {
   private final @Nullable String operatorKeyHash;
   private volatile Ring ring = new Ring(-1, Read.NOTHING, Map.of(), Map.of(), Map.of(), Set.of());
 
-  /** What the state has of keys, staff accounts and ended sessions. */
+  /** A snapshot of the API keys, staff grants and revoked sessions. */
   private record Read(List<WorkspaceView> workspaces, List<StoredDocument> documents) {
     static final Read NOTHING = new Read(List.of(), List.of());
 

@@ -44,7 +44,7 @@ public record StaffGrants(List<Grant> grants) {
           .formatHex(Hmac.sign(Hmac.key(workspace.tokenSecret().toArray()), grant));
     }
 
-    /** What the audit log records. */
+    /** The actor's name in the audit log. */
     String name() {
       return PREFIX + account;
     }

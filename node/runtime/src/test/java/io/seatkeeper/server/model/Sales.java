@@ -101,6 +101,10 @@ final class Sales {
         .ifPresent(
             event -> {
               String label = run.ledger.free(event, 1).getFirst().label();
+              if (run.random.nextInt(3) == 0) {
+                complimentary(run, new Seat(event, label, 0));
+                return;
+              }
               String owner = event.workspace.owner();
               String list = "Name,Seat\n" + run.unique("Guest") + "," + label + "\n";
               run.change(owner, "POST " + EVENT + "/guest-lists", list, event.key);
@@ -116,6 +120,22 @@ final class Sales {
               order.authorise("");
               run.ledger.orders.add(order);
             });
+  }
+
+  /** The counter gives a ticket away. Like a guest's, its order has no buyer. */
+  private static void complimentary(Run run, Seat seat) {
+    String key = run.seller(seat.event());
+    JsonObject body =
+        JsonObject.of("holdToken", hold(run, key, List.of(seat)), "complimentary", true);
+    Order order =
+        new Order(
+            run.change(key, "POST " + EVENT + "/orders", body, seat.event().key).getString("order"),
+            "",
+            "",
+            List.of(seat));
+    run.step(order, "confirmation", JsonObject.of("payment", ""));
+    order.authorise("");
+    run.ledger.orders.add(order);
   }
 
   /** Books a seat without an order, or releases one, through this API or that of Seats.io. */

@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.buyers;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 
+import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.server.api.checkout.CheckoutFeature;
 import io.seatkeeper.server.api.checkout.CheckoutForm;
 import io.seatkeeper.server.api.checkout.MarketingConsents;
@@ -12,6 +13,7 @@ import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.mails.NotificationService;
 import io.seatkeeper.server.api.orders.BuyerRetentionPolicy;
 import io.seatkeeper.server.api.orders.OrderEndpoints;
+import io.seatkeeper.server.api.orders.OrderOperations;
 import io.seatkeeper.server.api.orders.OrderService;
 import io.seatkeeper.server.api.orders.OrderService.Found;
 import io.seatkeeper.server.auth.Credential;
@@ -53,6 +55,7 @@ import org.jspecify.annotations.Nullable;
 public final class BuyerEndpoints {
   private static final String BUYER = "/v1/events/{event}/orders/{order}/buyer";
   private static final String RULE = "/v1/people/rule";
+  private static final int MAX_ATTEMPTS = 10;
   private static final int MAX_FOUND = 100;
   private static final JsonBody<NewBuyer> NEW = JsonBody.of(NewBuyer.class);
   private static final JsonBody<Search> SEARCH = JsonBody.of(Search.class);
@@ -150,6 +153,21 @@ public final class BuyerEndpoints {
     EventMetadata event = orders.event(exchange, order);
     orders.permit(event, order, exchange.credential(), body.key());
     CommandDispatcher.noteShard(exchange, event.shard());
+    // The outbox records each email in the buyer's record, which can change after it was read.
+    for (int attempt = 1; attempt < MAX_ATTEMPTS; attempt++) {
+      if (OrderOperations.tolerating(
+          () -> save(exchange, body, event, order), Rejection.PAPER_CHANGED)) {
+        return shown(exchange, Place.of(event), order);
+      }
+      people.catchUp(event.workspace());
+    }
+    var _ = save(exchange, body, event, order);
+    return shown(exchange, Place.of(event), order);
+  }
+
+  /** Returns whether the order has a buyer now. */
+  private boolean save(Exchange exchange, NewBuyer body, EventMetadata event, String order)
+      throws InterruptedException {
     Found found = orders.find(event, order);
     String name = NormalizedText.clean(text(body.name()));
     String mail = MailAddress.checked(text(body.mail()), "/mail");
@@ -168,7 +186,7 @@ public final class BuyerEndpoints {
             before == null || anonymous ? CheckoutRecord.NONE : before.buyer().checkoutOrNone());
     if (anonymous && checkout.equals(CheckoutRecord.NONE)) {
       forget(Place.of(event), order);
-      return shown(exchange, Place.of(event), order);
+      return false;
     }
     boolean bought = found.isBought();
     boolean byBuyer = !exchange.credential().secret();
@@ -194,7 +212,7 @@ public final class BuyerEndpoints {
     recipients.follow(event.workspace(), event.group(), order, mail);
     // The order may have been paid since it was read.
     service.look(orders.find(event, order));
-    return shown(exchange, Place.of(event), order);
+    return true;
   }
 
   /** Whether the shop has said this address, or its owner has confirmed it. */

@@ -95,7 +95,9 @@ public final class MarketingConsents {
         && !Boolean.FALSE.equals(consents)) {
       return;
     }
-    forget(workspace, event.group(), buyer.order());
+    if (before != null) {
+      forget(workspace, event.group(), buyer.order());
+    }
     if (Boolean.TRUE.equals(consents) && !buyer.mail().isEmpty()) {
       Consent consent =
           new Consent(

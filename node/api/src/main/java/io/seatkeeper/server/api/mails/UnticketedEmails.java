@@ -140,7 +140,7 @@ final class UnticketedEmails {
     return new EmailDraft(subject, body, null, OrderNotificationRule.told(order));
   }
 
-  /** How money comes back that was paid by bank transfer; empty for other payments. */
+  /** The refund method for a bank transfer; empty for other payment methods. */
   static String refundMethod(OrderView order, EmailTexts texts) {
     OfflinePayment paid = OfflinePayment.of(order);
     return paid != null && paid.way() == OfflinePayment.Way.TRANSFER

@@ -47,7 +47,7 @@ final class MessageDeliveryTask {
     return PeriodicTask.every(scheduler, EVERY_MILLIS, "messages", this::round);
   }
 
-  /** How far a message has come. */
+  /** A message's delivery progress. */
   Delivery progress(EventMetadata event, Message message) {
     Delivery result = message.result();
     return result != null ? result : count(audience(event, message), message);

@@ -237,12 +237,14 @@ public final class OrderLists {
           String told = shows.of(exchange.credential().workspace(), listed.key).record().timeZone();
           boolean named = Secret.BUYER.isShown();
           return new OrderRows(
-              listed.orders.iterator(),
-              new OrderMapper(archive, home),
-              order -> named ? buyerOf(order) : null,
-              format.apply(
-                  ZoneId.of(
-                      told == null || told.isEmpty() || home == null ? listed.zoneOfSale : told)));
+                  new OrderMapper(archive, home),
+                  order -> named ? buyerOf(order) : null,
+                  format.apply(
+                      ZoneId.of(
+                          told == null || told.isEmpty() || home == null
+                              ? listed.zoneOfSale
+                              : told)))
+              .of(listed.orders.iterator());
         });
   }
 

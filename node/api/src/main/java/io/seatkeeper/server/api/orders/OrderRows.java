@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.orders;
 
 import io.seatkeeper.core.order.OrderLedger;
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.server.api.export.StreamedRows;
 import io.seatkeeper.server.api.export.TableExport;
 import io.seatkeeper.server.api.export.TableRows;
 import io.seatkeeper.server.api.orders.OrderBodies.Line;
@@ -17,10 +18,8 @@ import org.jspecify.annotations.Nullable;
  * Orders as a table with one row per order line. Order-level values appear only in an order's first
  * row, so columns can be summed.
  */
-final class OrderRows implements TableRows {
-  private static final int ORDERS_A_PART = 100;
+final class OrderRows {
 
-  private final Iterator<OrderView> orders;
   private final OrderMapper mapper;
   private final Function<OrderView, @Nullable Buyer> buyers;
   private final TableExport table;
@@ -28,20 +27,14 @@ final class OrderRows implements TableRows {
   /** Asked once, for who asks for the table: its rows are made later. */
   private final boolean codesShown = Secret.PRICE_CODE.isShown();
 
-  private boolean finished;
-
   /**
    * A table to be filled.
    *
    * @param buyers finds who bought an order
    */
-  OrderRows(
-      Iterator<OrderView> orders,
-      OrderMapper mapper,
-      Function<OrderView, @Nullable Buyer> buyers,
-      TableExport table) {
+  OrderRows(OrderMapper mapper, Function<OrderView, @Nullable Buyer> buyers, TableExport table) {
     this.buyers = buyers;
-    this.orders = orders;
+
     this.mapper = mapper;
     this.table =
         table.head(
@@ -82,23 +75,8 @@ final class OrderRows implements TableRows {
             "refunds");
   }
 
-  @Override
-  public TableExport format() {
-    return table;
-  }
-
-  @Override
-  public boolean isFinished() {
-    return finished;
-  }
-
-  @Override
-  public byte[] next() {
-    for (int added = 0; added < ORDERS_A_PART && orders.hasNext(); added++) {
-      add(orders.next());
-    }
-    finished = !orders.hasNext();
-    return finished ? table.finish() : table.take();
+  TableRows of(Iterator<OrderView> orders) {
+    return new StreamedRows<>(table, orders, this::add);
   }
 
   private void add(OrderView order) {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public final class CheckoutBodies {
   private CheckoutBodies() {}
 
-  /** How an event's page sells, and what it asks of buyers. */
+  /** An event's checkout settings. */
   @Json
   @ApiDoc("All settings are off if omitted, except shortReceiptNumbers, which is unchanged.")
   public record CheckoutSettings(

@@ -28,7 +28,7 @@ public final class SettlementBodies {
   public record DailySales(
       @ApiDoc("The days with sales, earliest first.") List<DayOfSales> items) {}
 
-  /** What was ordered on one day, in one currency, and is still booked. */
+  /** One day's booked tickets in one currency. */
   @Json
   @ResponseSchema
   public record DayOfSales(

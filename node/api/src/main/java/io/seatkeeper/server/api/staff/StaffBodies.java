@@ -141,7 +141,7 @@ public final class StaffBodies {
           @Nullable List<String> recoveryCodes,
       @Nullable TotpSecret totpSecret) {}
 
-  /** What an authenticator app needs. */
+  /** The TOTP enrolment secret. */
   @Json
   @ResponseSchema
   public record TotpSecret(

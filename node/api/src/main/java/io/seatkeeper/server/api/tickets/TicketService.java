@@ -368,9 +368,12 @@ public final class TicketService {
 
     /** The line that has a ticket; null for a ticket without one. Places follow the lines. */
     private @Nullable OrderLine lineOf(TicketPlace place) {
-      int before = booking.places.indexOf(place);
-      for (OrderLine line :
-          booking.order == null || before < 0 ? List.<OrderLine>of() : booking.order.lines()) {
+      OrderView order = booking.order;
+      int before = order == null ? -1 : booking.places.indexOf(place);
+      if (order == null || before < 0) {
+        return null;
+      }
+      for (OrderLine line : order.lines()) {
         before -= line.quantity();
         if (before < 0) {
           return line;

@@ -107,6 +107,22 @@ class CheckoutTest {
   }
 
   @Test
+  void shouldSaveABuyerWhoseRecordChangesMeanwhile() {
+    TestShop shop = open("concurrent", "{}");
+    String path = buyerOf(shop, shop.order("Stalls-A-1"));
+
+    List<Integer> statuses =
+        IntStream.range(0, 8)
+            .boxed()
+            .gather(
+                Gatherers.mapConcurrent(
+                    8, each -> put(path, "{'name':'Ada " + each + "'}").status()))
+            .toList();
+
+    assertThat(statuses).containsOnly(200);
+  }
+
+  @Test
   void shouldRequireAnAddressWhereTheLimitCountsByIt() {
     TestShop shop = limitedToTwo("nameless");
 

@@ -112,7 +112,6 @@ public final class EmailTexts {
     return text("order.pay." + name);
   }
 
-  /** What happens if the money of a transfer, or at the counter, does not come in time. */
   public String paymentReminderSubject(String event) {
     return text("mail.paymentReminderSubject").replace("{event}", event);
   }
@@ -125,6 +124,7 @@ public final class EmailTexts {
     return text("mail.refundByTransfer");
   }
 
+  /** What happens if the money of a transfer, or at the counter, does not come in time. */
   public String paymentHint(String way) {
     return text(way.equals("transfer") ? "order.transferHint" : "order.counterHint");
   }
