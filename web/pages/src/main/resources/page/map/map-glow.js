@@ -4,6 +4,7 @@ import { trace } from './map-ground.js';
 import { alpha, mix } from './map-ink.js';
 import { placed, sameView } from './map-sheet.js';
 import { roomIn } from './map-status.js';
+import { namePlacer } from './section-names.js';
 
 /** @import { View } from './map-camera.js' */
 /** @import { Chart } from './map-chart.js' */
@@ -21,6 +22,8 @@ const MILLIS = { sold: 1100, held: 650, freed: 800, returned: 4200 };
 const BEAT_MILLIS = 1400;
 const LEAST_MARK = 4.5;
 const NAMES_MILLIS = 160;
+/** From this radius in pixels, seats can be told apart, and names keep clear of them. */
+const DISTINCT_SEAT_RADIUS = 2;
 
 /** What lies over the seats: names, the glow of a seat that has just gone, and what is yours. */
 export class Glow {
@@ -233,10 +236,12 @@ export class Glow {
     pen.textBaseline = 'middle';
     pen.lineJoin = 'round';
     if (chart.radius * view.scale < 6) {
-      for (const { label, x, y, span, width } of chart.blocks) {
+      const nameY = namePlacer(chart);
+      for (const [index, { label, x, y, span, width }] of chart.blocks.entries()) {
         const size = Math.min(15, span * view.scale * 0.3, (width * view.scale * 1.3) / label.length);
         if (size >= 8.5) {
-          this.drawName(label, x * view.scale + view.x, y * view.scale + view.y, size, 0.92);
+          const nameAt = chart.radius * view.scale < DISTINCT_SEAT_RADIUS ? y : nameY(index, size / view.scale);
+          this.drawName(label, x * view.scale + view.x, nameAt * view.scale + view.y, size, 0.92);
         }
       }
     }

@@ -256,8 +256,8 @@ export class OfficeEvent extends OfficePart {
       case 'room':
         return html`<office-room .desk=${desk} .event=${event} .sale=${sale} .zone=${zone}></office-room>`;
       case 'prices':
-        return html`<div class="stack"><office-prices .desk=${desk} .event=${event} .zone=${zone} .prices=${prices}></office-prices>
-          <office-ways .desk=${desk} .event=${event}></office-ways></div>`;
+        return html`<office-prices .desk=${desk} .event=${event} .zone=${zone} .prices=${prices}>
+          <office-ways .desk=${desk} .event=${event}></office-ways></office-prices>`;
       case 'codes':
         return html`<office-codes .desk=${desk} .event=${event} .zone=${zone} .prices=${prices}></office-codes>`;
       case 'show':

@@ -2,6 +2,7 @@ import { css, html, nothing } from 'lit';
 import { eventPath } from './office-desk.js';
 import './office-buyer.js';
 import './office-correction.js';
+import './office-extension.js';
 import './office-history.js';
 import { OfficePart, pill } from './office-part.js';
 import { eventPlace } from './office-places.js';
@@ -278,7 +279,8 @@ export class OfficeOrder extends OfficePart {
     if (this.changing && changeable) {
       return html`<office-correction .desk=${this.desk} .event=${this.event} .order=${this.order} @corrected=${this.corrected}></office-correction>`;
     }
-    return html`${this.order.awaited ? html`<p class="notice" id="awaited">${text('payBy', { time: when(this.order.awaited.until, this.zone) })}</p>` : nothing}
+    return html`${this.order.awaited ? html`<office-extension .desk=${this.desk} .order=${this.order} .zone=${this.zone}
+      @extended=${({ detail }) => Object.assign(this, { order: detail, changed: this.changed + 1 })}></office-extension>` : nothing}
       ${failedRefunds && refundDue > 0 ? html`<p class="notice warn" id="came-back">${text('cameBackMeans')}</p>` : nothing}
       <div class="line">
         ${this.order.awaited ? this.renderMarkAsPaid(this.order) : nothing}

@@ -32,6 +32,11 @@ export class OfficePayments extends OfficePart {
 
   static styles = [office, css`
     td small { color: var(--muted); }
+    @media (max-width: 640px) {
+      thead { display: none; }
+      tbody tr { display: grid; grid-template-columns: minmax(0, 1fr) auto; border-top: 1px solid var(--line); }
+      tbody td { border: 0; }
+    }
   `];
 
   constructor() {

@@ -7,13 +7,14 @@ import { majorText, minorUnits, money, retyped } from './office-words.js';
 import { renderTiers, tierBody, typedTier } from './price-tiers.js';
 import { feeRateOf, grossOf, isOnTop, netOf, rateOf } from './tax-math.js';
 import { textsOf } from './texts.js';
+import { hasUnsavedWork, markUnsaved, saveUnsavedWork } from './unsaved-work.js';
 
 const text = textsOf('office');
 
 const CHART_MILLIS = 3000;
 const FIRST_CURRENCY = 'EUR';
 
-/** What tickets cost: a table of categories and ticket types, and the fees. */
+/** What tickets cost: a table of categories and ticket types, the fees and the taxes. */
 export class OfficePrices extends OfficePart {
   static properties = {
     event: {},
@@ -39,6 +40,7 @@ export class OfficePrices extends OfficePart {
     summary { padding: 8px 0; font-weight: 620; cursor: pointer; }
     td select { min-width: 130px; height: 38px; }
     .currency { text-transform: uppercase; }
+    .save { position: sticky; bottom: 0; padding: 10px 0; background: var(--page); }
     .paid { display: block; margin-top: 4px; white-space: nowrap; color: var(--muted); }
   `];
 
@@ -145,6 +147,7 @@ export class OfficePrices extends OfficePart {
   edit(change) {
     this.edited = true;
     this.form = { ...this.form, ...change };
+    markUnsaved(this.renderRoot.querySelector('form'));
   }
 
   editCurrency(typed) {
@@ -201,6 +204,11 @@ export class OfficePrices extends OfficePart {
     };
   }
 
+  /** One button saves the prices, the taxes and the slotted payment methods. */
+  saveAll() {
+    return hasUnsavedWork() ? saveUnsavedWork() : this.renderRoot.querySelector('form').requestSubmit();
+  }
+
   async save(event) {
     event.preventDefault();
     this.fault = '';
@@ -235,9 +243,11 @@ export class OfficePrices extends OfficePart {
       ${this.overtaken ? html`<div class="notice warn" id="overtaken" role="alert"><p>${text('pricesOvertaken')}</p>
         <div><button type="button" class="plain small" @click=${this.takeTheirs}>${text('showTheirs')}</button></div></div>` : nothing}
       ${this.fault ? html`<p class="notice warn" role="alert">${this.fault}</p>` : nothing}
-      <div><button class="go" id="save" ?disabled=${this.busy}>${text('savePrices')}</button></div></form>
+      <button hidden></button></form>
       ${this.prices.ticketTypes.length === 0 ? nothing : html`<office-taxes .desk=${this.desk} .event=${this.event} .types=${this.prices.ticketTypes} .taxes=${this.taxes}
-        @taxes=${({ detail }) => (this.taxes = detail)}></office-taxes>`}</div>`;
+        @taxes=${({ detail }) => (this.taxes = detail)}></office-taxes>`}
+      <slot></slot>
+      <div class="save"><button class="go" id="save" ?disabled=${this.busy} @click=${this.saveAll}>${text('savePrices')}</button></div></div>`;
   }
 
   renderFees() {

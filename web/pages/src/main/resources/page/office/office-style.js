@@ -80,6 +80,7 @@ export const office = css`
   .notice.warn { box-shadow: inset 3px 0 0 var(--warn); }
   .notice.good { box-shadow: inset 3px 0 0 var(--good); }
   .empty { padding: 34px 20px; text-align: center; color: var(--muted); display: grid; gap: 14px; justify-items: center; }
+  [hidden] { display: none !important; }
   .unseen { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%); white-space: nowrap; }
   dl { display: grid; grid-template-columns: auto 1fr; gap: 7px 18px; margin: 0; font-size: 14.5px; }
   dt { color: var(--muted); }

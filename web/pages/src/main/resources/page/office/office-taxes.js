@@ -108,7 +108,7 @@ export class OfficeTaxes extends OfficePart {
           <td>${this.free.has(key) ? html`<input name="reason ${key}" required maxlength="200" aria-label="${name}, ${text('taxes.reason')}"
             placeholder=${text('taxes.reasonHint')} .value=${rate?.reason ?? ''}>` : nothing}</td></tr>`)}</tbody></table></div>
       <div class="fields"><label>${text('taxes.name')} <small>${text('taxes.nameHint')}</small><input name="name" maxlength="40" autocomplete="off" .value=${taxes?.name ?? ''}></label></div>
-      <div><button class="go" id="save-taxes" ?disabled=${this.busy}>${text('taxes.save')}</button></div></form>`;
+      <button hidden></button></form>`;
   }
 }
 

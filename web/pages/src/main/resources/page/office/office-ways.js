@@ -83,7 +83,7 @@ export class OfficeWays extends OfficePart {
       <fieldset><label class="check"><input id="counter" type="checkbox" .checked=${this.counts}
           @change=${(/** @type {any} */ { target }) => (this.counts = target.checked)}> ${text('ways.counter')}</label>
         ${this.counts ? this.renderCounter(ways.counter) : nothing}</fieldset>
-      <div><button class="go" id="save-ways" ?disabled=${this.busy}>${text('save')}</button></div></form>`;
+      <button hidden></button></form>`;
   }
 
   /** @param {BankTransfer | undefined} known */

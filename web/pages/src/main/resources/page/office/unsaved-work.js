@@ -38,6 +38,11 @@ export class UnsavedWork {
   }
 }
 
+/** For changes that fire no `input` event, such as a removed row. @param {Element} form */
+export function markUnsaved(form) {
+  typedIn.add(form);
+}
+
 export function hasUnsavedWork() {
   for (const form of typedIn) {
     if (!form.isConnected) {
@@ -51,11 +56,14 @@ export function dropUnsavedWork() {
   typedIn.clear();
 }
 
-/** Submits every form that was typed in, one after the other; answers whether all of them were saved. */
+/** Submits the changed forms one after the other, and stops at the first that fails. Returns whether all were saved. */
 export async function saveUnsavedWork() {
   for (const form of [...typedIn].filter(({ isConnected }) => isConnected)) {
     /** @type {HTMLFormElement} */ (form).requestSubmit();
     await sending.get(form);
+    if (typedIn.has(form)) {
+      break;
+    }
   }
   return !hasUnsavedWork();
 }

@@ -198,6 +198,22 @@ class DoorPageTest {
   }
 
   @Test
+  void shouldNameTheNewSeatOfATicketThatWasExchangedForThisDate() {
+    putOnSale("arriving");
+    house.createEvent("arriving.later", "arriving", "Later", "'purchaseLimit':20");
+    String order = order("arriving", "'S-A-1'");
+    String old = code(order, 0);
+    house.post(
+        order + "/corrections",
+        "{'returned':[{'label':'S-A-1'}],'taken':[{'event':'arriving.later','label':'S-B-2'}]}");
+    try (DoorPhone phone = phoneAt("arriving.later", "North")) {
+      phone.awaitExpected(1);
+
+      phone.photograph(old, "This order also has S, row B, seat 2 here");
+    }
+  }
+
+  @Test
   void shouldLetInATicketThatWasSoldSince() {
     putOnSale("late");
     order("late", "'S-A-1'");

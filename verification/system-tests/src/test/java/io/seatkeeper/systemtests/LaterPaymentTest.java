@@ -163,12 +163,12 @@ class LaterPaymentTest {
       clerk.find("#transfer").check();
       clerk.fill("#holder", "Old Harbour Theatre");
       clerk.fill("#iban", IBAN.replace('5', '6'));
-      clerk.click("#save-ways");
+      clerk.click("#save");
       clerk.awaitText("Invalid IBAN");
       clerk.fill("#iban", IBAN);
       clerk.find("#counter").check();
       clerk.fill("#counter-days", "3");
-      clerk.click("#save-ways");
+      clerk.click("#save");
       clerk.awaitText("Payment methods saved.");
       clerk.show("office-ways");
       clerk.assertContent(400);

@@ -107,7 +107,7 @@ class ReceiptPageTest {
       for (String name : List.of("percent adult", "percent child", "percent ")) {
         clerk.fill("[name='" + name + "']", "8.875");
       }
-      clerk.click("#save-taxes");
+      clerk.click("#save");
       clerk.find("#net").waitFor();
       clerk.fill("office-prices tbody td >> nth=0 >> input", "50");
       clerk.awaitText("Buyers pay €54.44");

@@ -12,8 +12,12 @@ import io.seatkeeper.server.http.TestStaff;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Chromium;
 import io.seatkeeper.testsupport.Until;
+import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -205,6 +209,77 @@ class ShopRulesPageTest {
 
       clerk.awaitText("has been marked as paid");
       assertThat(shop.state(order)).isEqualTo("captured");
+    }
+  }
+
+  @Test
+  void shouldExtendAReservationOnTheOrder() {
+    TestShop shop = TestShop.open(server, "extended");
+    Opened order = reserve(shop);
+    String day = LocalDate.now(ZoneOffset.UTC).plusDays(30).toString();
+    try (BoxOfficeClerk clerk = clerk("event/extended/orders/" + order.order())) {
+      clerk.fill("#until", day + "T12:00");
+      clerk.click("#extend");
+
+      clerk.awaitText("The reservation now runs until");
+      clerk.awaitText("Order changed");
+      clerk.show("office-extension");
+      assertThat(server.get("/v1/payments-due").body()).contains("\"until\":\"" + day);
+    }
+  }
+
+  @Test
+  void shouldReserveForACallerAtTheCounter() {
+    put(TestShop.open(server, "caller").path("/payment-ways"), "{'counter':{'days':3}}");
+    try (BoxOfficeClerk clerk = clerk("event/caller/till")) {
+      clerk.click("#open-till");
+      clerk.click("#best");
+      clerk.click("#to-pay");
+      clerk.fill("#buyer-name", "Margaret");
+      clerk.click("#reserve");
+
+      clerk.awaitText("is reserved, awaiting payment");
+      assertThat(server.get("/v1/payments-due").body()).contains("Margaret", "\"counter\"");
+    }
+  }
+
+  @Test
+  void shouldPutAddedDatesOnSaleTogether() {
+    TestShop.open(server, "tour");
+    try (BoxOfficeClerk clerk = clerk("event/tour/dates")) {
+      clerk.fill("#first", "2099-03-05");
+      clerk.fill("#times", "15:00, 19:30");
+      clerk.find("#same").uncheck();
+      clerk.click("#make");
+      clerk.click("#open-all");
+
+      clerk.awaitText("The new dates are on sale.");
+      assertThat(
+              new JsonObject(server.get("/v1/events").body())
+                  .getJsonArray("items").stream()
+                      .map(JsonObject.class::cast)
+                      .filter(event -> event.getString("key").startsWith("tour."))
+                      .map(event -> event.getString("saleState")))
+          .containsExactly("on-sale", "on-sale");
+    }
+  }
+
+  @Test
+  void shouldSavePricesTaxesAndPaymentMethodsWithOneButton() {
+    TestShop shop = TestShop.open(server, "saved");
+    try (BoxOfficeClerk clerk = clerk("event/saved/prices")) {
+      clerk.fill("#fee-order", "3.21");
+      for (String name : List.of("percent adult", "percent child", "percent ")) {
+        clerk.fill("[name='" + name + "']", "7.7");
+      }
+      clerk.find("#counter").check();
+
+      clerk.click("#save");
+
+      clerk.awaitText("Payment methods saved.");
+      assertThat(server.get(shop.path("/prices")).number("feePerOrder")).isEqualTo(321);
+      assertThat(server.get(shop.path("/taxes")).body()).contains("7.7");
+      assertThat(server.get(shop.path("/payment-ways")).body()).contains("hoursBefore");
     }
   }
 

@@ -3,11 +3,13 @@ package io.seatkeeper.core.codec;
 import static io.seatkeeper.core.codec.ProtobufEnvelope.known;
 import static io.seatkeeper.core.codec.ProtobufEnvelope.text;
 
+import io.seatkeeper.core.codec.wire.ExtendReservationMessage;
 import io.seatkeeper.core.codec.wire.OrderCodeMessage;
 import io.seatkeeper.core.codec.wire.OrderMarksMessage;
 import io.seatkeeper.core.codec.wire.ProlongOrderMessage;
 import io.seatkeeper.core.codec.wire.ShopNoteMessage;
 import io.seatkeeper.core.command.OrderCode;
+import io.seatkeeper.core.command.OrderCommand.ExtendReservation;
 import io.seatkeeper.core.command.OrderCommand.ProlongOrder;
 import io.seatkeeper.core.command.OrderCommand.ShopNote;
 import io.seatkeeper.core.order.OrderAnnotations;
@@ -52,6 +54,24 @@ final class OrderMetadataWire {
     return new ProlongOrder(message.getEvent(), message.getOrder(), message.getPayByLogMillis());
   }
 
+  static ExtendReservationMessage write(ExtendReservation extend) {
+    return ExtendReservationMessage.newBuilder()
+        .setEvent(extend.event())
+        .setOrder(text(extend.order()))
+        .setOriginalWallMillis(extend.originalWallMillis())
+        .setUntilWallMillis(extend.untilWallMillis())
+        .build();
+  }
+
+  static ExtendReservation read(ExtendReservationMessage message) {
+    known(message);
+    return new ExtendReservation(
+        message.getEvent(),
+        message.getOrder(),
+        message.getOriginalWallMillis(),
+        message.getUntilWallMillis());
+  }
+
   static OrderMarksMessage write(OrderAnnotations marks) {
     OrderMarksMessage.Builder message = OrderMarksMessage.newBuilder();
     if (!marks.note().isNone()) {
@@ -65,6 +85,7 @@ final class OrderMetadataWire {
         .setReceipt(marks.receipt())
         .setReceiptSeries(marks.receiptSeries())
         .addAllFailedRefunds(marks.failedRefunds())
+        .setExtendedUntilWallMillis(marks.extendedUntilWallMillis())
         .build();
   }
 
@@ -78,7 +99,8 @@ final class OrderMetadataWire {
         message.getReceipt(),
         message.getReceiptSeries(),
         message.getFailedRefundsList(),
-        read(message.getNote()));
+        read(message.getNote()),
+        message.getExtendedUntilWallMillis());
   }
 
   static ShopNoteMessage write(ShopNote note) {

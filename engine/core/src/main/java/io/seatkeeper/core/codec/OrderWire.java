@@ -48,6 +48,8 @@ final class OrderWire {
           request.setCorrectOrder(CorrectionWire.write(correct));
       case OrderCommand.ProlongOrder prolong ->
           request.setProlongOrder(OrderMetadataWire.write(prolong));
+      case OrderCommand.ExtendReservation extend ->
+          request.setExtendReservation(OrderMetadataWire.write(extend));
       case OrderCommand.RecordRefundFailure failure ->
           request.setRecordRefundFailure(step(failure, failure.refund()));
       case OrderCommand.RecordRefund refund ->
@@ -118,6 +120,7 @@ final class OrderWire {
       case CANCEL_ORDER -> step(request.getCancelOrder(), OrderCommand.CancelOrder::new);
       case CORRECT_ORDER -> CorrectionWire.read(known(request.getCorrectOrder()));
       case PROLONG_ORDER -> OrderMetadataWire.read(request.getProlongOrder());
+      case EXTEND_RESERVATION -> OrderMetadataWire.read(request.getExtendReservation());
       case RECORD_REFUND_FAILURE -> {
         OrderStepMessage step = plain(request.getRecordRefundFailure());
         yield new OrderCommand.RecordRefundFailure(

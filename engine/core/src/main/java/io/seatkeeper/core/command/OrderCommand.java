@@ -84,6 +84,16 @@ public sealed interface OrderCommand extends Command {
   record ProlongOrder(int event, String order, long payByLogMillis) implements OrderCommand {}
 
   /**
+   * Postpones the payment deadline of a confirmed order that is paid later. It is rejected once the
+   * deadline has passed, so it cannot race with the order's expiry.
+   *
+   * @param originalWallMillis the deadline that the order was confirmed with
+   * @param untilWallMillis the new deadline
+   */
+  record ExtendReservation(int event, String order, long originalWallMillis, long untilWallMillis)
+      implements OrderCommand {}
+
+  /**
    * Books an open order's places, whose payment is authorised.
    *
    * @param payment the provider's reference of the payment, at most 128 characters; empty for an

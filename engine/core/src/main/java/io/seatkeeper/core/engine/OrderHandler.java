@@ -4,6 +4,7 @@ import io.seatkeeper.core.command.OrderCommand;
 import io.seatkeeper.core.command.OrderCommand.CancelOrder;
 import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
 import io.seatkeeper.core.command.OrderCommand.CorrectOrder;
+import io.seatkeeper.core.command.OrderCommand.ExtendReservation;
 import io.seatkeeper.core.command.OrderCommand.FailOrder;
 import io.seatkeeper.core.command.OrderCommand.OpenOrder;
 import io.seatkeeper.core.command.OrderCommand.ProlongOrder;
@@ -45,6 +46,7 @@ final class OrderHandler implements Handler<OrderCommand> {
   private final OpenOrderHandler open;
   private final CorrectionHandler corrections;
   private final ProlongOrderHandler prolonging;
+
   private final OrderTransitions transfers;
 
   OrderHandler(
@@ -89,6 +91,7 @@ final class OrderHandler implements Handler<OrderCommand> {
       case RecordRefund refund -> refund(refund, order);
       case CorrectOrder correct -> corrections.check(correct, order);
       case ProlongOrder prolong -> prolonging.check(prolong, order);
+      case ExtendReservation extend -> prolonging.check(extend, order);
       case RecordRefundFailure failure -> refundFailure(failure, order);
       case OpenOrder opening -> throw new IllegalStateException("it was checked by its own");
     };
@@ -98,6 +101,7 @@ final class OrderHandler implements Handler<OrderCommand> {
   private static VersionedFeature needed(OrderCommand command) {
     return switch (command) {
       case ProlongOrder prolong -> VersionedFeature.MARKING;
+      case ExtendReservation extend -> VersionedFeature.RESERVATION_EXTENSIONS;
       case RecordRefundFailure failure -> VersionedFeature.MARKING;
       case CorrectOrder correct -> VersionedFeature.CORRECTING;
       case RecordPayment payment when payment.taken() != 0 -> VersionedFeature.CORRECTING;
@@ -128,6 +132,7 @@ final class OrderHandler implements Handler<OrderCommand> {
       case VoidOrder giveUp -> new OrderVoided(reference, transfers.free(order, OrderState.VOIDED));
       case CorrectOrder correct -> corrections.carryOut(correct, order);
       case ProlongOrder prolong -> prolonging.carryOut(prolong, order);
+      case ExtendReservation extend -> prolonging.carryOut(extend, order);
       case RecordRefundFailure failure -> {
         OrderView due = order.refundFailed(failure.refund(), state.wallMillis());
         transfers.put(due);
@@ -229,6 +234,7 @@ final class OrderHandler implements Handler<OrderCommand> {
       case CorrectOrder correct -> CorrectionHandler.shape(correct);
       case RecordRefundFailure failure -> text(failure.refund(), false, "refund");
       case ProlongOrder prolong -> null;
+      case ExtendReservation extend -> null;
       case RecordRefund refund -> {
         Refused refused = text(refund.refund(), false, "refund");
         refused = refused == null ? text(refund.payment(), true, "payment") : refused;

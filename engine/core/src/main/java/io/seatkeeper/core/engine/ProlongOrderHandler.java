@@ -1,8 +1,10 @@
 package io.seatkeeper.core.engine;
 
+import io.seatkeeper.core.command.OrderCommand.ExtendReservation;
 import io.seatkeeper.core.command.OrderCommand.ProlongOrder;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
+import io.seatkeeper.core.outcome.Outcome.OrderConfirmed;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventState;
@@ -11,7 +13,7 @@ import io.seatkeeper.core.state.ShardState;
 import io.seatkeeper.core.state.TokenTable;
 import org.jspecify.annotations.Nullable;
 
-/** Extends the deadline of an open order, once per order, and that of its token. */
+/** Extends payment deadlines: once for an open order and its token, or that of a reservation. */
 final class ProlongOrderHandler {
   private final ShardState state;
   private final SelectionCheck selectionCheck;
@@ -57,5 +59,26 @@ final class ProlongOrderHandler {
     OrderView prolonged = order.prolonged(command.payByLogMillis());
     transfers.put(prolonged);
     return OpenOrderHandler.opened(prolonged);
+  }
+
+  @Nullable Outcome check(ExtendReservation command, OrderView order) {
+    if (!order.awaitsPayment()) {
+      return new Refused(Rejection.ORDER_STEP_NOT_POSSIBLE, order.state().name());
+    }
+    long deadline = Math.max(command.originalWallMillis(), order.marks().extendedUntilWallMillis());
+    if (command.untilWallMillis() == deadline) {
+      return new OrderConfirmed(order.reference(), 0);
+    }
+    if (command.untilWallMillis() < deadline) {
+      return new Refused(Rejection.MALFORMED_COMMAND, "untilWallMillis");
+    }
+    return state.wallMillis() < deadline
+        ? null
+        : new Refused(Rejection.ORDER_ENDED, OrderState.EXPIRED.name());
+  }
+
+  Outcome carryOut(ExtendReservation command, OrderView order) {
+    transfers.put(order.extended(command.untilWallMillis(), state.wallMillis()));
+    return new OrderConfirmed(order.reference(), 0);
   }
 }

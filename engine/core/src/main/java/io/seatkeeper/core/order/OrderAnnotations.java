@@ -15,6 +15,7 @@ import java.util.List;
  * @param receiptSeries the series of that number; 0 unless it was issued after a restore
  * @param failedRefunds the providers' references of refunds that came back
  * @param note what the shop said of it
+ * @param extendedUntilWallMillis the payment deadline of an extended reservation; otherwise 0
  */
 public record OrderAnnotations(
     String code,
@@ -24,10 +25,11 @@ public record OrderAnnotations(
     int receipt,
     int receiptSeries,
     List<String> failedRefunds,
-    ShopNote note) {
+    ShopNote note,
+    long extendedUntilWallMillis) {
   /** Nothing of that kind. */
   public static final OrderAnnotations NONE =
-      new OrderAnnotations("", 0, 0, false, 0, 0, List.of(), ShopNote.NONE);
+      new OrderAnnotations("", 0, 0, false, 0, 0, List.of(), ShopNote.NONE, 0);
 
   public OrderAnnotations {
     failedRefunds = List.copyOf(failedRefunds);
@@ -35,7 +37,7 @@ public record OrderAnnotations(
 
   /** Of an order that was opened with a code. */
   public static OrderAnnotations ofCode(String code, int event, long saved) {
-    return new OrderAnnotations(code, event, saved, false, 0, 0, List.of(), ShopNote.NONE);
+    return new OrderAnnotations(code, event, saved, false, 0, 0, List.of(), ShopNote.NONE, 0);
   }
 
   public boolean isNone() {
@@ -45,28 +47,73 @@ public record OrderAnnotations(
   /** The same with what the shop says. */
   public OrderAnnotations withNote(ShopNote said) {
     return new OrderAnnotations(
-        code, codeEvent, saved, prolonged, receipt, receiptSeries, failedRefunds, said);
+        code,
+        codeEvent,
+        saved,
+        prolonged,
+        receipt,
+        receiptSeries,
+        failedRefunds,
+        said,
+        extendedUntilWallMillis);
   }
 
   public OrderAnnotations withSaved(long now) {
     return new OrderAnnotations(
-        code, codeEvent, now, prolonged, receipt, receiptSeries, failedRefunds, note);
+        code,
+        codeEvent,
+        now,
+        prolonged,
+        receipt,
+        receiptSeries,
+        failedRefunds,
+        note,
+        extendedUntilWallMillis);
   }
 
   public OrderAnnotations withMoreTime() {
     return new OrderAnnotations(
-        code, codeEvent, saved, true, receipt, receiptSeries, failedRefunds, note);
+        code,
+        codeEvent,
+        saved,
+        true,
+        receipt,
+        receiptSeries,
+        failedRefunds,
+        note,
+        extendedUntilWallMillis);
   }
 
   public OrderAnnotations withReceipt(int series, int number) {
     return new OrderAnnotations(
-        code, codeEvent, saved, prolonged, number, series, failedRefunds, note);
+        code,
+        codeEvent,
+        saved,
+        prolonged,
+        number,
+        series,
+        failedRefunds,
+        note,
+        extendedUntilWallMillis);
   }
 
   public OrderAnnotations withFailedRefund(String refund) {
     List<String> more = new ArrayList<>(failedRefunds);
     more.add(refund);
     return new OrderAnnotations(
-        code, codeEvent, saved, prolonged, receipt, receiptSeries, more, note);
+        code,
+        codeEvent,
+        saved,
+        prolonged,
+        receipt,
+        receiptSeries,
+        more,
+        note,
+        extendedUntilWallMillis);
+  }
+
+  public OrderAnnotations extendedUntil(long wallMillis) {
+    return new OrderAnnotations(
+        code, codeEvent, saved, prolonged, receipt, receiptSeries, failedRefunds, note, wallMillis);
   }
 }

@@ -316,6 +316,11 @@ public record OrderView(
     return payableUntil(newPayByLogMillis).with(marks.withMoreTime());
   }
 
+  /** The reserved order with a later payment deadline. */
+  public OrderView extended(long untilWallMillis, long wallMillis) {
+    return in(state, wallMillis).with(marks.extendedUntil(untilWallMillis));
+  }
+
   /** The order with the number of its receipt. */
   public OrderView withReceipt(int series, int number) {
     return with(marks.withReceipt(series, number));

@@ -312,6 +312,9 @@ final class StateHashTerms {
     if (marks.receiptSeries() != 0) {
       term = StateHash.fold(term, receiptSeries(marks.receiptSeries()));
     }
+    if (marks.extendedUntilWallMillis() != 0) {
+      term = StateHash.fold(~term, marks.extendedUntilWallMillis());
+    }
     for (String refund : marks.failedRefunds()) {
       term = StateHash.fold(term, StateHash.of(refund));
     }

@@ -50,6 +50,7 @@ import io.seatkeeper.core.command.OrderCommand;
 import io.seatkeeper.core.command.OrderCommand.CancelOrder;
 import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
 import io.seatkeeper.core.command.OrderCommand.CorrectOrder;
+import io.seatkeeper.core.command.OrderCommand.ExtendReservation;
 import io.seatkeeper.core.command.OrderCommand.FailOrder;
 import io.seatkeeper.core.command.OrderCommand.OpenOrder;
 import io.seatkeeper.core.command.OrderCommand.ProlongOrder;
@@ -94,6 +95,7 @@ public final class MinimumCommandVersion {
   private static final int EIGHTEENTH = 18;
   private static final int NINETEENTH = 19;
   private static final int TWENTIETH = 20;
+  private static final int TWENTY_FIRST = 21;
 
   private MinimumCommandVersion() {}
 
@@ -185,6 +187,7 @@ public final class MinimumCommandVersion {
       case OpenOrder(_, _, _, _, _, _, _, OrderCode code, boolean withoutFees, ShopNote note) ->
           withoutFees || !note.isNone() ? THIRTEENTH : code.isNone() ? THIRD : TENTH;
       case ProlongOrder(_, _, _) -> TENTH;
+      case ExtendReservation(_, _, _, _) -> TWENTY_FIRST;
       case RecordRefundFailure(_, _, _) -> TENTH;
       case ConfirmOrder(_, _, _) -> THIRD;
       case FailOrder(_, _) -> THIRD;

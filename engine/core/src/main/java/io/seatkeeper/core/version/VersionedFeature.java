@@ -119,7 +119,10 @@ public enum VersionedFeature {
   PRICE_TIERS(20),
 
   /** Checkout settings, messages to buyers and staff accounts, which older nodes would ignore. */
-  CHECKOUT_AND_STAFF(20);
+  CHECKOUT_AND_STAFF(20),
+
+  /** The payment deadline of a reservation can be extended. */
+  RESERVATION_EXTENSIONS(21);
 
   private final int since;
 

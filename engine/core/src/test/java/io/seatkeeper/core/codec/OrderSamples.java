@@ -81,6 +81,11 @@ final class OrderSamples {
         OrderCommand.ProlongOrder.class,
         random -> new OrderCommand.ProlongOrder(number(random), text(random), random.nextLong()));
     kinds.put(
+        OrderCommand.ExtendReservation.class,
+        random ->
+            new OrderCommand.ExtendReservation(
+                number(random), text(random), random.nextLong(), random.nextLong()));
+    kinds.put(
         OrderCommand.RecordRefundFailure.class,
         random -> new OrderCommand.RecordRefundFailure(number(random), text(random), text(random)));
     kinds.put(

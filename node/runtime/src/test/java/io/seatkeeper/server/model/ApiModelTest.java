@@ -19,7 +19,6 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
@@ -31,13 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class ApiModelTest {
 
-  /**
-   * The first four drive every route. Further ones are played only after the operations changed.
-   */
-  private static final List<Long> COVERAGE_SEEDS =
-      LongStream.concat(LongStream.of(6, 238, 1099, 1109), LongStream.range(10, 70))
-          .boxed()
-          .toList();
+  private static final int MAX_COVERING_SCENARIOS = 40;
 
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final Duration SHRINKING_PATIENCE = Duration.ofSeconds(2);
@@ -84,17 +77,13 @@ class ApiModelTest {
     Set<String> left = new TreeSet<>(all);
     left.removeAll(ExemptRoutes.ALL);
 
-    for (long seed : COVERAGE_SEEDS) {
-      if (left.isEmpty()) {
-        break;
-      }
+    for (int part = 0; part < MAX_COVERING_SCENARIOS && !left.isEmpty(); part++) {
       Run run = newRun(PATIENCE);
-      assertThat(Scenario.of(seed).play(run)).as("seed %d", seed).isEmpty();
-      assertThat(run.archived).as("groups archived with seed %d", seed).isPositive();
+      assertThat(Scenario.covering(part).play(run)).as("part %d", part).isEmpty();
+      assertThat(run.archived).as("groups archived in part %d", part).isPositive();
       assertThat(run.routes).doesNotContainAnyElementsOf(ExemptRoutes.ALL);
       run.routes.forEach(route -> left.remove(route.split("\\?", 2)[0]));
     }
-
     assertThat(left)
         .as("routes that no operation drives, and ExemptRoutes does not list")
         .isEmpty();

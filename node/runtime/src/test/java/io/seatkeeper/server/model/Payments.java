@@ -10,6 +10,7 @@ import io.seatkeeper.server.model.Ledger.Seat;
 import io.seatkeeper.server.model.Ledger.Stage;
 import io.seatkeeper.server.model.Ledger.Till;
 import io.vertx.core.json.JsonObject;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -70,6 +71,21 @@ final class Payments {
               pay(run, order, "way", order.way);
               order.stage = Stage.RESERVED;
               order.reservedTotal = order.total();
+            });
+  }
+
+  /** By a minute, so that the reservation still lapses with the others. */
+  static void extend(Run run) {
+    run.order(order -> order.is(Stage.RESERVED))
+        .ifPresent(
+            order -> {
+              String before = run.read(order, "").getJsonObject("awaited").getString("until");
+              String until = Instant.parse(before).plusSeconds(60).toString();
+              run.step(order, "extensions", JsonObject.of("until", until));
+              Fault.requireEqual(
+                  "the payment instructions have the new deadline",
+                  run.read(order, "/payment").getString("until"),
+                  until);
             });
   }
 

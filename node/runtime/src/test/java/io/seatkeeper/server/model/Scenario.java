@@ -2,6 +2,7 @@ package io.seatkeeper.server.model;
 
 import io.seatkeeper.server.model.Ledger.Order;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,7 @@ record Scenario(List<Step> steps) {
           new Operation("capture", 8, Payments::capture),
           new Operation("card", 6, Payments::card),
           new Operation("reserve", 6, Payments::reserve),
+          new Operation("extend", 3, Payments::extend),
           new Operation("pay earlier total", 3, Payments::payEarlierTotal),
           new Operation("end", 6, Payments::end),
           new Operation("refund", 6, Payments::refund),
@@ -56,6 +58,32 @@ record Scenario(List<Step> steps) {
           new Operation("expire", 1, Disturbances::expire),
           new Operation("lapse", 1, Disturbances::lapse),
           new Operation("restart", 0.4, Disturbances::restart));
+
+  /** How many operations a covering scenario is about. */
+  private static final int COVERED = 10;
+
+  /** The operations that give another one something to act on. */
+  private static final Map<String, List<String>> PREPARATIONS =
+      Map.ofEntries(
+          Map.entry("booking", Collections.nCopies(5, "booking")),
+          Map.entry("rename", Collections.nCopies(7, "rename")),
+          Map.entry("authorise", List.of("order")),
+          Map.entry("capture", List.of("order")),
+          Map.entry("card", List.of("order")),
+          Map.entry("reserve", List.of("order")),
+          Map.entry("extend", List.of("order", "reserve")),
+          Map.entry("end", List.of("order", "authorise", "order")),
+          Map.entry("refund", List.of("order", "capture", "return seat", "order", "card", "end")),
+          Map.entry("return seat", List.of("order", "capture")),
+          Map.entry("pay at till", List.of("order", "reserve", "order")),
+          Map.entry("refund at till", List.of("order", "pay at till", "return seat")),
+          Map.entry("authorise basket", List.of("basket")),
+          Map.entry("capture basket", List.of("basket")),
+          Map.entry("end basket", List.of("basket", "end basket", "basket")),
+          Map.entry("refund basket", List.of("basket", "capture basket", "end basket")),
+          Map.entry("erase buyer", List.of("order", "order", "erase buyer")),
+          Map.entry("consent", List.of("order", "capture", "consent")),
+          Map.entry("withdraw", List.of("order", "reserve")));
 
   private static final Operation RESTORE = new Operation("restore", 0, Restoring::restore);
 
@@ -95,6 +123,36 @@ record Scenario(List<Step> steps) {
         OPERATIONS.stream()
             .filter(each -> each.equals(OPERATIONS.getFirst()) || random.nextInt(3) > 0)
             .toList();
+    return of(used, random);
+  }
+
+  /**
+   * Takes every operation in turn, each after orders of the kinds that it may act on. Unlike the
+   * weighted scenarios, a few of these reach all routes, whichever operations are added.
+   *
+   * @param part from 0; each has the next operations, and the list starts over after the last
+   */
+  static Scenario covering(int part) {
+    SplittableRandom random = new SplittableRandom(part);
+    List<Step> steps = new ArrayList<>();
+    for (int at = part * COVERED; at < (part + 1) * COVERED; at++) {
+      Operation next = OPERATIONS.get(at % OPERATIONS.size());
+      for (int times = next.weight < 1 ? 1 : 3; times > 0; times--) {
+        for (String name : PREPARATIONS.getOrDefault(next.name, List.of())) {
+          steps.add(new Step(named(name), random.nextLong()));
+        }
+        steps.add(new Step(next, random.nextLong()));
+      }
+    }
+    steps.add(steps.size() / 2, new Step(RESTORE, random.nextLong()));
+    return new Scenario(steps);
+  }
+
+  private static Operation named(String name) {
+    return OPERATIONS.stream().filter(each -> each.name.equals(name)).findFirst().orElseThrow();
+  }
+
+  private static Scenario of(List<Operation> used, SplittableRandom random) {
     double all = used.stream().mapToDouble(Operation::weight).sum();
     List<Step> steps = new ArrayList<>();
     while (steps.size() < STEPS) {

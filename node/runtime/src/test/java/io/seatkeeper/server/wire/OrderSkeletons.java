@@ -14,6 +14,8 @@ import io.seatkeeper.server.http.TestWebhook;
 import io.seatkeeper.server.ticketing.personaldata.MailRequests;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests;
 import io.seatkeeper.server.ticketing.receipt.TaxRequests;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -107,6 +109,12 @@ final class OrderSkeletons {
     step(taker, open(), "confirmation", payment, OrderBodies.OwnPayment.class);
     Opened failing = open();
     step(taker, failing, "failure", failing.shown(), OrderBodies.Shown.class);
+    step(
+        taker,
+        awaited(),
+        "extensions",
+        "{\"until\":\"" + Instant.now().plus(Duration.ofDays(30)) + "\"}",
+        OrderBodies.ReservationExtension.class);
     Opened voided = confirmed();
     step(taker, voided, "voiding", voided.shown(), OrderBodies.Shown.class);
     step(taker, confirmed(), "payments", payment, OrderBodies.TakenPayment.class);

@@ -126,7 +126,9 @@ public final class EmailBody {
         : "<p style=\"margin:0 0 20px;padding-bottom:16px;border-bottom:1px solid"
             + " #dfe1e8;font-weight:bold\">"
             + logo
+            + "<span style=\"display:inline-block\">"
             + escaped(house.name())
+            + "</span>"
             + "</p>\n";
   }
 

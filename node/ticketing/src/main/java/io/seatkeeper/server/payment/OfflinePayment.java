@@ -82,8 +82,13 @@ public record OfflinePayment(Way way, String about, String order) {
         : new OfflinePayment(way, about, order);
   }
 
-  /** The payment deadline, in wall-clock time. */
-  public long untilMillis() {
+  /** The payment deadline of this payment's order, with its extensions, in wall-clock time. */
+  public long deadlineMillis(OrderView reserved) {
+    return Math.max(originalDeadlineMillis(), reserved.marks().extendedUntilWallMillis());
+  }
+
+  /** The payment deadline when the order was reserved, in wall-clock time. */
+  public long originalDeadlineMillis() {
     if (!way.isLater()) {
       throw new IllegalStateException(this + " has been paid");
     }

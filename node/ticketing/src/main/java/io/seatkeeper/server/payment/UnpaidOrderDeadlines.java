@@ -92,7 +92,8 @@ final class UnpaidOrderDeadlines extends LeaderOrderTracker {
     OfflinePayment payment =
         order.state() == OrderState.CONFIRMED ? OfflinePayment.of(order) : null;
     if (payment != null && payment.way().isLater()) {
-      found.add(new Unpaid(new OrderName(event.key(), order.reference()), payment.untilMillis()));
+      found.add(
+          new Unpaid(new OrderName(event.key(), order.reference()), payment.deadlineMillis(order)));
     }
   }
 

@@ -101,13 +101,22 @@ public final class UnpaidOrderExpiry implements AutoCloseable {
   /** A rejection means that the order was paid or has otherwise ended. */
   private void end(Unpaid unpaid) throws InterruptedException {
     try {
-      LOG.debug("{}: {}", unpaid.name(), orders.take(unpaid.name(), VoidOrder::new));
+      if (!isExtended(unpaid)) {
+        LOG.debug("{}: {}", unpaid.name(), orders.take(unpaid.name(), VoidOrder::new));
+      }
     } catch (ProblemException e) {
       if (e.problem().status() >= 500) {
         throw e;
       }
       LOG.debug("Order {} no longer exists: {}", unpaid.name(), e.getMessage());
     }
+  }
+
+  /** The log accepts no extension after the deadline, so none can follow this check. */
+  private boolean isExtended(Unpaid unpaid) {
+    PaymentOrderAccess.Ordered ordered = orders.find(unpaid.name());
+    return ordered != null
+        && ordered.order().marks().extendedUntilWallMillis() > unpaid.untilMillis();
   }
 
   @Override

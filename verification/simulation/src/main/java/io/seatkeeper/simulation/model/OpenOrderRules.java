@@ -97,7 +97,7 @@ final class OpenOrderRules {
           OrderAnnotationRules.marked(
               order,
               new OrderAnnotations(
-                  code, command.event(), saved, false, 0, 0, List.of(), ShopNote.NONE));
+                  code, command.event(), saved, false, 0, 0, List.of(), ShopNote.NONE, 0));
     }
     order = OrderAnnotationRules.marked(order, order.marks().withNote(command.note()));
     int orders = token.use.orders() + (shard.openOrders(token.token).isEmpty() ? 1 : 0);

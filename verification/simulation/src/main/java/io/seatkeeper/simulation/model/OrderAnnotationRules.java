@@ -1,6 +1,7 @@
 package io.seatkeeper.simulation.model;
 
 import io.seatkeeper.core.command.OrderCode;
+import io.seatkeeper.core.command.OrderCommand.ExtendReservation;
 import io.seatkeeper.core.command.OrderCommand.OpenOrder;
 import io.seatkeeper.core.command.OrderCommand.ProlongOrder;
 import io.seatkeeper.core.command.OrderCommand.RecordRefundFailure;
@@ -121,7 +122,36 @@ final class OrderAnnotationRules {
     return marked(
         order.payableUntil(payBy),
         new OrderAnnotations(
-            marks.code(), marks.codeEvent(), marks.saved(), true, 0, 0, List.of(), marks.note()));
+            marks.code(),
+            marks.codeEvent(),
+            marks.saved(),
+            true,
+            0,
+            0,
+            List.of(),
+            marks.note(),
+            0));
+  }
+
+  /** A reservation with a later deadline; the same one when it has that deadline already. */
+  OrderView extended(ExtendReservation command, OrderView order) {
+    boolean reserved = order.state() == OrderState.CONFIRMED && !order.payment().isEmpty();
+    ModelRejection.when(!reserved, Rejection.ORDER_STEP_NOT_POSSIBLE, order.state());
+    long until = command.untilWallMillis();
+    List<Long> earlier =
+        List.of(command.originalWallMillis(), order.marks().extendedUntilWallMillis());
+    ModelRejection.when(
+        earlier.stream().anyMatch(each -> each > until),
+        Rejection.MALFORMED_COMMAND,
+        "untilWallMillis");
+    if (earlier.contains(until)) {
+      return order;
+    }
+    ModelRejection.when(
+        earlier.stream().allMatch(each -> each <= shard.wallMillis),
+        Rejection.ORDER_ENDED,
+        OrderState.EXPIRED);
+    return marked(order.in(order.state(), shard.wallMillis), order.marks().extendedUntil(until));
   }
 
   /** A paid order with the next number of its first event. */
@@ -145,7 +175,8 @@ final class OrderAnnotationRules {
             receipts + 1,
             shard.receiptSeries,
             marks.failedRefunds(),
-            marks.note()));
+            marks.note(),
+            marks.extendedUntilWallMillis()));
   }
 
   /** An order after a refund came back; the same one when that is known. */
@@ -173,7 +204,8 @@ final class OrderAnnotationRules {
                 marks.receipt(),
                 marks.receiptSeries(),
                 all,
-                marks.note()));
+                marks.note(),
+                marks.extendedUntilWallMillis()));
 
     OrderView open =
         marked

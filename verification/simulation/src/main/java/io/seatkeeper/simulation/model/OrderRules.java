@@ -7,6 +7,7 @@ import io.seatkeeper.core.command.OrderCommand;
 import io.seatkeeper.core.command.OrderCommand.CancelOrder;
 import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
 import io.seatkeeper.core.command.OrderCommand.CorrectOrder;
+import io.seatkeeper.core.command.OrderCommand.ExtendReservation;
 import io.seatkeeper.core.command.OrderCommand.FailOrder;
 import io.seatkeeper.core.command.OrderCommand.OpenOrder;
 import io.seatkeeper.core.command.OrderCommand.ProlongOrder;
@@ -26,6 +27,7 @@ import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.simulation.rule.ModelRejection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Model rules for the life cycle of an order, from opening to refund. */
@@ -53,6 +55,7 @@ final class OrderRules {
     int needed =
         switch (command) {
           case ProlongOrder prolong -> 10;
+          case ExtendReservation extend -> 21;
           case RecordRefundFailure failure -> 10;
           case OpenOrder open -> OpenOrderRules.version(open);
           case CorrectOrder correct -> 9;
@@ -71,34 +74,37 @@ final class OrderRules {
       case RecordRefund refund -> refund(refund);
       case CorrectOrder correct -> correct(correct);
       case ProlongOrder prolong -> prolong(prolong);
+      case ExtendReservation extend ->
+          new Outcome.OrderConfirmed(update(extend, orderMarkRules::extended).reference(), 0);
       case RecordRefundFailure failure -> refundFailure(failure);
     };
   }
 
   private Outcome prolong(ProlongOrder command) {
-    OrderView order = order(command);
-    OrderView prolonged = orderMarkRules.prolonged(command, order);
-    if (!prolonged.equals(order)) {
-      shard.aboutToChange();
-      NaiveToken token = shard.knownToken(order.token());
-      if (token != null) {
-        token.deadlineLogMillis =
-            Math.max(token.deadlineLogMillis, command.payByLogMillis() + 60_000);
-      }
-      replace(order, prolonged);
+    OrderView prolonged = update(command, orderMarkRules::prolonged);
+    NaiveToken token = shard.knownToken(prolonged.token());
+    if (token != null) {
+      token.deadlineLogMillis =
+          Math.max(token.deadlineLogMillis, command.payByLogMillis() + 60_000);
     }
     return OpenOrderRules.answer(prolonged);
   }
 
   private Outcome refundFailure(RecordRefundFailure command) {
     checkText(command.refund(), 1, "refund");
+    OrderView failed = update(command, orderMarkRules::failed);
+    return new Outcome.RefundFailureRecorded(failed.reference(), failed.state());
+  }
+
+  private <C extends OrderCommand> OrderView update(
+      C command, BiFunction<C, OrderView, OrderView> rule) {
     OrderView order = order(command);
-    OrderView failed = orderMarkRules.failed(command, order);
-    if (!failed.equals(order)) {
+    OrderView next = rule.apply(command, order);
+    if (!next.equals(order)) {
       shard.aboutToChange();
-      replace(order, failed);
+      replace(order, next);
     }
-    return new Outcome.RefundFailureRecorded(order.reference(), failed.state());
+    return next;
   }
 
   private Outcome confirm(ConfirmOrder command) {

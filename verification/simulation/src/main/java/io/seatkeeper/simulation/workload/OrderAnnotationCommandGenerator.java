@@ -2,6 +2,7 @@ package io.seatkeeper.simulation.workload;
 
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.OrderCode;
+import io.seatkeeper.core.command.OrderCommand.ExtendReservation;
 import io.seatkeeper.core.command.OrderCommand.ProlongOrder;
 import io.seatkeeper.core.command.OrderCommand.RecordRefundFailure;
 import io.seatkeeper.core.command.Prices.TicketType;
@@ -35,6 +36,13 @@ final class OrderAnnotationCommandGenerator {
         percent ? random.oneOf(10, 33, 100, random.onceIn(20) ? 101 : 50) : 0,
         percent ? 0 : random.between(random.onceIn(30) ? -1 : 0, 4000),
         types.isEmpty() || random.chance(60) ? List.of() : List.of(random.oneOf(types).key()));
+  }
+
+  /** A later deadline, counted from the order's opening; at times an earlier one. */
+  Command extension(int event, OrderView order) {
+    long original = order.openedWallMillis() + random.oneOf(0, 5_000, 600_000);
+    return new ExtendReservation(
+        event, order.reference(), original, original + random.oneOf(-1, 0, 60_000, 120_000));
   }
 
   /** More time for an open order, or the end of a refund that had succeeded. */

@@ -185,6 +185,9 @@ final class OrderCommandGenerator {
     if (random.chance(isStable || order.isCorrected() ? 45 : order.awaitsPayment() ? 12 : 4)) {
       return corrections.next(event, order);
     }
+    if (random.onceIn(order.awaitsPayment() ? 12 : 300)) {
+      return marks.extension(event, order);
+    }
     boolean mayChange = order.state() == OrderState.OPEN || !order.refunds().isEmpty();
     if (random.onceIn(mayChange ? 7 : 200)) {
       return marks.next(event, order);

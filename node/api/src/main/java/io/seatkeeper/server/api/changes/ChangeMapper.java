@@ -157,6 +157,7 @@ final class ChangeMapper {
         order != null
             && order.ledger().isEmpty()
             && !order.marks().prolonged()
+            && order.marks().extendedUntilWallMillis() == 0
             && order.marks().failedRefunds().isEmpty();
     return !plain && turnsOf(change.event()).isRepeat(change.eventVersion());
   }

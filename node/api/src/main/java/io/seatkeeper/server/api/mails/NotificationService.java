@@ -234,6 +234,15 @@ public final class NotificationService {
     }
   }
 
+  /** Queues a further email of a kind, after those that the buyer has had. */
+  void queueNext(String workspace, Kept buyer, String kind) throws InterruptedException {
+    BuyerMail before = buyer.buyer().mail(kind);
+    var _ =
+        mail.queue(
+            List.of(
+                new Addition(workspace, buyer, kind, before == null ? 1 : before.number() + 1)));
+  }
+
   /** A buyer who was moved to another date no longer attends the first. */
   private static boolean attends(OrderView order, int event, boolean withReservations) {
     return order.lines().stream().anyMatch(line -> line.event() == event)

@@ -32,7 +32,8 @@ final class OrderNotificationRule {
       return ofTickets(order, buyer);
     }
     if (isReserved(order)) {
-      return next(buyer, NotificationService.RESERVATION, !told(order).equals(notifiedState));
+      boolean known = notifiedState != null && told(order).equals(notifiedState.withStarts(null));
+      return next(buyer, NotificationService.RESERVATION, !known);
     }
     if (TicketEligibility.isAwaited(order)) {
       return null;
@@ -119,7 +120,9 @@ final class OrderNotificationRule {
                     "%d/%d/%s/%d"
                         .formatted(line.event(), line.object(), line.ticketType(), line.quantity()))
             .collect(Collectors.joining(" "));
-    return new NotifiedState(
-        (isReserved(order) ? places + " " + order.total() : places).hashCode(), moneyBack(order));
+    long extended = order.marks().extendedUntilWallMillis();
+    String terms =
+        isReserved(order) ? " " + order.total() + (extended == 0 ? "" : " " + extended) : "";
+    return new NotifiedState((places + terms).hashCode(), moneyBack(order));
   }
 }

@@ -15,9 +15,8 @@ import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.Kept;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 
-/** Reminds buyers a day before their reservation expires, once. */
+/** Reminds buyers a day before their reservation expires, and again if it was extended. */
 final class PaymentReminders {
   private static final long EVERY_MILLIS = Duration.ofMinutes(15).toMillis();
   private static final long DAY_MILLIS = Duration.ofDays(1).toMillis();
@@ -52,7 +51,7 @@ final class PaymentReminders {
                     .events()
                     .findOrNull(WorkspaceScope.of(each.workspace()), kept.buyer().event());
         if (kept != null && event != null && needsReminder(kept.buyer(), now)) {
-          service.queue(event, List.of(kept), NotificationService.PAYMENT_REMINDER);
+          service.queueNext(event.workspace(), kept, NotificationService.PAYMENT_REMINDER);
         }
       }
     }
@@ -61,9 +60,10 @@ final class PaymentReminders {
   /** Whoever got the payment details within the last day needs none. */
   private static boolean needsReminder(Buyer buyer, long nowMillis) {
     BuyerMail details = buyer.mail(NotificationService.RESERVATION);
+    BuyerMail reminder = buyer.mail(NotificationService.PAYMENT_REMINDER);
     return details != null
         && details.state().equals(BuyerMail.SENT)
         && Instant.parse(details.at()).toEpochMilli() < nowMillis - DAY_MILLIS
-        && buyer.mail(NotificationService.PAYMENT_REMINDER) == null;
+        && (reminder == null || Instant.parse(reminder.at()).isBefore(Instant.parse(details.at())));
   }
 }

@@ -22,11 +22,14 @@ import io.seatkeeper.server.ticketing.ticket.TicketBodies.TicketShow;
 import io.seatkeeper.server.ticketing.ticket.TicketBodies.Tickets;
 import io.seatkeeper.server.ticketing.ticket.TicketPdf;
 import io.vertx.core.buffer.Buffer;
+import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -83,6 +86,30 @@ final class TicketEmails {
         body.paragraph(words.calledOffPart())
             .panel(facts(evening, words.ofTickets()))
             .paragraph(said.note());
+      }
+    }
+  }
+
+  /** The start times that an email about these events names. */
+  static Map<String, String> starts(List<Evening> shows) {
+    return shows.stream()
+        .filter(each -> each.show().startsAt() != null)
+        .collect(
+            Collectors.toMap(
+                Evening::event, each -> Objects.requireNonNull(each.show().startsAt())));
+  }
+
+  /** Names each start time that differs from the one in the buyer's last email. */
+  static void tellNewStarts(EmailBody body, List<Evening> shows, Buyer buyer, EmailTexts words) {
+    NotifiedState told = buyer.told();
+    Map<String, String> known = told == null || told.starts() == null ? Map.of() : told.starts();
+    for (Evening evening : shows) {
+      String was = known.get(evening.event());
+      String now = evening.show().startsAt();
+      if (was != null && now != null && !Instant.parse(was).equals(Instant.parse(now))) {
+        body.paragraph(
+            words.newStart(
+                Instant.parse(now), Instant.parse(was), ZoneId.of(evening.show().timeZone())));
       }
     }
   }
@@ -148,7 +175,9 @@ final class TicketEmails {
       // It says nothing of refunds, which are therefore still news.
       NotifiedState notifiedState =
           new NotifiedState(
-              OrderNotificationRule.told(found.order()).places(), buyer.knownMoneyBack());
+              OrderNotificationRule.told(found.order()).places(),
+              buyer.knownMoneyBack(),
+              starts(shows));
       return new EmailDraft(words.ticketsSubject(its.eventName()), body, paper, notifiedState);
     }
 
@@ -174,7 +203,8 @@ final class TicketEmails {
       Buffer paper = paper();
       body.paragraph(paper == null ? "" : words.attached());
       links(paper != null);
-      return new EmailDraft(words.updatedSubject(its.eventName()), body, paper, now);
+      return new EmailDraft(
+          words.updatedSubject(its.eventName()), body, paper, now.withStarts(starts(shows)));
     }
 
     private String places(Evening show) {
@@ -196,6 +226,7 @@ final class TicketEmails {
     EmailDraft changed(long revision) {
       List<Evening> news = shows.stream().filter(show -> show.revision() >= revision).toList();
       body.paragraph(words.changed());
+      tellNewStarts(body, shows, buyer, words);
       (news.isEmpty() ? shows : news).forEach(show -> body.panel(facts(show, words.ofTickets())));
       if (!news.isEmpty() && news.size() < shows.size()) {
         body.paragraph(words.unchanged());
@@ -204,7 +235,12 @@ final class TicketEmails {
             .forEach(show -> body.panel(facts(show, words.ofTickets())));
       }
       body.button(words.open(), page);
-      return new EmailDraft(words.changedSubject(its.eventName()), body, null, null);
+      NotifiedState told = buyer.told();
+      return new EmailDraft(
+          words.changedSubject(its.eventName()),
+          body,
+          null,
+          told == null ? null : told.withStarts(starts(shows)));
     }
 
     EmailDraft reminder() {

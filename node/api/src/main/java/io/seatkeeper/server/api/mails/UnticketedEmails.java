@@ -52,17 +52,20 @@ final class UnticketedEmails {
             .title(document.eventName())
             .paragraph(OrderEmailComposer.greeting(buyer, texts));
     TicketEmails.tellCancelledDates(body, orderEventDetails, found, texts);
+    List<Evening> shows = showsOf(found);
     boolean showChanged = email.kind().equals(NotificationService.CHANGED);
     boolean reminds = email.kind().equals(NotificationService.PAYMENT_REMINDER);
     if (showChanged) {
       body.paragraph(texts.changed());
+      TicketEmails.tellNewStarts(body, shows, buyer, texts);
     } else if (reminds) {
       body.paragraph(texts.paymentReminder(order.reference()));
     } else {
       body.paragraph(texts.reserved(order.reference(), email.number() > 1));
     }
-    for (Evening show : showsOf(found)) {
-      body.panel(TicketEmails.facts(show, texts.ofTickets()) + "\n" + places(document, show));
+    for (Evening show : shows) {
+      body.panel(
+          TicketEmails.facts(show, texts.ofTickets()) + "\n" + places(document, show, texts));
     }
     Instructions how =
         methods.instructions(
@@ -77,7 +80,11 @@ final class UnticketedEmails {
             : reminds
                 ? texts.paymentReminderSubject(document.eventName())
                 : texts.reservedSubject(document.eventName());
-    return new EmailDraft(subject, body, null, OrderNotificationRule.told(order));
+    return new EmailDraft(
+        subject,
+        body,
+        null,
+        OrderNotificationRule.told(order).withStarts(TicketEmails.starts(shows)));
   }
 
   private List<Evening> showsOf(Found found) {
@@ -85,14 +92,19 @@ final class UnticketedEmails {
         found.event(), found.order().lines().stream().map(OrderLine::event).toList());
   }
 
-  private static String places(Order order, Evening show) {
+  private static String places(Order order, Evening show, EmailTexts texts) {
     return order.lines().stream()
         .filter(line -> line.event().equals(show.event()))
-        .map(UnticketedEmails::place)
+        .map(line -> place(line, texts))
         .collect(Collectors.joining("\n"));
   }
 
-  private static String place(Line line) {
+  private static String place(Line line, EmailTexts texts) {
+    String row = (line.section().isEmpty() ? "" : line.section() + "-") + line.row() + "-";
+    if (!line.row().isEmpty() && line.displayedLabel().startsWith(row)) {
+      return texts.place(
+          line.kind(), line.section(), line.row(), line.displayedLabel().substring(row.length()));
+    }
     return (line.quantity() == 1 ? "" : line.quantity() + " × ") + line.displayedLabel();
   }
 
@@ -125,7 +137,7 @@ final class UnticketedEmails {
     if (!said.isEmpty()) {
       subject = texts.calledOffSubject(name);
       body.paragraph(texts.calledOff(order.reference()));
-    } else if (unpaid != null && order.changedWallMillis() >= unpaid.untilMillis()) {
+    } else if (unpaid != null && order.changedWallMillis() >= unpaid.deadlineMillis(order)) {
       subject = texts.expiredSubject(name);
       body.paragraph(texts.expired(order.reference()));
     } else if (unpaid != null) {

@@ -363,6 +363,14 @@ public final class OrderBodies {
           @FieldLimits(least = 1)
           @Nullable Long amount) {}
 
+  /** A later payment deadline. */
+  @Json
+  @ApiDoc
+  public record ReservationExtension(
+      @ApiDoc("The new payment deadline, in ISO 8601 with an offset.")
+          @FieldLimits(least = 1, most = 64)
+          String until) {}
+
   /** What became of parts of an order. */
   @Json
   @ResponseSchema("The corrections made to the order; absent if it is unchanged since payment.")

@@ -182,7 +182,7 @@ public final class OrderMapper {
         order.state() == OrderState.CONFIRMED ? OfflinePayment.of(order) : null;
     return payment == null || !payment.way().isLater()
         ? null
-        : new AwaitedPayment(payment.way().word(), time(payment.untilMillis()));
+        : new AwaitedPayment(payment.way().word(), time(payment.deadlineMillis(order)));
   }
 
   /** An order's lines. */

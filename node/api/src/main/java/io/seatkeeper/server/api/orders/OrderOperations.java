@@ -4,6 +4,7 @@ import io.seatkeeper.core.command.OrderCommand;
 import io.seatkeeper.core.command.OrderCommand.CancelOrder;
 import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
 import io.seatkeeper.core.command.OrderCommand.CorrectOrder;
+import io.seatkeeper.core.command.OrderCommand.ExtendReservation;
 import io.seatkeeper.core.command.OrderCommand.FailOrder;
 import io.seatkeeper.core.command.OrderCommand.NewPlace;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
@@ -25,7 +26,9 @@ import io.seatkeeper.server.payment.OrderName;
 import io.seatkeeper.server.payment.PaymentOrderAccess;
 import io.seatkeeper.server.payment.PaymentProcessor;
 import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -40,6 +43,8 @@ import org.jspecify.annotations.Nullable;
  * engine deduplicate a retry; pass null for idempotent steps.
  */
 public final class OrderOperations {
+  private static final Duration MAX_RESERVATION = Duration.ofDays(731);
+
   private final OrderService orderService;
   private final PaymentProcessor payments;
 
@@ -95,6 +100,30 @@ public final class OrderOperations {
   /** Ends a confirmed order whose authorisation was given up. */
   public Reply voidPayment(Found order, @Nullable RequestKey key) throws InterruptedException {
     return take(order, key, VoidOrder::new);
+  }
+
+  /** Postpones the payment deadline of an order that is paid by bank transfer or at the counter. */
+  Reply extend(Found order, long untilMillis, RequestKey key) throws InterruptedException {
+    OfflinePayment payment = OfflinePayment.later(order.order());
+    if (payment == null) {
+      throw Problem.of(Rejection.ORDER_STEP_NOT_POSSIBLE, order.order().state().name()).thrown();
+    }
+    long deadline = payment.deadlineMillis(order.order());
+    if (untilMillis < deadline
+        || untilMillis > order.order().openedWallMillis() + MAX_RESERVATION.toMillis()) {
+      throw Problem.of(
+              ProblemCode.VALUE_INVALID,
+              "Enter a time after the current deadline, "
+                  + OrderMapper.time(deadline)
+                  + ", and at most two years after the order.")
+          .at("/until")
+          .thrown();
+    }
+    return take(
+        order,
+        key,
+        (event, reference) ->
+            new ExtendReservation(event, reference, payment.originalDeadlineMillis(), untilMillis));
   }
 
   /** Ends an order; money that was taken becomes due. */

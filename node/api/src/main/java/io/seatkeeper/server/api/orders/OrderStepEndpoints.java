@@ -9,10 +9,12 @@ import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.orders.OrderBodies.Order;
 import io.seatkeeper.server.api.orders.OrderBodies.OwnPayment;
 import io.seatkeeper.server.api.orders.OrderBodies.OwnRefund;
+import io.seatkeeper.server.api.orders.OrderBodies.ReservationExtension;
 import io.seatkeeper.server.api.orders.OrderBodies.Shown;
 import io.seatkeeper.server.api.orders.OrderBodies.TakenPayment;
 import io.seatkeeper.server.api.orders.OrderService.Found;
 import io.seatkeeper.server.api.salesrules.SaleRequestSupport;
+import io.seatkeeper.server.api.salesrules.SaleScheduleBuilder;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
@@ -31,6 +33,8 @@ public final class OrderStepEndpoints {
   private static final JsonBody<OwnPayment> PAYMENT = JsonBody.of(OwnPayment.class);
   private static final JsonBody<TakenPayment> TAKEN = JsonBody.of(TakenPayment.class);
   private static final JsonBody<OwnRefund> REFUND = JsonBody.of(OwnRefund.class);
+  private static final JsonBody<ReservationExtension> EXTENSION =
+      JsonBody.of(ReservationExtension.class);
   private static final JsonBody<Shown> SHOWN = JsonBody.of(Shown.class);
 
   private final OrderService orderService;
@@ -64,6 +68,11 @@ public final class OrderStepEndpoints {
                     operations.capture(
                         order, body.payment(), Objects.requireNonNullElse(body.amount(), 0L), key))
             .replaying(Replay.BY_ENDPOINT),
+        step(
+            "extensions",
+            EXTENSION,
+            (order, body, key) ->
+                operations.extend(order, SaleScheduleBuilder.millis(body.until(), "/until"), key)),
         step(
             "refunds",
             REFUND,

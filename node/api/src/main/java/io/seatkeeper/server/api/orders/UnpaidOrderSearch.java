@@ -87,7 +87,9 @@ public final class UnpaidOrderSearch implements OrderProjection {
   /** Sorts by deadline; null for an order that is not paid later. */
   private static @Nullable String position(OrderView order) {
     OfflinePayment payment = OfflinePayment.later(order);
-    return payment == null ? null : payment.about() + "/" + order.group() + "/" + order.reference();
+    return payment == null
+        ? null
+        : payment.deadlineMillis(order) / 1000 + "/" + order.group() + "/" + order.reference();
   }
 
   private static boolean isAwaited(OrderView order) {

@@ -143,7 +143,7 @@ public final class PaymentMethods {
     String counter = told.counter() == null ? null : told.counter().text();
     return new Instructions(
         payment.way().word(),
-        OrderMapper.time(payment.untilMillis()),
+        OrderMapper.time(payment.deadlineMillis(order)),
         timeZone(metadata),
         order.total(),
         order.currency(),

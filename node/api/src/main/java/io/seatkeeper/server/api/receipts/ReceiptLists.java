@@ -3,6 +3,7 @@ package io.seatkeeper.server.api.receipts;
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
 
+import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.api.export.CsvTable;
 import io.seatkeeper.server.api.export.TableDownload;
 import io.seatkeeper.server.api.export.TableExport;
@@ -31,9 +32,14 @@ public final class ReceiptLists {
 
   private final PaidOrders paid;
   private final ReceiptService service;
+  private final Function<OrderView, String> paidBy;
   private final Semaphore downloads = new Semaphore(MAX_DOWNLOADS);
 
-  ReceiptLists(PaidOrders paid, ReceiptService service) {
+  /**
+   * @param paidBy names an order's payment method as the settlement does
+   */
+  public ReceiptLists(PaidOrders paid, ReceiptService service, Function<OrderView, String> paidBy) {
+    this.paidBy = paidBy;
     this.paid = paid;
     this.service = service;
   }
@@ -71,7 +77,8 @@ public final class ReceiptLists {
           String month = month(exchange);
           List<Source> wanted = sources.apply(exchange);
           String workspace = exchange.credential().workspace();
-          ReceiptRows rows = new ReceiptRows(workspace, wanted, service, month, format.get());
+          ReceiptRows rows =
+              new ReceiptRows(workspace, wanted, service, month, paidBy, format.get());
           if (!downloads.tryAcquire()) {
             throw Problems.overloaded(2).thrown();
           }

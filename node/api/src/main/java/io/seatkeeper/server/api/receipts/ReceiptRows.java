@@ -4,7 +4,6 @@ import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.export.TableExport;
 import io.seatkeeper.server.api.export.TableRows;
-import io.seatkeeper.server.api.orders.PaymentMethodName;
 import io.seatkeeper.server.api.salesrules.PriceBodies;
 import io.seatkeeper.server.ticketing.receipt.OrderRevision;
 import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.Receipt;
@@ -19,6 +18,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +38,7 @@ final class ReceiptRows implements TableRows {
   private final Iterator<Source> sources;
   private final ReceiptService service;
   private final String month;
+  private final Function<OrderView, String> paidBy;
   private final SortedSet<BigDecimal> rates;
   private final TableExport table;
   private @Nullable ReceiptBuilder builder;
@@ -67,11 +68,13 @@ final class ReceiptRows implements TableRows {
       List<Source> sources,
       ReceiptService service,
       String month,
+      Function<OrderView, String> paidBy,
       TableExport table) {
     this.workspace = workspace;
     this.sources = sources.iterator();
     this.service = service;
     this.month = month;
+    this.paidBy = paidBy;
     this.rates = new TreeSet<>(Comparator.reverseOrder());
 
     Set<Integer> events = new TreeSet<>();
@@ -159,6 +162,6 @@ final class ReceiptRows implements TableRows {
       table.amount(its.stream().mapToLong(ReceiptTax::net).sum(), digits);
       table.amount(its.stream().mapToLong(ReceiptTax::tax).sum(), digits);
     }
-    table.cell(PaymentMethodName.of(order)).end();
+    table.cell(paidBy.apply(order)).end();
   }
 }

@@ -40,7 +40,6 @@ public final class ReceiptsFeature extends ApiFeature {
                 orders.orders, receipts, context.personalData(), orders.times, texts.texts.pages())
             .routes());
     paid = new PaidOrders(context, receipts);
-    addRoutes(new ReceiptLists(paid, receipts).routes());
   }
 
   /** The earlier versions of a chart by which issued receipts name their places. Reads archives. */

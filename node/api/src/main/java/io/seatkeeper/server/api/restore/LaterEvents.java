@@ -197,7 +197,8 @@ final class LaterEvents {
             marks.receipt(),
             marks.receiptSeries(),
             marks.failedRefunds(),
-            marks.note()));
+            marks.note(),
+            marks.extendedUntilWallMillis()));
   }
 
   private OrderCorrectionHistory renumbered(OrderCorrectionHistory corrections) {

@@ -3,6 +3,7 @@ package io.seatkeeper.server.api.settlements;
 import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.ApiFeature;
 import io.seatkeeper.server.api.payments.PaymentsFeature;
+import io.seatkeeper.server.api.receipts.ReceiptLists;
 import io.seatkeeper.server.api.receipts.ReceiptsFeature;
 import io.seatkeeper.server.api.shows.EventDetailsFeature;
 import io.seatkeeper.server.api.texts.CustomTextsFeature;
@@ -16,6 +17,7 @@ public final class SettlementsFeature extends ApiFeature {
       CustomTextsFeature texts,
       ReceiptsFeature receipts,
       PaymentsFeature money) {
+    addRoutes(new ReceiptLists(receipts.paid, receipts.receipts, money.tills::paidBy).routes());
     addRoutes(
         new SettlementEndpoints(receipts.paid, money.tills, shows.profiles, texts.texts.pages())
             .routes());

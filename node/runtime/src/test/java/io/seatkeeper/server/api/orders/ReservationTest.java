@@ -11,6 +11,7 @@ import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.testsupport.Until;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -72,7 +73,7 @@ class ReservationTest {
     assertThat(mail(shop, 1))
         .contains(
             "Your reservation: Show",
-            "Stalls-A-1",
+            "Stalls, Row A, Seat 1",
             "Amount: €67.50",
             "Pay by: ",
             "Account holder: Theatre Ltd",
@@ -98,6 +99,55 @@ class ReservationTest {
     server.advance(Duration.ofHours(49));
 
     assertThat(mail(shop, 2)).contains("Payment reminder: Show", "Amount: €67.50", "IBAN: ");
+  }
+
+  private static String extend(TestShop shop, Opened order, int days) {
+    String until =
+        Instant.parse(
+                String.valueOf(server.get(shop.path("/orders/" + order.order())).json("openedAt")))
+            .plus(Duration.ofDays(days))
+            .toString();
+    return step(shop, order, "extensions", "{'until':'" + until + "'}").body();
+  }
+
+  @Test
+  void shouldKeepAnExtendedReservationUntilItsNewDeadline() {
+    TestShop shop = TestShop.open(server, "extended");
+    TestShop other = TestShop.open(server, "unextended");
+    Opened order = reserve(shop, shop.order("Stalls-A-1"));
+    reserve(other, other.order("Stalls-A-1"));
+    extend(shop, order, 10);
+    assertThat(mail(shop, 2)).contains("Your reservation: Show", "Pay by: ");
+
+    server.advance(Duration.ofDays(4));
+    assertThat(mail(other, 2)).contains("Reservation expired");
+    assertThat(shop.state(order)).isEqualTo("confirmed");
+
+    server.advance(Duration.ofHours(125));
+    assertThat(mail(shop, 3)).contains("Payment reminder");
+    server.advance(Duration.ofDays(1));
+    assertThat(mail(shop, 4)).contains("Reservation expired");
+  }
+
+  @Test
+  void shouldNotShortenAReservation() {
+    TestShop shop = TestShop.open(server, "shortened");
+    Opened order = reserve(shop, shop.order("Stalls-A-1"));
+
+    assertThat(extend(shop, order, 1)).contains("VALUE_INVALID", "after the current deadline");
+  }
+
+  @Test
+  void shouldNameTheStartTimeThatTheBuyerKnew() {
+    TestShop shop = TestShop.open(server, "postponed");
+    put(shop.path("/show"), "{'startsAt':'2099-03-05T22:00:00Z'}");
+    reserve(shop, shop.order("Stalls-A-1"));
+    put(shop.path("/show"), "{'startsAt':'2099-03-05T12:00:00Z'}");
+    put(shop.path("/show"), "{'startsAt':'2099-03-05T21:00:00Z'}");
+
+    sound(server.post(shop.path("/mails"), "{\"kind\":\"changed\"}"));
+
+    assertThat(mail(shop, 2)).containsPattern("New start time: .*21:00.* \\(was .*22:00");
   }
 
   @Test

@@ -1,5 +1,7 @@
 package io.seatkeeper.server.ticketing.page;
 
+import java.time.Instant;
+import java.time.ZoneId;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -197,6 +199,12 @@ public final class EmailTexts {
 
   public String changed() {
     return text("mail.changed");
+  }
+
+  public String newStart(Instant now, Instant was, ZoneId zone) {
+    return text("mail.newStart")
+        .replace("{now}", ofTickets().starts(now, zone))
+        .replace("{was}", ofTickets().starts(was, zone));
   }
 
   /** What comes before the shows of an order that have not changed. */

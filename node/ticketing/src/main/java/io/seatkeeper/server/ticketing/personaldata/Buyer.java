@@ -74,7 +74,7 @@ public record Buyer(
         bought,
         Stream.concat(others.stream(), Stream.of(other)).toList(),
         unconfirmed,
-        news == null ? told : news,
+        news == null ? told : news.after(told),
         checkout);
   }
 

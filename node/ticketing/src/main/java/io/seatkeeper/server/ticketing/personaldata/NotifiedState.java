@@ -1,6 +1,8 @@
 package io.seatkeeper.server.ticketing.personaldata;
 
 import io.avaje.jsonb.Json;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of an order that its buyer was last notified of. Any later change still needs a
@@ -8,6 +10,20 @@ import io.avaje.jsonb.Json;
  *
  * @param places stands for the places that the order had
  * @param moneyBack what went back, or was to, in minor units
+ * @param starts the start time of each event, by its key; null if no email has named them
  */
 @Json
-public record NotifiedState(int places, long moneyBack) {}
+public record NotifiedState(int places, long moneyBack, @Nullable Map<String, String> starts) {
+  public NotifiedState(int places, long moneyBack) {
+    this(places, moneyBack, null);
+  }
+
+  public NotifiedState withStarts(@Nullable Map<String, String> named) {
+    return new NotifiedState(places, moneyBack, named);
+  }
+
+  /** This state, keeping the start times of an earlier one unless it has its own. */
+  NotifiedState after(@Nullable NotifiedState earlier) {
+    return starts == null && earlier != null ? withStarts(earlier.starts) : this;
+  }
+}

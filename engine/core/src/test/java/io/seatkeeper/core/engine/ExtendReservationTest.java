@@ -1,0 +1,86 @@
+package io.seatkeeper.core.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.core.Golden;
+import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.OrderCommand.ExtendReservation;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.snapshot.SnapshotCodec;
+import io.seatkeeper.core.version.VersionedFeature;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.Iterator;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Later payment deadlines of confirmed orders. */
+final class ExtendReservationTest {
+  private static final long DAY_MILLIS = 86_400_000;
+  private static final HexFormat HEX = HexFormat.of();
+  private static final String FILE = "behaviour-21/snapshot.txt";
+
+  private final OrderFixture orders = new OrderFixture();
+  private final EngineFixture house = orders.house;
+  private final int event = orders.priced("show");
+  private long deadline;
+
+  @BeforeEach
+  void reserve() {
+    house.done(new SwitchBehaviour(VersionedFeature.RESERVATION_EXTENSIONS.since()));
+    orders.openTwoSeats(event, "o1", 1, 0, 1);
+    house.done(OrderFixture.confirm(event, "o1"));
+    deadline = house.engine.view().wallMillis() + DAY_MILLIS;
+  }
+
+  private ExtendReservation extend(int days) {
+    return new ExtendReservation(event, "o1", deadline, deadline + days * DAY_MILLIS);
+  }
+
+  @Test
+  void shouldStoreTheLatestDeadline() {
+    house.done(extend(1));
+    house.done(extend(3));
+    house.done(extend(3));
+
+    assertThat(orders.order(event, "o1").marks().extendedUntilWallMillis())
+        .isEqualTo(deadline + 3 * DAY_MILLIS);
+  }
+
+  @Test
+  void shouldNotShortenADeadline() {
+    house.done(extend(3));
+
+    house.refused(extend(1), Rejection.MALFORMED_COMMAND);
+  }
+
+  @Test
+  void shouldRejectAnExtensionOnceTheDeadlineHasPassed() {
+    deadline = house.engine.view().wallMillis();
+
+    house.refused(extend(1), Rejection.ORDER_ENDED);
+  }
+
+  @Test
+  void shouldRejectAPaidOrder() {
+    house.done(OrderFixture.paid(event, "o1"));
+
+    house.refused(extend(1), Rejection.ORDER_STEP_NOT_POSSIBLE);
+  }
+
+  @Test
+  void shouldWriteAndRestoreTheSnapshotOfItsVersion() throws IOException {
+    house.done(extend(1));
+    List<String> snapshot = new ArrayList<>();
+    SnapshotCodec.capture(house.engine).frames(frame -> snapshot.add(HEX.formatHex(frame)));
+
+    Golden.assertSame(FILE, snapshot);
+    Iterator<String> frames = Golden.lines(FILE).iterator();
+    SeatEngine restored =
+        SnapshotCodec.restore(() -> frames.hasNext() ? HEX.parseHex(frames.next()) : null);
+    assertThat(restored.view().stateHash()).isEqualTo(house.engine.view().stateHash());
+    assertThat(restored.view().orders(event)).isEqualTo(house.engine.view().orders(event));
+  }
+}
