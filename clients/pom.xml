@@ -163,6 +163,11 @@
             </goals>
             <configuration>
               <finalName>seatkeeper-client</finalName>
+              <archive>
+                <manifestEntries>
+                  <Class-Path>lib/jackson-annotations.jar lib/jackson-core.jar lib/jackson-databind.jar lib/jackson-datatype-jsr310.jar</Class-Path>
+                </manifestEntries>
+              </archive>
               <descriptors>
                 <descriptor>src/java.xml</descriptor>
               </descriptors>
@@ -183,6 +188,7 @@
             <configuration>
               <includeGroupIds>com.fasterxml.jackson</includeGroupIds>
               <includeScope>runtime</includeScope>
+              <stripVersion>true</stripVersion>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
             </configuration>
           </execution>
@@ -190,4 +196,45 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Not part of every build, because it needs npm and its registry. -->
+    <profile>
+      <id>typescript</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>npm-install</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>npm</executable>
+                  <workingDirectory>${project.basedir}/typescript</workingDirectory>
+                  <commandlineArgs>install --no-package-lock --no-audit --no-fund</commandlineArgs>
+                </configuration>
+              </execution>
+              <execution>
+                <id>npm-pack</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>npm</executable>
+                  <workingDirectory>${project.basedir}/typescript</workingDirectory>
+                  <commandlineArgs>pack</commandlineArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

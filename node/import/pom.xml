@@ -36,6 +36,24 @@
     </dependency>
   </dependencies>
 
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <annotationProcessorPaths combine.children="append">
+            <path>
+              <groupId>io.avaje</groupId>
+              <artifactId>avaje-jsonb-generator</artifactId>
+              <version>${avaje-jsonb.version}</version>
+            </path>
+          </annotationProcessorPaths>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+
   <profiles>
     <profile>
       <id>tests</id>
@@ -59,6 +77,18 @@
           <groupId>org.dhatim</groupId>
           <artifactId>fastexcel</artifactId>
           <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+    <!-- ./try compiles without the compiler's plugin, which has its annotation processors apart. -->
+    <profile>
+      <id>try</id>
+      <dependencies>
+        <dependency>
+          <groupId>io.avaje</groupId>
+          <artifactId>avaje-jsonb-generator</artifactId>
+          <version>${avaje-jsonb.version}</version>
+          <scope>provided</scope>
         </dependency>
       </dependencies>
     </profile>

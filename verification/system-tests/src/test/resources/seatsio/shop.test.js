@@ -1,10 +1,10 @@
 /** What a shop's server asks of Seats.io, asked of a node through their own client. The chart `hall` is SmallHall. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { BestAvailableParams, CreateEventParams, Region, SeatsioClient, StatusChangeRequest, UpdateEventParams } from 'seatsio';
+import { BestAvailableParams, Category, CreateEventParams, Region, SeatsioClient, StatusChangeRequest, UpdateEventParams } from 'seatsio';
 
 const region = new Region(`${process.env.NODE}/seatsio`);
-const { charts, events, eventReports, holdTokens } = new SeatsioClient(region, process.env.SECRET);
+const { chartReports, charts, events, eventReports, holdTokens } = new SeatsioClient(region, process.env.SECRET);
 
 const newEvent = async () => (await events.create('hall')).key;
 const newToken = async () => (await holdTokens.create()).holdToken;
@@ -193,4 +193,93 @@ test('should show a published draft in the events of its chart', async () => {
   assert.ok(saved.ok, await saved.text());
   await charts.publishDraftVersion('growing');
   assert.equal((await info(key, 'Floor')).capacity, 60);
+});
+
+test('should honour the status guards of an area', async () => {
+  const event = await newEvent();
+  const two = { objectId: 'Floor', quantity: 2 };
+  await events.book(event, two);
+  const release = new StatusChangeRequest().withType('RELEASE').withEventKey(event).withObjects([two]).withRejectedPreviousStatuses(['booked']);
+  await refused(events.changeObjectStatusInBatch([release]), 400, 'ILLEGAL_STATUS_CHANGE');
+  assert.equal((await info(event, 'Floor')).numBooked, 2);
+});
+
+test('should extend a token that holds nothing yet', async () => {
+  const holdToken = await newToken();
+  assert.equal((await holdTokens.expiresInMinutes(holdToken, 30)).holdToken, holdToken);
+  assert.ok((await holdTokens.retrieve(holdToken)).expiresInSeconds > 1700);
+});
+
+test('should sell the objects of a channel only through it', async () => {
+  const event = await newEvent();
+  await events.channels.add(event, 'press', 'Press', '#FF0000', 1, ['S-A-1'], { Floor: 3 });
+  await assert.rejects(events.book(event, 'S-A-1'));
+  await assert.rejects(events.book(event, 'S-A-2', null, null, null, null, ['press']));
+  await assert.rejects(events.book(event, { objectId: 'Floor', quantity: 4 }, null, null, null, null, ['press']));
+  await events.book(event, ['S-A-1', 'S-A-2'], null, null, null, null, ['press', 'NO_CHANNEL']);
+  assert.deepEqual((await eventReports.byChannel(event, 'press')).press.map(({ label }) => label).filter((label) => label !== 'Floor'), ['S-A-1']);
+  assert.equal((await eventReports.summaryByChannel(event)).press.count, 4);
+});
+
+test('should add, update, replace and remove channels', async () => {
+  const event = await newEvent();
+  const listed = async () => (await events.retrieve(event)).channels.map(({ key, name, objects }) => [key, name, ...objects]);
+  await events.channels.addMultiple(event, [{ key: 'a', name: 'A', objects: ['S-A-1'] }, { key: 'b', name: 'B', objects: ['S-A-2'] }]);
+  await events.channels.addObjects(event, 'a', ['S-A-2', 'S-A-3']);
+  await events.channels.removeObjects(event, 'a', ['S-A-1']);
+  await events.channels.update(event, 'b', 'Bank', undefined, ['S-B-1']);
+  assert.deepEqual(await listed(), [['a', 'A', 'S-A-2', 'S-A-3'], ['b', 'Bank', 'S-B-1']]);
+  await events.channels.remove(event, 'a');
+  assert.deepEqual(await listed(), [['b', 'Bank', 'S-B-1']]);
+  await events.channels.replace(event, [{ key: 'c', name: 'C', objects: ['S-A-1'] }]);
+  assert.deepEqual(await listed(), [['c', 'C', 'S-A-1']]);
+});
+
+test('should replace and edit the for-sale configuration', async () => {
+  const event = await newEvent();
+  const forSale = async () => (await Promise.all(['S-A-1', 'S-A-2'].map((label) => info(event, label)))).map((seat) => seat.forSale);
+  await events.markAsForSale(event, ['S-A-1']);
+  assert.deepEqual(await forSale(), [true, false]);
+  await events.markAsNotForSale(event, ['S-A-1']);
+  assert.deepEqual(await forSale(), [false, true]);
+  const { forSaleConfig } = await events.editForSaleConfig(event, [{ object: 'S-A-1' }], [{ object: 'S-A-2' }]);
+  assert.deepEqual([forSaleConfig.forSale, forSaleConfig.objects], [false, ['S-A-2']]);
+  await events.editForSaleConfigForEvents({ [event]: { notForSale: [{ object: 'S-A-1' }] } });
+  assert.deepEqual(await forSale(), [false, false]);
+  await events.markEverythingAsForSale(event);
+  assert.deepEqual([await forSale(), (await events.retrieve(event)).forSaleConfig], [[true, true], null]);
+});
+
+test('should give an event its own categories', async () => {
+  const params = new CreateEventParams().withCategories([new Category('vip', 'VIP', '#AAAAAA', false)]).withObjectCategories({ 'S-A-1': 'vip' });
+  const { key, categories } = await events.create('hall', params);
+  assert.deepEqual(categories.map(({ label }) => label), ['Stalls', 'Floor', 'VIP']);
+  assert.equal((await info(key, 'S-A-1')).categoryLabel, 'VIP');
+  await events.update(key, new UpdateEventParams().withObjectCategories({}));
+  assert.equal((await info(key, 'S-A-1')).categoryLabel, 'Stalls');
+});
+
+test('should list status changes, the newest first', async () => {
+  const event = await newEvent();
+  await events.book(event, 'S-A-1', null, 'cart');
+  await events.book(event, 'S-A-2');
+  await events.release(event, 'S-A-1');
+  const logged = async (lister) => (await lister.firstPage()).items.map(({ objectLabel, status }) => `${objectLabel} ${status}`);
+  assert.deepEqual(await logged(events.statusChanges(event)), ['S-A-1 free', 'S-A-2 booked', 'S-A-1 booked']);
+  assert.deepEqual(await logged(events.statusChangesForObject(event, 'S-A-1')), ['S-A-1 free', 'S-A-1 booked']);
+});
+
+test('should report on a chart', async () => {
+  assert.equal((await chartReports.byLabel('hall'))['S-A-1'][0].categoryLabel, 'Stalls');
+  assert.equal((await chartReports.byCategoryKey('hall')).stalls.length, 30);
+  assert.deepEqual((await chartReports.bySection('hall')).S.length, 30);
+  const { seat, generalAdmission } = await chartReports.summaryByObjectType('hall');
+  assert.deepEqual([seat.count, generalAdmission.count], [30, 50]);
+});
+
+test('should list all objects of an event, and summarise them in depth', async () => {
+  const event = await newEvent();
+  await events.book(event, 'S-A-1');
+  assert.equal((await eventReports.flatList(event)).length, 31);
+  assert.equal((await eventReports.deepSummaryByStatus(event)).booked.byCategoryLabel.Stalls.count, 1);
 });

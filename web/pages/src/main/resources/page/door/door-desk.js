@@ -5,7 +5,7 @@ import { DoorRefusal, askNode } from './door-link.js';
 import { IN, OUT, UNDONE } from './door-scans.js';
 import { DoorStore } from './door-store.js';
 import { TicketCheck } from './ticket-code.js';
-import { oldTicketOf, verdictOn } from './door-verdict.js';
+import { importedTicketOf, oldTicketOf, verdictOn } from './door-verdict.js';
 
 /**
  * @typedef {import('./door-verdict.js').Verdict} Verdict
@@ -226,7 +226,8 @@ export class DoorDesk {
   async scan(text, goingOut) {
     const code = this.check ? await this.check.read(text) : null;
     const event = this.events.find(({ about }) => about.number === code?.event) ?? null;
-    const verdict = (code && !event && oldTicketOf(code, this.events)) || verdictOn(text, code, event, this.door?.entrance ?? '', goingOut);
+    const entrance = this.door?.entrance ?? '';
+    const verdict = (code ? !event && oldTicketOf(code, this.events) : importedTicketOf(text, this.events, entrance, goingOut)) || verdictOn(text, code, event, entrance, goingOut);
     if (verdict.good && verdict.event && verdict.ticket) {
       await this.note(verdict.event, verdict.ticket, goingOut ? OUT : IN, false);
     }
@@ -234,6 +235,11 @@ export class DoorDesk {
       this.placesAt = 0;
     }
     return verdict;
+  }
+
+  /** Whether a text is a barcode from another system. @param {string} text */
+  isImported(text) {
+    return this.events.some(({ places }) => places.imported(text).length > 0);
   }
 
   /**

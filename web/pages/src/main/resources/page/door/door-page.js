@@ -57,7 +57,7 @@ class DoorPage extends LitElement {
   connectedCallback() {
     super.connectedCallback();
     const { signal } = this.gone;
-    hearScanner((digits) => this.scanned(digits, performance.now()), signal);
+    hearScanner((code) => this.scanned(code, performance.now()), (code) => this.desk.isImported(code), signal);
     addEventListener('hashchange', () => location.reload(), { signal });
     document.addEventListener('visibilitychange', () => this.stayAwake(), { signal });
     // Whoever scans the box office's code again gets another tab: that one goes on. Two would count their scans under one name.

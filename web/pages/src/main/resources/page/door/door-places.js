@@ -1,9 +1,11 @@
 // @ts-check
 import { seatWords } from './door-words.js';
+import { sha256 } from './sha256.js';
 
 /**
  * @typedef {{part: number, version: string, orders: number[], objects: number[], people: number[], ticketTypes: number[], names?: string[],
- *   ordinals?: number[] | null, former?: Former[] | null}} Part `ordinals`: the first ticket's of each line, where some are missing in between
+ *   ordinals?: number[] | null, former?: Former[] | null, barcodes?: Barcode[] | null}} Part `ordinals`: the first ticket's of each line, where some are missing in between
+ * @typedef {{hash: string, order: number, object: number, ordinal: number}} Barcode a ticket under its code from another system
  * @typedef {{chartVersion: number, labels: string[], rows?: string[], section: number[], sections: {name: string, entrance: string}[]}} House
  *
  * A ticket whose owner has another place; `toObject` is missing when that is at another event. Tickets of this name that were made since `reusedSeconds`
@@ -92,6 +94,13 @@ export class DoorPlaces {
     return its.find(({ reusedSeconds }) => reusedSeconds > 0 && seconds >= reusedSeconds) ?? its.find(({ reusedSeconds }) => reusedSeconds === 0);
   }
 
+  /** The tickets that a barcode from another system stands for. @param {string} text */
+  imported(text) {
+    const lists = this.parts.flatMap((part) => (part.barcodes ? [part.barcodes] : []));
+    const wanted = lists.length > 0 ? hashOf(text) : '';
+    return lists.flatMap((barcodes) => barcodes.filter(({ hash }) => hash === wanted));
+  }
+
   /** Tickets whose owners have others at this event now, with these. @returns {[import('./door-scans.js').Ticket, import('./door-scans.js').Ticket][]} */
   get moved() {
     return this.parts.flatMap((part) => part.former ?? []).flatMap(({ order, object, ordinal, toObject, toOrdinal }) =>
@@ -174,6 +183,9 @@ export class DoorPlaces {
       .slice(0, MOST_FOUND);
   }
 }
+
+/** @param {string} barcode */
+const hashOf = (barcode) => Array.from(sha256(new TextEncoder().encode(barcode.trim().toUpperCase())).subarray(0, 8), (byte) => byte.toString(16).padStart(2, '0')).join('');
 
 /** Capitals, accents, blanks and dashes do not count. @param {string} text */
 const folded = (text) => text.normalize('NFKD').replace(/[\p{M}\p{P}\s]/gu, '').toLowerCase();

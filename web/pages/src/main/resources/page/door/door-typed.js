@@ -12,24 +12,28 @@ const FRENCH = 'à&é"\'(-è_ç';
 /**
  * Hears scanners that type what they read and press Enter, whatever the keyboard's layout.
  * @param {(text: string) => void} found
+ * @param {(text: string) => boolean} isImported whether a text is a barcode from another system, which may have letters
  * @param {AbortSignal} signal ends it
  */
-export function hearScanner(found, signal) {
+export function hearScanner(found, isImported, signal) {
+  let typed = '';
   let digits = '';
   let typedAt = 0;
   document.addEventListener('keydown', (event) => {
     // When the key was pressed: a busy phone may hear of it late.
     const { timeStamp } = event;
-    digits = timeStamp - typedAt > PAUSE_MILLIS ? '' : digits;
+    [digits, typed] = timeStamp - typedAt > PAUSE_MILLIS ? ['', ''] : [digits, typed];
     typedAt = timeStamp;
     if (event.key === 'Enter' || event.key === 'Tab') {
-      if (digits.length >= LEAST_DIGITS) {
+      const code = [typed, digits].find(isImported) ?? (digits.length >= LEAST_DIGITS ? digits : '');
+      if (code) {
         event.preventDefault();
         event.stopPropagation();
-        found(digits);
+        found(code);
       }
-      digits = '';
+      [digits, typed] = ['', ''];
     } else {
+      typed += event.key?.length === 1 ? event.key : '';
       digits += digitOf(event);
     }
   }, { capture: true, signal });

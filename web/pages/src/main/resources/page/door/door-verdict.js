@@ -63,6 +63,20 @@ export function oldTicketOf(code, events) {
 }
 
 /**
+ * The verdict on a barcode from another system; null if no event here has it. One for several people admits the next of them.
+ * @param {string} text
+ * @param {import('./door-event.js').DoorEvent[]} events
+ * @param {string} entrance
+ * @param {boolean} goingOut
+ * @returns {Verdict | null}
+ */
+export function importedTicketOf(text, events, entrance, goingOut) {
+  const verdicts = events.flatMap((event) => event.places.imported(text).map(({ order, object, ordinal }) =>
+    verdictOn(text, { event: event.about.number, order, object, ordinal, ticketType: -1, seconds: 0 }, event, entrance, goingOut)));
+  return verdicts.find(({ good }) => good) ?? verdicts.find(({ reason }) => reason === 'otherEntrance') ?? verdicts[0] ?? null;
+}
+
+/**
  * The verdict on somebody who has a place.
  * @param {import('./door-event.js').DoorEvent} event
  * @param {import('./door-scans.js').Ticket} ticket

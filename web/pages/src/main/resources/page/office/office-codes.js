@@ -1,9 +1,9 @@
 // @ts-check
 import { css, html, nothing } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
-import './office-list-file.js';
 import './office-new-code.js';
 import { eventPath } from './office-desk.js';
+import { codeDifference } from './office-list-file.js';
 import { OfficePart } from './office-part.js';
 import { office } from './office-style.js';
 import { money, number, when } from './office-words.js';
@@ -145,9 +145,9 @@ export class OfficeCodes extends OfficePart {
   /** @param {CodeList} about */
   renderReplacement({ list, name }) {
     return html`<section class="card stack"><h2>${listText('replaceOf', { name })}</h2><p class="hint">${listText('replaceHint')}</p>
-      <office-list-file .desk=${this.desk} method="PUT" .path=${eventPath(this.event, 'code-lists', list, 'codes')}
+      <office-list-file .desk=${this.desk} method="PUT" .path=${eventPath(this.event, 'code-lists', list, 'import')}
         @list-checked=${(/** @type {CustomEvent} */ { detail }) => (this.brought = detail)}></office-list-file>
-      ${this.brought ? html`<p><b>${text('codes.count', { count: this.brought.codes })}</b></p>` : nothing}
+      ${this.brought ? html`<p><b>${text('codes.count', { count: this.brought.codes })}.</b> ${codeDifference(this.brought)}</p>` : nothing}
       <div class="line"><button class="go" id="replace" ?disabled=${this.busy || !this.brought} @click=${this.replace}>${listText('takeCodes')}</button>
         <button class="plain" @click=${() => (this.replaced = null)}>${listText('keep')}</button></div></section>`;
   }

@@ -9,7 +9,8 @@ import { textsOf } from './texts.js';
 
 const text = textsOf('lists');
 
-/** @typedef {{orders: number, people: number, known: number, mails: number, failed: number, notes: string[]}} Brought */
+/** @typedef {{orders: number, people: number, known: number, mails: number, failed: number, changed: number, outdated: number, barcodes: number, notes: string[],
+ *   preview: import('./office-list-file.js').Preview}} Brought */
 
 /** Books guests, or the buyers of another system, from a spreadsheet. It fires `guests-booked`. */
 export class OfficeGuests extends OfficePart {
@@ -41,6 +42,15 @@ export class OfficeGuests extends OfficePart {
     this.sends = (await this.desk.get('/v1/mails/reminder').catch(() => null))?.sends ?? true;
   }
 
+  /** Old barcodes are kept unless the organiser turns that off. @param {Brought | null} checked */
+  show(checked) {
+    const keeps = checked?.preview.list.columns.includes('barcode') && !this.list.options.barcodes;
+    Object.assign(this, { checked, booked: null });
+    if (keeps) {
+      this.list.setOptions({ barcodes: 'true' });
+    }
+  }
+
   book() {
     return this.attempt(async () => {
       try {
@@ -58,21 +68,33 @@ export class OfficeGuests extends OfficePart {
     const { checked, booked } = this;
     return html`<details class="card" @toggle=${this.askForMail}><summary id="guests">${text('guests')}</summary><div class="stack">
       <p class="hint">${text('guestsHint')}</p>
-      <office-list-file .desk=${this.desk} .path=${eventPath(this.event, 'guest-lists')}
-        @list-checked=${(/** @type {CustomEvent} */ { detail }) => Object.assign(this, { checked: detail, booked: null })}></office-list-file>
+      <office-list-file .desk=${this.desk} .path=${eventPath(this.event, 'guest-imports')}
+        @list-checked=${(/** @type {CustomEvent} */ { detail }) => this.show(detail)}></office-list-file>
+      ${this.renderOptions()}
       ${checked ? this.renderChecked(checked) : nothing}
       <div role="status">${booked ? html`<div class="notice ${booked.failed > 0 ? 'warn' : 'good'}" id="booked"><b>${text('booked', { count: booked.orders })}</b>
+        ${booked.changed > 0 ? html`<span>${text('changed', { count: booked.changed })}</span>` : nothing}
         ${booked.mails > 0 ? html`<span>${text('mailed', { count: booked.mails })}</span>` : nothing}
         ${booked.failed > 0 ? html`<span>${text('failed', { count: booked.failed })}</span><span lang="en">${booked.notes.at(-1)}</span>` : nothing}</div>` : nothing}</div></div></details>`;
   }
 
+  /** These stay while the list is checked again or has errors, so that they can be turned off. */
+  renderOptions() {
+    const { barcodes, update } = this.list?.options ?? {};
+    const box = (/** @type {string} */ option, /** @type {string | undefined} */ value) => html`<label class="check"><input type="checkbox" id=${option} .checked=${value === 'true'}
+      @change=${(/** @type {any} */ { target }) => this.list.setOptions({ [option]: String(target.checked) })}> ${text(option)}</label>`;
+    return html`${barcodes ? box('barcodes', barcodes) : nothing}${update || this.checked?.outdated ? box('update', update) : nothing}`;
+  }
+
   /** @param {Brought} checked */
-  renderChecked({ orders, people, known }) {
-    return html`<p id="found"><b>${text('orders', { count: orders })}${orders > 0 ? `, ${text('people', { count: people })}` : ''}.</b> ${known > 0 ? text('known', { count: known }) : nothing}</p>
-      <p class="hint">${text('noMoney')}</p>
+  renderChecked({ orders, people, known, changed, outdated, barcodes }) {
+    const sends = this.mails && known > 0;
+    return html`<p id="found"><b>${text('orders', { count: orders })}${orders > 0 ? `, ${text('people', { count: people })}` : ''}.</b> ${known > 0 ? text('known', { count: known }) : nothing}
+        ${changed > 0 ? text('willChange', { count: changed }) : nothing} ${outdated > 0 ? text('outdated', { count: outdated }) : nothing}</p>
+      <p class="hint">${text('noMoney')} ${barcodes > 0 ? text('oldBarcodes', { count: barcodes }) : text('newTicketsOnly')}</p>
       ${this.sends ? html`<label class="check"><input type="checkbox" id="mails" .checked=${this.mails}
         @change=${(/** @type {any} */ { target }) => (this.mails = target.checked)}> ${text('sendTickets')}</label>` : html`<p class="hint">${text('noMail')}</p>`}
-      <div><button class="go" id="book" ?disabled=${this.busy || (orders === 0 && !(this.mails && known > 0))} @click=${this.book}>${text(orders === 0 && this.mails ? 'send' : 'book')}</button></div>`;
+      <div><button class="go" id="book" ?disabled=${this.busy || (orders + changed + barcodes === 0 && !sends)} @click=${this.book}>${text(orders > 0 ? 'book' : sends && changed === 0 ? 'send' : 'apply')}</button></div>`;
   }
 }
 

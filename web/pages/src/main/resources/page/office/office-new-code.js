@@ -128,7 +128,7 @@ export class OfficeNewCode extends OfficePart {
         ${this.kind === 'own' ? nothing : html`<label>${text('codes.howMany')} <input id="count" type="number" required min="1" max="10000" value="100"></label>`}` : html`
         <label>${text('codes.code')} <small>${text('codes.codeHint')}</small><input id="code" class="typed" required minlength="4" maxlength="64" autocomplete="off" spellcheck="false"></label>`}</div>
       ${this.kind === 'own' ? html`<p class="hint">${listText('codesHint')}</p>
-        <office-list-file .desk=${this.desk} method="PUT" .path=${eventPath(this.event, 'code-lists', this.list, 'codes')}
+        <office-list-file .desk=${this.desk} method="PUT" .path=${eventPath(this.event, 'code-lists', this.list, 'import')}
           @list-checked=${(/** @type {CustomEvent} */ { detail }) => Object.assign(this, { brought: detail, fault: '' })}></office-list-file>
         ${this.brought ? html`<p id="found"><b>${text('codes.count', { count: this.brought.codes })}</b></p>` : nothing}` : nothing}
       ${hidden.length > 0 ? renderTypes('opens', text('codes.opensTypes'), hidden) : html`<p class="hint">${text('codes.noneHidden')}</p>`}

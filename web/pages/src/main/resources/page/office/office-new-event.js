@@ -4,13 +4,13 @@ import './house-picture.js';
 import './office-faults.js';
 import './start-admission.js';
 import './start-house.js';
-import './start-list.js';
 import './start-sale.js';
 import { isTable } from './office-desk.js';
 import { OfficePart } from './office-part.js';
 import { office } from './office-style.js';
 import { BROUGHT, MOST_PICTURED } from './start-choice.js';
 import { freeKey, keyOf } from './start-keys.js';
+import { columnsOf } from './start-list.js';
 import { text } from './start-words.js';
 
 /** @import { Chart } from './start-choice.js' */
@@ -141,7 +141,7 @@ export class OfficeNewEvent extends OfficePart {
       return;
     }
     this.file = file;
-    await this.send(file, {});
+    await this.send(file, await isTable(file) ? null : {});
   }
 
   /**
@@ -156,15 +156,16 @@ export class OfficeNewEvent extends OfficePart {
   }
 
   /**
-   * Stores what a file has, unless it is unclear: then somebody is asked, and it is sent again with the answers.
+   * Stores what a file has. A seat list is previewed first, and sent again with the answers.
    * @param {File} file
-   * @param {Record<string, string>} answers
+   * @param {Record<string, string> | null} answers null for a preview
    */
   async send(file, answers) {
     this.reading = true;
     const key = keyOf(file.name.replace(/\.(json|csv|tsv|txt|xlsx|ods)$/i, '')) || 'house';
-    const { chart, error } = await this.desk.upload(`/v1/charts/${encodeURIComponent(key)}?${new URLSearchParams({ ask: 'true', ...answers })}`, file)
-      .then((/** @type {Chart} */ stored) => ({ chart: stored }), (/** @type {any} */ refusal) => ({ error: refusal }));
+    const path = answers ? `/v1/charts/${encodeURIComponent(key)}?${new URLSearchParams({ ask: 'true', ...answers })}` : '/v1/drawings/preview';
+    const { chart, list, error } = await this.desk.upload(path, file)
+      .then((/** @type {any} */ body) => (answers ? { chart: body } : { list: body.list ?? { columns: [], lines: [] } }), (/** @type {any} */ refusal) => ({ error: refusal }));
     const source = error?.faults?.length > 0 && !await isTable(file) ? await file.arrayBuffer().then(textOf, () => '') : '';
     if (this.file !== file) {
       return;
@@ -172,6 +173,8 @@ export class OfficeNewEvent extends OfficePart {
     this.reading = false;
     if (chart) {
       await this.stored(chart);
+    } else if (list) {
+      this.question = columnsOf(list);
     } else if (error.status === undefined) {
       throw error;
     } else if (error.question) {

@@ -1,6 +1,7 @@
 // @ts-check
 import { css, html, nothing } from 'lit';
 import './house-picture.js';
+import './import-columns.js';
 import './office-faults.js';
 import { OfficePart } from './office-part.js';
 import { office } from './office-style.js';
@@ -8,16 +9,17 @@ import { MOST_PICTURED } from './start-choice.js';
 import { placesIn } from './start-places.js';
 import { text } from './start-words.js';
 
-/** @typedef {{columns: string[], lines: {number: number, cells: string[]}[]}} ListSample */
+/** @import { ListSample } from './import-columns.js' */
 /** @typedef {{code: string, option: string, proposal: string, about: number[], choices: {value: string, example: string}[], list: ListSample}} Question */
 /** @typedef {{drawing: any, notes: string[], list: ListSample}} Preview */
 
 const COLUMNS = 'columns';
+const MEANINGS = ['section', 'row', 'seat', 'from', 'to', 'count', 'capacity', 'category', 'price', 'accessible', 'companion', 'restricted', 'aisle', 'x', 'y', ''];
 /** A house may have its section's name in several columns, everything else in one. */
 const OFTEN = 'section';
 
 /**
- * What is unclear in a seat list, with its first lines and the house that comes of each answer. It fires `list-clear`
+ * The preview of a seat list: its columns, any questions, and the venue that results. It fires `list-clear`
  * with `{answers}`, the query parameters with which the node reads the list.
  */
 export class StartList extends OfficePart {
@@ -25,16 +27,7 @@ export class StartList extends OfficePart {
 
   static styles = [office, css`
     h2[tabindex]:focus-visible { outline: none; }
-    .table { overflow-x: auto; border-radius: 12px; box-shadow: inset 0 0 0 1px var(--line); }
-    table { border-collapse: collapse; min-width: 100%; font-size: 14px; }
-    :is(th, td) { padding: 8px 14px; text-align: left; white-space: nowrap; font-weight: 460; max-width: 260px; overflow: hidden; text-overflow: ellipsis; }
-    thead th { background: var(--raised); font-weight: 620; vertical-align: bottom; }
-    thead th:has(select) { padding: 8px; }
-    tbody tr { border-top: 1px solid var(--line); }
-    tbody th { color: var(--muted); font-variant-numeric: tabular-nums; }
-    thead select { width: auto; min-width: 116px; max-width: 240px; }
     .fields select { max-width: 420px; }
-    .asked { background: color-mix(in srgb, var(--accent) 9%, transparent); }
     .out { display: grid; grid-template-columns: minmax(0, 1.4fr) minmax(220px, 1fr); gap: 22px; align-items: center; }
     .out house-picture { height: 250px; padding: 0 24px; }
     .total { font-size: 24px; font-weight: 700; letter-spacing: -.02em; }
@@ -45,7 +38,7 @@ export class StartList extends OfficePart {
     super();
     /** @type {File | null} */
     this.file = null;
-    /** @type {Question | null} what the node has asked first */
+    /** @type {Question | null} the node's first question; with the code COLUMNS, it had none */
     this.question = null;
     /** Whether the house is on its way to the node. */
     this.reading = false;
@@ -78,7 +71,7 @@ export class StartList extends OfficePart {
   ask(question) {
     this.questions = [...this.questions, question];
     this.named = new Map();
-    this.answer(question.option, question.proposal);
+    this.answer(question.option, question.code === 'COLUMNS' ? '' : question.proposal);
   }
 
   /**
@@ -89,7 +82,7 @@ export class StartList extends OfficePart {
   answer(option, value) {
     const until = this.questions.findIndex((question) => question.option === option) + 1;
     this.questions = this.questions.slice(0, until);
-    this.answers = { ...Object.fromEntries(this.questions.map((question) => [question.option, this.answers[question.option]])), [option]: value };
+    this.answers = Object.fromEntries(this.questions.map((each) => [each.option, each.option === option ? value : this.answers[each.option]]).filter(([, given]) => given));
     this.latest(() => this.look(), (/** @type {{preview?: Preview, error?: any}} */ { preview, error }) => {
       this.preview = preview ?? null;
       this.faults = error && !error.question ? error.faults : [];
@@ -117,6 +110,9 @@ export class StartList extends OfficePart {
    */
   name(column, word) {
     this.named = new Map([[column, word], ...[...this.named].filter(([other]) => other !== column)]);
+    if (this.preview && !this.questions.some(({ option }) => option === COLUMNS)) {
+      this.questions = [...this.questions, columnsOf(this.preview.list)];
+    }
     const words = this.questions.find(({ option }) => option === COLUMNS)?.proposal.split(',') ?? [];
     const taken = new Set();
     for (const at of new Set([...this.named.keys(), ...words.keys()])) {
@@ -124,14 +120,14 @@ export class StartList extends OfficePart {
       words[at] = taken.has(wanted) && wanted !== OFTEN ? '' : wanted;
       taken.add(wanted);
     }
-    this.answer(COLUMNS, words.join(','));
+    this.answer(COLUMNS, Array.from(words, (each) => each ?? '').join(',') || ',');
   }
 
   render() {
     const question = this.questions.at(-1);
     return !question ? nothing : html`<section class="card stack" id="unclear">
-      <h2 tabindex="-1">${text('unclear', { file: this.file?.name ?? '' })}</h2>
-      ${this.questions.map((each) => html`<div class="fields">${this.renderQuestion(each)}</div>`)}
+      <h2 tabindex="-1">${text(this.questions.every(({ code }) => code === 'COLUMNS') ? 'review' : 'unclear', { file: this.file?.name ?? '' })}</h2>
+      ${this.questions.filter(({ code }) => code !== 'COLUMNS').map((each) => html`<div class="fields">${this.renderQuestion(each)}</div>`)}
       ${this.renderLines(this.preview?.list ?? question.list)}
       ${this.faults.length > 0 ? html`<p class="notice warn" role="alert">${text('otherAnswer')}</p><office-faults .faults=${this.faults}></office-faults>` : this.renderHouse()}
       <div class="line"><button class="go" id="use-list" ?disabled=${!this.preview || this.reading} @click=${() => this.tell('list-clear', { answers: this.answers })}>${text('useHouse')}</button>
@@ -148,28 +144,14 @@ export class StartList extends OfficePart {
   }
 
   /** @param {ListSample} list */
-  renderLines({ columns, lines }) {
+  renderLines(list) {
     const question = this.questions.find(({ option }) => option === COLUMNS);
-    const words = question ? this.answers[COLUMNS].split(',') : columns;
-    const width = Math.max(words.length, ...lines.map(({ cells }) => cells.length));
-    const all = Array.from({ length: width }, (_, column) => column);
-    const meaning = (/** @type {string} */ word) => (word ? text(`column.${word}`) : '');
-    const isAsked = (/** @type {number} */ column) => question?.about.includes(column + 1) ?? false;
-    return html`<div class="table" tabindex="0" role="region" aria-label=${text('listBegins')}><table>
-      <thead><tr><td></td>${all.map((column) => html`<th scope="col">${isAsked(column) && question ? this.renderColumn(column, words[column] ?? '', question) : meaning(words[column])}</th>`)}</tr></thead>
-      <tbody>${lines.map(({ number, cells }) => html`<tr><th scope="row">${number}</th>
-        ${all.map((column) => html`<td class=${isAsked(column) ? 'asked' : ''}>${cells[column] ?? ''}</td>`)}</tr>`)}</tbody></table></div>`;
-  }
-
-  /**
-   * @param {number} column
-   * @param {string} word
-   * @param {Question} question
-   */
-  renderColumn(column, word, { choices }) {
-    const values = choices.some(({ value }) => value === word) ? choices : [...choices, { value: word }];
-    return html`<select id="column-${column + 1}" aria-label=${text('columnHas', { column: column + 1 })} @change=${(/** @type {any} */ event) => this.name(column, event.target.value)}>
-      ${values.map(({ value }) => html`<option value=${value} .selected=${value === word}>${value ? text(`column.${value}`) : text('notNeeded')}</option>`)}</select>`;
+    const words = this.answers[COLUMNS]?.split(',') ?? list.columns;
+    // A plan in cells has no columns to map.
+    const others = list.columns.some(Boolean) || this.answers[COLUMNS] ? MEANINGS : [];
+    return html`<import-columns .list=${list} .words=${words} .about=${question?.about ?? []} .labelOf=${(/** @type {string} */ word) => text(`column.${word}`)}
+      .choicesOf=${(/** @type {number} */ column) => (question?.about.includes(column + 1) ? question.choices.map(({ value }) => value) : others)}
+      @column-changed=${(/** @type {CustomEvent} */ { detail }) => this.name(detail.column, detail.word)}></import-columns>`;
   }
 
   renderHouse() {
@@ -187,6 +169,15 @@ export class StartList extends OfficePart {
         <p>${sections > 0 ? `${text('sections', { count: sections })}, ` : nothing}${text('rows', { count: rows })}</p>
         ${notes.map((note) => html`<p class="hint">${note}</p>`)}</div></div>`;
   }
+}
+
+/**
+ * Offers the detected columns of a list for correction.
+ * @param {ListSample} list
+ * @returns {Question}
+ */
+export function columnsOf(list) {
+  return { code: 'COLUMNS', option: COLUMNS, proposal: list.columns.join(','), about: [], choices: [], list };
 }
 
 customElements.define('start-list', StartList);

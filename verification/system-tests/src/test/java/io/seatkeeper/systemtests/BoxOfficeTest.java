@@ -158,6 +158,7 @@ class BoxOfficeTest {
     clerk.awaitText("The list has no column headings.");
     clerk.click("#leave-list");
     clerk.upload("saal.csv", list.getBytes(Charset.forName("windows-1252")));
+    clerk.click("#use-list");
     clerk.awaitText("Saalplan: 26 tickets can be sold.");
     clerk.awaitText("was read as Windows-1252");
     clerk.fill("#name", "Liederabend");

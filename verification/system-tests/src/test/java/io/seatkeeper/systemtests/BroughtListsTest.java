@@ -124,10 +124,57 @@ class BroughtListsTest {
   }
 
   @Test
+  void shouldAskAboutColumnsAndApplyOnlyTheDifferenceOfALaterList() throws IOException {
+    enter(Look.PHONE, "mapped", "orders");
+    clerk.click("#guests");
+    choose(
+        "Name,Section,Row,Seat,Remark,Barcode\n"
+            + "One,Stalls,A,1,,OLD-1\n"
+            + "Two,Stalls,A,2,refunded,OLD-2\n"
+            + "Three,Stalls,A,3,,OLD-3\n");
+    clerk.awaitText("The highlighted columns may change what is imported.");
+    clerk.show("a question about a column");
+    clerk.click("#confirm-columns");
+    clerk.awaitText("Check-in will also accept 2 old barcodes.");
+    clerk.click("#left-out summary");
+    clerk.awaitText("Row 3, Two: Remark: refunded");
+    clerk.show("a list with a row left out");
+    clerk.click("#book");
+    clerk.awaitText("2 orders were booked.");
+
+    choose("Name,Section,Row,Seat,Status\nOne,Stalls,A,1,paid\nThree,Stalls,A,3,refunded\n");
+    clerk.awaitText("1 order differs from the list");
+    clerk.click("#update");
+    clerk.awaitText("1 order will be changed or cancelled.");
+    clerk.show("the difference of a later list");
+    clerk.click("#book");
+
+    clerk.awaitText("1 order was changed or cancelled.");
+    clerk.assertContent(422);
+  }
+
+  @Test
+  void shouldLetTheColumnsOfACleanSeatListBeCorrected() {
+    clerk.logIn().go("new");
+    clerk.upload("mapped.csv", "Row,Seat,Remark\nA,1-3,Front\nB,1-3,Back\n".getBytes(UTF_8));
+    clerk.awaitText("Column 3 (Remark) was not read.");
+    assertThat(house.get("/v1/charts")).doesNotContain("mapped");
+
+    clerk.find("#column-3").selectOption("section");
+    clerk.awaitText("2 sections, 2 rows");
+    clerk.show("the columns of a seat list");
+    clerk.click("#use-list");
+    clerk.find("#name").waitFor();
+
+    assertThat(house.get("/v1/charts/mapped/drawing")).contains("\"section\":\"Back\"");
+  }
+
+  @Test
   void shouldOfferThePricesOfASeatList() {
     clerk.logIn().go("new");
 
     clerk.upload("priced.csv", HALL.getBytes(UTF_8));
+    clerk.click("#use-list");
 
     assertThat(clerk.find("[data-category=Gold]").inputValue()).isEqualTo("45.50");
     assertThat(clerk.find("#currency").inputValue()).isEqualTo("CHF");
@@ -140,6 +187,7 @@ class BroughtListsTest {
     clerk.upload("cells.csv", ",,STAGE\nA,1,2,,3,4\nB,1,2,3,4,5\n".getBytes(UTF_8));
     clerk.awaitText("The sheet was read as a plan");
     clerk.show("a plan in cells");
+    clerk.click("#use-list");
     clerk.click(".acts a[href='#/house/cells']");
 
     clerk.find("drawing-table #sell").waitFor();

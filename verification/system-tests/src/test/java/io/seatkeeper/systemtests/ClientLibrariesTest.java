@@ -9,7 +9,6 @@ import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.testsupport.Repository;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -78,7 +77,7 @@ class ClientLibrariesTest {
             "SECRET=" + house.secretKey(),
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-cp",
-            library + File.pathSeparator + library.resolveSibling("lib/*"),
+            library.toString(),
             Repository.path("examples/SellASeat.java").toString(),
             "gala");
 

@@ -124,6 +124,32 @@ class DoorPageTest {
   }
 
   @Test
+  void shouldAcceptTheBarcodesOfAnotherSystemOnce() {
+    putOnSale("moved");
+    String list =
+        "Name,Seat,Quantity,Barcode,Status\n"
+            + "One,S-A-1,,old-1x,paid\n"
+            + "Two,Floor,2,4711000012,paid\n"
+            + "Three,S-A-3,,old-3x,paid\n";
+    house.upload("/v1/events/moved/guest-imports?barcodes=true", list);
+    house.upload(
+        "/v1/events/moved/guest-imports?barcodes=true&update=true",
+        list.replace("3x,paid", "3x,refunded"));
+    try (DoorPhone phone = phoneAt("moved", "North")) {
+      phone.awaitExpected(3);
+      phone.network(false);
+
+      phone.page().evaluate(TYPE, "OLD-1X");
+      phone.awaitVerdict(DoorPhone.CHECKED_IN);
+      phone.photograph("old-1x", "Already checked in");
+      phone.photograph("4711000012", DoorPhone.CHECKED_IN);
+      phone.photograph("old-3x", "Not a ticket");
+      phone.photograph("4711000012", DoorPhone.CHECKED_IN);
+      phone.photograph("4711000012", "Already checked in");
+    }
+  }
+
+  @Test
   void shouldScanATicketWithoutANetwork() {
     putOnSale("offline");
     String family = order("offline", "'S-A-1','S-A-2'");

@@ -109,6 +109,7 @@ class FirstHouseTest {
     clerk
         .find("#drawing")
         .setInputFiles(new FilePayload("Stadthalle.xlsx", XLSX, germanList(50, 40)));
+    click("#use-list");
     fill("#name", "Sommernachtstraum");
     fill("[aria-label='Price for Kategorie 1']", "49,50");
     fill("[aria-label='Price for Kategorie 2']", "29");
@@ -127,6 +128,7 @@ class FirstHouseTest {
     String list = "Reihe;Platz;Preis\nA;1-10;45,00 €\nB;1-10;30,50 €\n";
     clerk.logIn().go("new");
     clerk.upload("kino.csv", list.getBytes(UTF_8));
+    clerk.click("#use-list");
     clerk.fill("#name", "Kinonacht");
     clerk.click("#sell");
     clerk.click("#sell-anyway");
@@ -140,6 +142,7 @@ class FirstHouseTest {
   void shouldNotTakeANumberedCategoryForAPrice() {
     clerk.logIn().go("new");
     clerk.upload("studio.csv", "Reihe;Platz;Kategorie\nA;1-10;1\nB;1-10;2\n".getBytes(UTF_8));
+    clerk.click("#use-list");
     clerk.find("[aria-label='Price for Kategorie 1']").waitFor();
 
     assertThat(clerk.find("[aria-label='Price for Kategorie 1']").inputValue()).isEmpty();

@@ -152,6 +152,10 @@ final class RunningHouse implements AutoCloseable {
     return client.post(path, json);
   }
 
+  String upload(String path, String csv) {
+    return client.upload(path, csv);
+  }
+
   /** Puts with the secret key; single quotes stand for double ones. */
   String put(String path, String json) {
     return client.put(path, json);

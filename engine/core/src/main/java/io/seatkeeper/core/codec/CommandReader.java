@@ -27,6 +27,7 @@ import io.seatkeeper.core.codec.wire.NumberEventsMessage;
 import io.seatkeeper.core.codec.wire.ObjectUpdateMessage;
 import io.seatkeeper.core.codec.wire.ReleaseObjectsMessage;
 import io.seatkeeper.core.codec.wire.RequestMessage;
+import io.seatkeeper.core.codec.wire.SetTokenDeadlineMessage;
 import io.seatkeeper.core.codec.wire.StoreChartChunkMessage;
 import io.seatkeeper.core.codec.wire.TokenLeaseMessage;
 import io.seatkeeper.core.codec.wire.UpdateEventMessage;
@@ -114,6 +115,10 @@ final class CommandReader {
           PlacementGroupCommandWire.activate(known(request.getActivateGroupChunk()));
       case FORGET_GROUP ->
           PlacementGroupCommandWire.read(request.getForgetGroup(), Command.ForgetGroup::new);
+      case SET_TOKEN_DEADLINE -> {
+        SetTokenDeadlineMessage message = known(request.getSetTokenDeadline());
+        yield new Command.SetTokenDeadline(lease(message.hasLease(), message.getLease()));
+      }
       case EXTEND_TOKEN -> {
         ExtendTokenMessage message = known(request.getExtendToken());
         yield new Command.ExtendToken(message.getToken(), message.getDeadlineLogMillis());
@@ -284,7 +289,8 @@ final class CommandReader {
     return new ChannelAccess(
         message.getEveryChannel(),
         List.copyOf(message.getChannelsList()),
-        SaleWire.caller(message.hasBuyer(), message.getBuyer()));
+        SaleWire.caller(message.hasBuyer(), message.getBuyer()),
+        message.getChannelsOnly());
   }
 
   private static Command.Mode mode(ModeWire mode) {

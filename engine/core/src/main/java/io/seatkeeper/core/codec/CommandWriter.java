@@ -27,6 +27,7 @@ import io.seatkeeper.core.codec.wire.ObjectUpdateMessage;
 import io.seatkeeper.core.codec.wire.ReceiptSeriesMessage;
 import io.seatkeeper.core.codec.wire.ReleaseObjectsMessage;
 import io.seatkeeper.core.codec.wire.RequestMessage;
+import io.seatkeeper.core.codec.wire.SetTokenDeadlineMessage;
 import io.seatkeeper.core.codec.wire.StoreChartChunkMessage;
 import io.seatkeeper.core.codec.wire.SwitchBehaviourMessage;
 import io.seatkeeper.core.codec.wire.TickMessage;
@@ -100,6 +101,9 @@ final class CommandWriter {
         }
         request.setReleaseObjects(message);
       }
+      case Command.SetTokenDeadline set ->
+          request.setSetTokenDeadline(
+              SetTokenDeadlineMessage.newBuilder().setLease(lease(set.lease())));
       case Command.EndToken end ->
           request.setEndToken(EndTokenMessage.newBuilder().setLease(lease(end.lease())));
       case Command.ExtendToken(long token, long deadlineLogMillis) ->
@@ -317,6 +321,7 @@ final class CommandWriter {
     ChannelAccessMessage.Builder message =
         ChannelAccessMessage.newBuilder()
             .setEveryChannel(access.everyChannel())
+            .setChannelsOnly(access.channelsOnly())
             .addAllChannels(texts(access.channels()));
     if (access.caller() instanceof Caller.Buyer buyer) {
       message.setBuyer(SaleWire.write(buyer));

@@ -3,13 +3,15 @@ package io.seatkeeper.core.command;
 import java.util.List;
 
 /**
- * The caller, and the channels it may take objects from in addition to objects without a channel.
+ * The caller, and the channels it may take objects from.
  *
  * @param everyChannel whether channels are ignored (box office, secret key)
  * @param channels the channel keys, in the order in which an area's allotments are used up
  * @param caller on whose behalf
+ * @param channelsOnly whether objects without a channel are excluded, unless channels are ignored
  */
-public record ChannelAccess(boolean everyChannel, List<String> channels, Caller caller) {
+public record ChannelAccess(
+    boolean everyChannel, List<String> channels, Caller caller, boolean channelsOnly) {
   /** The organiser's, for objects that belong to no channel. */
   public static final ChannelAccess GENERAL = new ChannelAccess(false, List.of());
 
@@ -18,6 +20,11 @@ public record ChannelAccess(boolean everyChannel, List<String> channels, Caller 
 
   public ChannelAccess {
     channels = List.copyOf(channels);
+  }
+
+  /** Includes objects without a channel. */
+  public ChannelAccess(boolean everyChannel, List<String> channels, Caller caller) {
+    this(everyChannel, channels, caller, false);
   }
 
   /** The organiser's. */
@@ -32,5 +39,10 @@ public record ChannelAccess(boolean everyChannel, List<String> channels, Caller 
    */
   public static ChannelAccess ofBuyer(List<String> channels, String codeHash) {
     return new ChannelAccess(false, channels, new Caller.Buyer(codeHash));
+  }
+
+  /** Whether objects without a channel are open. */
+  public boolean includesGeneral() {
+    return everyChannel || !channelsOnly;
   }
 }

@@ -305,6 +305,12 @@ public sealed interface Command
   record ExtendToken(long token, long deadlineLogMillis) implements SaleCommand {}
 
   /**
+   * Gives a token its lease's deadline, earlier or later, and registers the token if the shard does
+   * not know it. A later deadline for a token that holds something counts as an extension.
+   */
+  record SetTokenDeadline(TokenLease lease) implements SaleCommand {}
+
+  /**
    * Sets seats, tables and booths to {@code free} or a custom status, whoever has them.
    *
    * @param status {@code free} or {@code [A-Za-z0-9_-]{1,32}} other than held and booked

@@ -26,6 +26,9 @@ final class CommandPlacementGroupLookup {
     if (command instanceof EndToken end) {
       return ofToken(end.lease().token());
     }
+    if (command instanceof Command.SetTokenDeadline set) {
+      return ofToken(set.lease().token());
+    }
     if (command instanceof ExtendToken extend) {
       return ofToken(extend.token());
     }

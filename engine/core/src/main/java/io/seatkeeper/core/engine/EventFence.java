@@ -139,6 +139,7 @@ final class EventFence {
       case ChangeChart change -> new int[] {change.event()};
       case CreateEvent create -> new int[0];
       case EndToken end -> new int[0];
+      case Command.SetTokenDeadline set -> new int[0];
       case ExtendToken extend -> new int[0];
       case SetPrices prices -> new int[] {prices.event()};
       case ScheduleSale schedule -> new int[] {schedule.event()};

@@ -21,7 +21,12 @@ final class EvictableRequests {
 
   static boolean isLight(Command command) {
     return switch (command) {
-      case HoldObjects _, HoldBestAvailable _, ExtendToken _, EndToken _ -> true;
+      case HoldObjects _,
+          HoldBestAvailable _,
+          ExtendToken _,
+          Command.SetTokenDeadline _,
+          EndToken _ ->
+          true;
       case ReleaseObjects release -> release.token() != 0;
       case OrderCommand _ -> true;
       default -> false;

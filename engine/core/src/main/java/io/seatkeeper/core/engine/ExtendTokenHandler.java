@@ -1,7 +1,9 @@
 package io.seatkeeper.core.engine;
 
 import io.seatkeeper.core.command.Command.ExtendToken;
+import io.seatkeeper.core.command.Command.SetTokenDeadline;
 import io.seatkeeper.core.command.EventSettings;
+import io.seatkeeper.core.command.TokenLease;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Outcome.TokenExtended;
@@ -87,5 +89,71 @@ final class ExtendTokenHandler implements Handler<ExtendToken> {
     return more > settings.maxExtendedMillis() - use.extendedMillis()
         ? new Refused(Rejection.TOKEN_LIFE_USED_UP, Long.toString(settings.maxExtendedMillis()))
         : null;
+  }
+
+  /** Sets a deadline. Only a later one for a token that holds something has an event's limits. */
+  final class SetDeadline implements Handler<SetTokenDeadline> {
+    private final LeaseCheck leaseCheck;
+
+    SetDeadline(LeaseCheck leaseCheck) {
+      this.leaseCheck = leaseCheck;
+    }
+
+    @Override
+    public @Nullable Outcome check(SetTokenDeadline command) {
+      TokenLease lease = command.lease();
+      Refused refused = selectionCheck.behaviour(VersionedFeature.TOKEN_DEADLINES);
+      refused = refused == null ? LeaseCheck.shape(lease) : refused;
+      refused = refused == null ? usable(lease) : refused;
+      if (refused != null) {
+        return refused;
+      }
+      if (isExtension(lease)) {
+        return ExtendTokenHandler.this.check(extension(lease));
+      }
+      if (tokens.slotOf(lease.token()) == TokenTable.UNKNOWN) {
+        return leaseCheck.room(lease);
+      }
+      return leaseCheck.deadline(lease) == lease.deadlineLogMillis()
+          ? new TokenExtended(lease.token(), lease.deadlineLogMillis())
+          : leaseCheck.noOpenOrder(lease);
+    }
+
+    private @Nullable Refused usable(TokenLease lease) {
+      if (!leaseCheck.workspace(lease).equals(lease.workspace())) {
+        return new Refused(Rejection.TOKEN_OF_ANOTHER_WORKSPACE, lease.workspace());
+      }
+      String parkedIn = leaseCheck.parkedIn(lease);
+      if (parkedIn != null) {
+        return new Refused(Rejection.GROUP_FROZEN, parkedIn);
+      }
+      if (lease.deadlineLogMillis() <= state.logMillis()) {
+        return new Refused(Rejection.TOKEN_EXPIRED, "");
+      }
+      return lease.deadlineLogMillis() - state.logMillis() > Limits.LONGEST_HOLD_MILLIS
+          ? new Refused(Rejection.TOKEN_LEASE_TOO_LONG, "")
+          : leaseCheck.alive(lease);
+    }
+
+    private boolean isExtension(TokenLease lease) {
+      int slot = tokens.slotOf(lease.token());
+      return slot != TokenTable.UNKNOWN
+          && tokens.holdings(slot) > 0
+          && lease.deadlineLogMillis() > tokens.deadline(slot);
+    }
+
+    private static ExtendToken extension(TokenLease lease) {
+      return new ExtendToken(lease.token(), lease.deadlineLogMillis());
+    }
+
+    @Override
+    public Outcome carryOut(SetTokenDeadline command) {
+      TokenLease lease = command.lease();
+      if (isExtension(lease)) {
+        return ExtendTokenHandler.this.carryOut(extension(lease));
+      }
+      tokens.reschedule(leaseCheck.learn(lease), lease.deadlineLogMillis());
+      return new TokenExtended(lease.token(), lease.deadlineLogMillis());
+    }
   }
 }

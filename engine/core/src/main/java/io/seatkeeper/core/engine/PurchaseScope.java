@@ -24,9 +24,9 @@ record PurchaseScope(boolean general, boolean everyChannel, List<String> channel
     if (access.everyChannel()) {
       return EVERY;
     }
-    return access.channels().isEmpty()
+    return access.channels().isEmpty() && access.includesGeneral()
         ? GENERAL
-        : new PurchaseScope(true, false, access.channels());
+        : new PurchaseScope(access.includesGeneral(), false, access.channels());
   }
 
   /** Whether an object belongs to what is open to the caller. */

@@ -88,7 +88,7 @@ final class SaleGate {
     if (onSale && (buyer.codeHash().isEmpty() || event.sale().schedule().presales().isEmpty())) {
       return PurchaseScope.of(access);
     }
-    boolean general = onSale;
+    boolean general = onSale && access.includesGeneral();
     List<String> channels = onSale ? new ArrayList<>(access.channels()) : new ArrayList<>();
     for (PresaleWindow window : event.sale().schedule().presales()) {
       if (isOpen(window) && window.codeHash().equals(buyer.codeHash())) {

@@ -82,6 +82,7 @@ public final class SeatEngine {
   private final RestoreBookingsHandler restoreBookings;
   private final EndTokenHandler endToken;
   private final ExtendTokenHandler extendToken;
+  private final ExtendTokenHandler.SetDeadline setTokenDeadline;
   private final ObjectPropertyUpdateHandler updateObjects;
   private final EventCreationHandler.Create createEvent;
   private final EventCreationHandler.Update updateEvent;
@@ -139,6 +140,7 @@ public final class SeatEngine {
     restoreBookings = new RestoreBookingsHandler(state, selectionCheck, transfers, orderTransfers);
     endToken = new EndTokenHandler(leaseCheck, state.tokens(), transfers);
     extendToken = new ExtendTokenHandler(state, selectionCheck);
+    setTokenDeadline = extendToken.new SetDeadline(leaseCheck);
     updateObjects = new ObjectPropertyUpdateHandler(selectionCheck, changes);
     createEvent = events.new Create();
     updateEvent = events.new Update();
@@ -339,6 +341,7 @@ public final class SeatEngine {
       case Command.RestoreBookings restored -> run(restoreBookings, restored, key);
       case EndToken ended -> run(endToken, ended, key);
       case ExtendToken extended -> run(extendToken, extended, key);
+      case Command.SetTokenDeadline set -> run(setTokenDeadline, set, key);
       case OrderCommand step -> run(order, step, key);
       case RoomCommand about -> run(room, about, key);
       case SetPrices priced -> run(setPrices, priced, key);

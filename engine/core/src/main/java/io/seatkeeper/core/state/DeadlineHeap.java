@@ -30,7 +30,16 @@ final class DeadlineHeap {
     if (slot >= places.length) {
       places = Arrays.copyOf(places, Math.max(2 * places.length, slot + 1));
     }
-    int at = size++;
+    rise(size++, slot);
+  }
+
+  /** Makes it a heap again after one slot's deadline has become earlier. */
+  void advanced(int slot) {
+    rise(places[slot], slot);
+  }
+
+  private void rise(int from, int slot) {
+    int at = from;
     while (at > 0 && isBefore(slot, heap[(at - 1) / 2])) {
       put(at, heap[(at - 1) / 2]);
       at = (at - 1) / 2;

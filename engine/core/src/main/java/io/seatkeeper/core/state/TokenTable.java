@@ -198,6 +198,12 @@ public final class TokenTable {
     rehash(slot);
   }
 
+  /** Gives a token any other deadline. */
+  public void reschedule(int slot, long deadline) {
+    prolong(slot, deadline, uses[slot]);
+    heap.advanced(slot);
+  }
+
   /** Forgets the token whose deadline is the first. */
   public void forgetFirst() {
     int slot = heap.removeFirst();

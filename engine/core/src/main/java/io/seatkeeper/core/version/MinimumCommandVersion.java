@@ -45,6 +45,7 @@ import io.seatkeeper.core.command.Command.UpdateEvent;
 import io.seatkeeper.core.command.Command.UpdateObjects;
 import io.seatkeeper.core.command.EventSettings;
 import io.seatkeeper.core.command.KeyRole;
+import io.seatkeeper.core.command.ObjectStatusStep;
 import io.seatkeeper.core.command.OrderCode;
 import io.seatkeeper.core.command.OrderCommand;
 import io.seatkeeper.core.command.OrderCommand.CancelOrder;
@@ -72,6 +73,7 @@ import io.seatkeeper.core.command.RoomCommand.SetDoor;
 import io.seatkeeper.core.command.RoomCommand.SetRoom;
 import io.seatkeeper.core.command.SettingsChange;
 import io.seatkeeper.core.command.WaitingRoomSettings;
+import java.util.List;
 
 /**
  * Determines the lowest feature version whose builds can fully read a command. Older builds stop
@@ -169,16 +171,19 @@ public final class MinimumCommandVersion {
       case BookObjects(_, _, _, _, ChannelAccess access) -> ofAccess(access);
       case ReleaseObjects(_, _, _) -> FIRST;
       case EndToken(_) -> FIRST;
+      case Command.SetTokenDeadline(_) -> TWENTY_FIRST;
       case ExtendToken(_, _) -> THIRD;
       case ChangeObjectStatus(_, _, _, _) -> FIRST;
-      case ChangePlaces(_) -> THIRTEENTH;
+      case ChangePlaces(List<ObjectStatusStep> steps) ->
+          steps.stream().mapToInt(step -> ofAccess(step.access())).reduce(THIRTEENTH, Math::max);
       case Command.RestoreBookings(_, _, _) -> SEVENTEENTH;
     };
   }
 
   private static int ofAccess(ChannelAccess access) {
     return switch (access) {
-      case ChannelAccess(_, _, Caller caller) -> caller instanceof Caller.Buyer ? THIRD : FIRST;
+      case ChannelAccess(_, _, Caller caller, boolean channelsOnly) ->
+          channelsOnly ? TWENTY_FIRST : caller instanceof Caller.Buyer ? THIRD : FIRST;
     };
   }
 

@@ -122,7 +122,16 @@ public enum VersionedFeature {
   CHECKOUT_AND_STAFF(20),
 
   /** The payment deadline of a reservation can be extended. */
-  RESERVATION_EXTENSIONS(21);
+  RESERVATION_EXTENSIONS(21),
+
+  /** A hold token can be registered and shortened, and a sale restricted to its channels. */
+  TOKEN_DEADLINES(21),
+
+  /**
+   * Check-in accepts the barcodes of imported tickets, which older nodes would not send to
+   * scanners.
+   */
+  IMPORTED_BARCODES(21);
 
   private final int since;
 

@@ -154,6 +154,8 @@ final class Samples {
     kinds.put(
         Command.ReleaseObjects.class,
         random -> new Command.ReleaseObjects(token(random), text(random), selections(random)));
+    kinds.put(
+        Command.SetTokenDeadline.class, random -> new Command.SetTokenDeadline(lease(random)));
     kinds.put(Command.EndToken.class, random -> new Command.EndToken(lease(random)));
     kinds.put(
         Command.ChangeObjectStatus.class,
@@ -380,7 +382,8 @@ final class Samples {
   }
 
   private static ChannelAccess access(Random random) {
-    return new ChannelAccess(random.nextBoolean(), list(random, Samples::text), caller(random));
+    return new ChannelAccess(
+        random.nextBoolean(), list(random, Samples::text), caller(random), random.nextBoolean());
   }
 
   private static EventSettings settings(Random random) {

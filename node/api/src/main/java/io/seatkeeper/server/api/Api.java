@@ -24,6 +24,7 @@ import io.seatkeeper.server.api.restore.Quarantine;
 import io.seatkeeper.server.api.restore.RestoreFeature;
 import io.seatkeeper.server.api.salesrules.SalesRulesFeature;
 import io.seatkeeper.server.api.seats.SeatsFeature;
+import io.seatkeeper.server.api.seatsio.SeatsioConfigFeature;
 import io.seatkeeper.server.api.seatsio.SeatsioFeature;
 import io.seatkeeper.server.api.settlements.SettlementsFeature;
 import io.seatkeeper.server.api.setup.IntegrationFileSettings;
@@ -92,12 +93,13 @@ public final class Api implements AutoCloseable {
         with(new MailsFeature(context, shows, texts, orders, receipts, money, tickets, handover));
     with(new MessagesFeature(context, mails));
     with(new BuyersFeature(context, orders, receipts, tickets, mails, checkout));
-    with(new ListImportsFeature(context, terms, houses, shows, orders, mails));
+    with(new ListImportsFeature(context, terms, houses, shows, orders, tickets, mails));
+    SeatsioConfigFeature seatsio = with(new SeatsioConfigFeature(context));
     EventsFeature events =
         with(new EventsFeature(context, terms, shows, orders, receipts, List.copyOf(parts)));
     with(new ArchiveFeature(context, shows, List.copyOf(parts)));
     with(new AnalyticsFeature(context, shows, money, tickets));
-    with(new SeatsioFeature(context, houses, events));
+    with(new SeatsioFeature(context, houses, seatsio, events));
     setup =
         with(
             new SetupFeature(

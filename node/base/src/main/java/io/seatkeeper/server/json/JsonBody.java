@@ -30,11 +30,12 @@ public final class JsonBody<T extends Record> {
   }
 
   /**
-   * The record that {@code json} stands for.
+   * The record that {@code body} stands for.
    *
    * @throws InvalidJsonException when it stands for none
    */
-  public T read(byte[] json) {
+  public T read(byte[] body) {
+    byte[] json = JsonEncoding.toUtf8(body);
     JsonValidator.check(json, shape);
     try {
       // The generated readers cannot make a record without components.

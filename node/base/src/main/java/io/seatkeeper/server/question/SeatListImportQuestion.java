@@ -45,7 +45,15 @@ public record SeatListImportQuestion(
     /** The list has several venues. */
     VENUE,
     /** A list of buyers has several shows: which one is this event? */
-    SHOW
+    SHOW,
+    /** A column that was not recognised may decide who gets which tickets. */
+    UNKNOWN_COLUMN,
+    /** Some rows have a status that is neither paid nor cancelled. */
+    STATUS,
+    /** Some guests resemble ones that were imported before. */
+    SIMILAR,
+    /** The list has errors, which other meanings of its columns may resolve. */
+    COLUMNS
   }
 
   /**

@@ -28,7 +28,7 @@ public final class ColumnHeaderNormalizer {
   /** With many seats, "number" says how many. */
   private static final Pattern HOW_MANY =
       Pattern.compile(
-          "(number|no|nr|num|nombre|numero|n) (of|de|di)"
+          "(number|no|nr|num|nombre|numero|n)( of| de| di)?"
               + " (seats|chairs|places|sieges|asientos|butacas|posti)");
 
   private ColumnHeaderNormalizer() {}
@@ -56,7 +56,8 @@ public final class ColumnHeaderNormalizer {
     if (header.length() > LONGEST_HEADER || hasDigit(header)) {
       return List.of();
     }
-    String apart = HUMP.matcher(header).replaceAll(" ");
+    String apart =
+        HUMP.matcher(header.length() > 1 ? header.replace("#", " no ") : header).replaceAll(" ");
     String split = Normalizer.normalize(apart, Normalizer.Form.NFKD).toLowerCase(Locale.ROOT);
     return BETWEEN
         .splitAsStream(ACCENTS.matcher(split).replaceAll(""))

@@ -19,9 +19,19 @@ import java.util.stream.Stream;
  */
 public final class SpreadsheetSeatPlan {
   private static final int TELLING_LINES = 200;
+
+  /** Up to LXXXIX. */
+  private static final String ROMAN = "(?=[IVXL]{4})(?:XL|L?X{0,3})(?:IX|IV|V?I{0,3})";
+
   private static final Pattern ROW =
       Pattern.compile(
-          "(?iu)" + SeatPhrase.ROW + "[ .:]*([\\p{L}\\d]{1,4})|r(\\d{1,3})|(\\p{L}{1,3})");
+          "(?iu)"
+              + SeatPhrase.ROW
+              + "[ .:]*([\\p{L}\\d]{1,4}|"
+              + ROMAN
+              + ")|r(\\d{1,3})|(\\p{L}{1,3}|"
+              + ROMAN
+              + ")");
   private static final Set<String> STAGE =
       Set.of(
           "stage",
@@ -101,7 +111,9 @@ public final class SpreadsheetSeatPlan {
   /** Reads lines that are a plan. */
   public static SpreadsheetSeatPlan of(List<SheetRow> sheet) {
     SpreadsheetSeatPlan plan = new SpreadsheetSeatPlan();
-    List<SpreadsheetSeatPlanRow> lines = sheet.stream().map(SpreadsheetSeatPlanRow::of).toList();
+    List<SpreadsheetSeatPlanRow> lines =
+        PlanSideColumns.remove(
+            sheet.stream().map(SpreadsheetSeatPlanRow::of).toList(), plan.unread::add);
     List<SpreadsheetSeatPlanRow> rows = lines.stream().filter(SpreadsheetSeatPlan::isRow).toList();
     Set<Integer> sides =
         new HashSet<>(

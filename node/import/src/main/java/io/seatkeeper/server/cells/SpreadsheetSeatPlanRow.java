@@ -1,9 +1,15 @@
 package io.seatkeeper.server.cells;
 
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One row of a spreadsheet seating plan, with the kind of each cell.
@@ -13,6 +19,8 @@ import java.util.stream.IntStream;
 record SpreadsheetSeatPlanRow(int number, List<SpreadsheetSeatPlanRow.Cell> filled) {
   private static final Pattern SEAT =
       Pattern.compile("(\\p{L}{0,2})[ -]?(\\d{1,4})(\\p{L}?) ?(♿\\x{FE0F}?)?");
+
+  private static final Pattern LETTER = Pattern.compile("[A-Za-z]");
 
   /**
    * A cell with a text.
@@ -42,12 +50,63 @@ record SpreadsheetSeatPlanRow(int number, List<SpreadsheetSeatPlanRow.Cell> fill
   }
 
   static SpreadsheetSeatPlanRow of(SheetRow sheetRow) {
-    return new SpreadsheetSeatPlanRow(
-        sheetRow.number(),
+    List<Cell> cells =
         IntStream.range(0, sheetRow.width())
             .filter(column -> !sheetRow.cell(column).isEmpty())
             .mapToObj(column -> Cell.of(column, sheetRow.cell(column)))
-            .toList());
+            .toList();
+    return new SpreadsheetSeatPlanRow(
+        sheetRow.number(), Objects.requireNonNullElse(lettered(cells), cells));
+  }
+
+  /**
+   * Reads a numbered row with lettered seats: {@code A7 B7 C7}, {@code 7A 7B 7C}, or {@code 7 A B
+   * C}. Each seat gets its letter's position as its number. Null for any other row.
+   */
+  private static @Nullable List<Cell> lettered(List<Cell> cells) {
+    Set<String> rows = new HashSet<>();
+    Set<String> letters = new HashSet<>();
+    int bare = 0;
+    for (Cell cell : cells) {
+      String letter = letterOf(cell);
+      if (cell.isNumbered()) {
+        rows.add(Integer.toString(cell.number()));
+      }
+      if (!letter.isEmpty() && !letters.add(letter)) {
+        return null;
+      }
+      bare += !letter.isEmpty() && !cell.isNumbered() ? 1 : 0;
+    }
+    if (rows.size() != 1 || letters.size() < (bare > 0 ? 3 : 2)) {
+      return null;
+    }
+    String row = rows.iterator().next();
+    List<Cell> read = new ArrayList<>();
+    for (Cell cell : cells) {
+      String letter = letterOf(cell);
+      if (!letter.isEmpty()) {
+        read.add(
+            new Cell(
+                cell.column(),
+                cell.text(),
+                row,
+                letter.charAt(0) - 'A' + 1,
+                letter,
+                cell.accessible()));
+      } else if (!cell.isNumbered()) {
+        read.add(cell);
+      }
+    }
+    return read;
+  }
+
+  /** The only letter of a cell, in upper case; empty if it has none or several. */
+  private static String letterOf(Cell cell) {
+    String letter =
+        cell.isNumbered() ? cell.letters() + cell.name().replaceAll("\\d", "") : cell.text();
+    return letter.length() == 1 && LETTER.matcher(letter).matches()
+        ? letter.toUpperCase(Locale.ROOT)
+        : "";
   }
 
   List<Cell> numbered() {

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.charts;
 
+import io.seatkeeper.server.chartdetails.ChartDetails;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -8,7 +9,14 @@ import org.jspecify.annotations.Nullable;
  * missing numbers are {@code NaN}, and lengths are in drawing units.
  */
 record Drawing(
-    String name, List<DrawnCategory> categories, List<DrawnZone> zones, List<Floor> floors) {
+    String name,
+    List<DrawnCategory> categories,
+    List<DrawnZone> zones,
+    List<Floor> floors,
+    ChartDetails details) {
+  Drawing(String name, List<DrawnCategory> categories, List<DrawnZone> zones, List<Floor> floors) {
+    this(name, categories, zones, floors, ChartDetails.NONE);
+  }
 
   /** The same without what is for sale. */
   Drawing withoutParts() {
@@ -18,7 +26,8 @@ record Drawing(
         zones,
         floors.stream()
             .map(floor -> new Floor(floor.place, floor.focalPoint, List.of(), floor.scenery))
-            .toList());
+            .toList(),
+        details);
   }
 
   record DrawnCategory(String place, String key, String label, String color, boolean accessible) {}

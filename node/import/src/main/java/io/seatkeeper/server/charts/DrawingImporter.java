@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
 import java.util.List;
+import java.util.Map;
 import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
 
@@ -110,9 +111,9 @@ public final class DrawingImporter {
     try {
       VenueAssembler assembler = assembler(source, errors, behaviour);
       Venue venue = assembler == null ? null : assembler.assemble();
-      return venue == null || !errors.isEmpty()
+      return assembler == null || venue == null || !errors.isEmpty()
           ? new Refused(errors.list(), null)
-          : new Imported(venue, errors.notes(), null);
+          : new Imported(venue, errors.notes(), null, Map.of(), assembler.details());
     } catch (IOException e) {
       ImportError error = faultOf(e);
       String other = error.code() == ImportError.Code.BAD_JSON ? otherKind(source) : null;

@@ -1,6 +1,7 @@
 package io.seatkeeper.server.charts;
 
 import io.seatkeeper.core.chart.Venue;
+import io.seatkeeper.server.chartdetails.ChartDetails;
 import io.seatkeeper.server.question.ListSample;
 import io.seatkeeper.server.question.SeatListImportQuestion;
 import java.util.List;
@@ -17,16 +18,15 @@ public sealed interface ImportResult {
    * @param prices by category, as a list writes them
    */
   record Imported(
-      Venue venue, List<String> notes, @Nullable ListSample list, Map<String, String> prices)
+      Venue venue,
+      List<String> notes,
+      @Nullable ListSample list,
+      Map<String, String> prices,
+      ChartDetails details)
       implements ImportResult {
     /** Keeps its own list. */
     public Imported {
       notes = List.copyOf(notes);
-    }
-
-    /** One that says no prices. */
-    public Imported(Venue venue, List<String> notes, @Nullable ListSample list) {
-      this(venue, notes, list, Map.of());
     }
   }
 

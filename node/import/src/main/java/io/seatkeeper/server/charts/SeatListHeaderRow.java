@@ -92,6 +92,17 @@ record SeatListHeaderRow(int header, SeatListColumnMapping columns, boolean isCh
         return new SeatListHeaderRow(header, named.with(Column.SEAT, List.of(at)), true);
       }
     }
+    for (int line = 0; line < Math.min(WITHIN, lines.size() - 1); line++) {
+      SheetRow named = lines.get(line);
+      String only = named.cell(named.width() - 1).replaceFirst("(?i)[ _-]?id$", "");
+      if (SeatListColumnMapping.called(only) == Column.SEAT
+          && lines.stream().skip(line).allMatch(each -> each.filled() <= 1)) {
+        return new SeatListHeaderRow(
+            line,
+            SeatListColumnMapping.chosen(List.of()).with(Column.SEAT, List.of(named.width() - 1)),
+            true);
+      }
+    }
     Set<String> marks = SymbolSeatPlan.signs(lines);
     if (!marks.isEmpty()) {
       errors.add(

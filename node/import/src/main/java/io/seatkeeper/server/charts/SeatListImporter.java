@@ -1,16 +1,21 @@
 package io.seatkeeper.server.charts;
 
+import io.seatkeeper.core.chart.ObjectKind;
 import io.seatkeeper.core.chart.Venue;
+import io.seatkeeper.core.chart.VenueObject;
 import io.seatkeeper.core.engine.SeatEngine;
 import io.seatkeeper.server.cells.CellFills;
 import io.seatkeeper.server.cells.EncodingDetector;
+import io.seatkeeper.server.cells.ExampleCollector;
 import io.seatkeeper.server.cells.SeatListColumnMapping;
 import io.seatkeeper.server.cells.SheetRow;
 import io.seatkeeper.server.cells.WrongFileDetector;
+import io.seatkeeper.server.chartdetails.ChartDetails;
 import io.seatkeeper.server.charts.ImportResult.Imported;
 import io.seatkeeper.server.charts.ImportResult.Refused;
 import io.seatkeeper.server.question.ListSample;
 import io.seatkeeper.server.question.SeatListImportQuestion;
+import io.seatkeeper.server.sheets.NamedSheet;
 import io.seatkeeper.server.sheets.RowCollector;
 import io.seatkeeper.server.sheets.SheetFills;
 import io.seatkeeper.server.sheets.TableFile;
@@ -19,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import org.agrona.collections.LongHashSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,9 +60,12 @@ public final class SeatListImporter {
               errors,
               new UnsupportedChartFeatureFilter(behaviour));
       Venue venue = drawn == null || !errors.isEmpty() ? null : drawn.assembler.assemble();
+      if (venue != null) {
+        noteOverlaps(venue, errors);
+      }
       return drawn == null || venue == null || !errors.isEmpty()
           ? new Refused(errors.list(), errors.question())
-          : new Imported(venue, errors.notes(), drawn.sample, drawn.prices);
+          : new Imported(venue, errors.notes(), drawn.sample, drawn.prices, ChartDetails.NONE);
     } catch (RowCollector.TooMuchException e) {
       return refused("", ImportError.Code.TOO_LARGE, e);
     } catch (TableFile.UnreadableException e) {
@@ -91,6 +100,7 @@ public final class SeatListImporter {
         file.isBook()
             ? SheetSelector.lines(file.sheets(), options, errors)
             : text(file, options, errors);
+    noteHidden(file, all, errors);
     SeatListCategories categories = new SeatListCategories();
     if (errors.isEmpty() && options.columns().isEmpty() && SpreadsheetSeatPlanReader.isPlan(all)) {
       CellFills fills =
@@ -113,6 +123,33 @@ public final class SeatListImporter {
     ListSample sample = SeatListSampler.sample(lines, row.header(), row.columns());
     Drawing drawing = new SeatListReader(lines, row, categories, errors).read(options, sample);
     return new Drawn(new VenueAssembler(drawing, errors, kept), sample, categories.prices());
+  }
+
+  private static void noteHidden(TableFile file, List<SheetRow> read, ImportErrors errors) {
+    for (NamedSheet sheet : file.sheets()) {
+      boolean isRead =
+          read.equals(sheet.lines())
+              || file.sheets().stream().noneMatch(other -> read.equals(other.lines()));
+      if (errors.isEmpty() && isRead) {
+        sheet.noteHidden(sheet.lines(), errors::note);
+      }
+    }
+  }
+
+  private static void noteOverlaps(Venue venue, ImportErrors errors) {
+    LongHashSet spots = new LongHashSet();
+    ExampleCollector covered = new ExampleCollector();
+    for (int object = 0; object < venue.objectCount(); object++) {
+      VenueObject seat = venue.object(object);
+      if (seat.kind() == ObjectKind.SEAT
+          && !spots.add(((long) seat.x() << Integer.SIZE) + seat.y())) {
+        covered.add(seat::label);
+      }
+    }
+    covered.note(
+        errors::note,
+        "These seats are on the same spot as another, so buyers cannot tap them. Check the X and Y"
+            + " columns, or remove them");
   }
 
   private static Refused refused(String place, ImportError.Code code, IOException told) {

@@ -6,6 +6,7 @@ import io.seatkeeper.server.cells.SheetRow;
 import io.seatkeeper.server.question.ListSample;
 import io.seatkeeper.server.question.ListSample.Line;
 import java.util.List;
+import java.util.function.IntFunction;
 
 /** Builds the preview of a spreadsheet's first rows. */
 public final class SeatListSampler {
@@ -17,15 +18,25 @@ public final class SeatListSampler {
 
   /** The lines from one on, headers included. */
   public static ListSample sample(List<SheetRow> lines, int from, SeatListColumnMapping columns) {
+    return sample(lines, from, MAX_COLUMNS, columns::words);
+  }
+
+  /**
+   * The same for any kind of list.
+   *
+   * @param words gives the meanings of so many columns
+   */
+  public static ListSample sample(
+      List<SheetRow> lines, int from, int maxColumns, IntFunction<List<String>> words) {
     List<SheetRow> first =
         lines.stream()
             .skip(Math.max(0, from))
             .filter(line -> !line.isEmpty())
             .limit(MAX_LINES)
             .toList();
-    int width = Math.min(MAX_COLUMNS, first.stream().mapToInt(SheetRow::width).max().orElse(0));
+    int width = Math.min(maxColumns, first.stream().mapToInt(SheetRow::width).max().orElse(0));
     return new ListSample(
-        columns.words(width),
+        words.apply(width),
         first.stream()
             .map(
                 line ->

@@ -50,15 +50,16 @@ final class SeatsioReader {
             case "zones" -> list(() -> zones.add(zone()));
             case "subChart" -> {
               if (cursor.isObject()) {
-                whole.add(floor());
+                whole.add(floor(false));
               }
             }
-            case "subChartFloors" -> cursor.array(() -> floors.add(floor()));
+            case "subChartFloors" -> cursor.array(() -> floors.add(floor(true)));
             default -> {}
           }
         });
     features.tell(errors);
-    return new Drawing(name, categories, zones, floors.isEmpty() ? whole : floors);
+    List<Floor> drawn = floors.isEmpty() ? whole : floors;
+    return new Drawing(name, categories, zones, drawn, features.details(drawn));
   }
 
   /** Reads the elements of {@code {"list": [...]}}. */
@@ -116,6 +117,8 @@ final class SeatsioReader {
   /** What a sub-chart holds: a floor's, or that of a section. */
   private static final class SubChart {
     @Nullable Position focalPoint;
+    String floorName = "";
+    String floorDisplayName = "";
     final List<Row> rows = new ArrayList<>();
     final Map<String, List<Row>> rowsOfSections = new LinkedHashMap<>();
     final Map<String, String> displayedSections = new HashMap<>();
@@ -126,7 +129,7 @@ final class SeatsioReader {
     final List<Scenery> scenery = new ArrayList<>();
   }
 
-  private Floor floor() throws IOException {
+  private Floor floor(boolean oneOfSeveral) throws IOException {
     String place = cursor.place();
     SubChart read = subChart(true);
     List<Part> parts = new ArrayList<>();
@@ -143,7 +146,11 @@ final class SeatsioReader {
                     List.of(),
                     List.of())));
     parts.addAll(read.sections);
-    return new Floor(place, read.focalPoint, parts, read.scenery);
+    Floor floor = new Floor(place, read.focalPoint, parts, read.scenery);
+    if (oneOfSeveral) {
+      features.floor(floor, read.floorName, read.floorDisplayName);
+    }
+    return floor;
   }
 
   /** What stands outside all sections that are drawn, though its rows may name one. */
@@ -176,6 +183,8 @@ final class SeatsioReader {
         field -> {
           switch (field) {
             case "focalPoint" -> read.focalPoint = cursor.isNull() ? null : cursor.position();
+            case "floorName" -> read.floorName = cursor.beginning();
+            case "floorDisplayName" -> read.floorDisplayName = cursor.beginning();
             case "rows" -> cursor.array(() -> row(read, withSections));
             case "tables" -> cursor.array(() -> read.tables.add(table()));
             case "booths" -> cursor.array(() -> read.booths.add(booth()));
@@ -271,6 +280,7 @@ final class SeatsioReader {
   }
 
   private Seat seat(String within, int order) throws IOException {
+    List<String> marks = new ArrayList<>();
     var read =
         new Object() {
           String label = "";
@@ -293,21 +303,24 @@ final class SeatsioReader {
             case "accessible" -> read.accessible = cursor.flag();
             case "companionSeat" -> read.companion = cursor.flag();
             case "restrictedView" -> read.restrictedView = cursor.flag();
-            default -> features.ofPlace(field);
+            default -> features.ofSeat(field, marks);
           }
         });
-    return new Seat(
-        within,
-        order,
-        "",
-        read.label,
-        read.displayed,
-        read.category,
-        new Position(read.x, read.y),
-        read.accessible,
-        read.companion,
-        read.restrictedView,
-        Given.NOTHING);
+    Seat seat =
+        new Seat(
+            within,
+            order,
+            "",
+            read.label,
+            read.displayed,
+            read.category,
+            new Position(read.x, read.y),
+            read.accessible,
+            read.companion,
+            read.restrictedView,
+            Given.NOTHING);
+    features.marked(seat, marks);
+    return seat;
   }
 
   /** What tables, booths and areas have in common. */
@@ -384,27 +397,37 @@ final class SeatsioReader {
   private Area area() throws IOException {
     boolean[] whole = {false};
     double[] capacity = {Double.NaN};
+    boolean[] variable = {false};
+    double[] occupancy = {Double.NaN, Double.NaN};
     Thing thing = new Thing();
     cursor.object(
         field -> {
           switch (field) {
             case "bookAsAWhole" -> whole[0] = cursor.flag();
             case "capacity" -> capacity[0] = cursor.number();
+            case "variableOccupancy" -> variable[0] = cursor.flag();
+            case "minOccupancy" -> occupancy[0] = cursor.number();
+            case "maxOccupancy" -> occupancy[1] = cursor.number();
             default -> thing.field(field);
           }
         });
     cursor.countObjects(1);
     Shape shape = thing.shape.shape();
-    return new Area(
-        thing.place,
-        thing.label,
-        thing.displayed,
-        thing.category,
-        whole[0],
-        capacity[0],
-        thing.restrictedView,
-        shape,
-        Given.NOTHING);
+    Area area =
+        new Area(
+            thing.place,
+            thing.label,
+            thing.displayed,
+            thing.category,
+            whole[0] || variable[0],
+            variable[0] && occupancy[1] >= 1 ? occupancy[1] : capacity[0],
+            thing.restrictedView,
+            shape,
+            Given.NOTHING);
+    if (variable[0]) {
+      features.box(area, occupancy[0] >= 1 ? (int) occupancy[0] : 1);
+    }
+    return area;
   }
 
   private Scenery scenery() throws IOException {

@@ -1,13 +1,34 @@
 package io.seatkeeper.server.charts;
 
 import io.seatkeeper.server.cells.ExampleCollector;
+import io.seatkeeper.server.chartdetails.ChartDetails;
+import io.seatkeeper.server.chartdetails.ChartDetails.Box;
+import io.seatkeeper.server.chartdetails.ChartDetails.Chair;
+import io.seatkeeper.server.chartdetails.ChartDetails.DrawnTable;
+import io.seatkeeper.server.chartdetails.ChartDetails.Storey;
+import io.seatkeeper.server.charts.Drawing.Area;
+import io.seatkeeper.server.charts.Drawing.Floor;
+import io.seatkeeper.server.charts.Drawing.Part;
+import io.seatkeeper.server.charts.Drawing.Row;
+import io.seatkeeper.server.charts.Drawing.Seat;
+import io.seatkeeper.server.charts.Drawing.Table;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** Reports the features of a Seats.io drawing that a chart cannot store. */
+/**
+ * Reports the features of a Seats.io drawing that a venue cannot store, and collects those that
+ * their API returns.
+ */
 final class UnsupportedSeatsioFeatures {
   /** Fields that may be true and say nothing to buyers. */
   private static final Set<String> OF_THE_EDITOR =
@@ -16,11 +37,22 @@ final class UnsupportedSeatsioFeatures {
                   + " accessible disabledBySocialDistancingRules")
               .split(" ", -1));
 
+  private static final Set<String> SEAT_MARKS =
+      Set.of(
+          "liftUpArmrests",
+          "hearingImpaired",
+          "semiAmbulatorySeat",
+          "signLanguageInterpretation",
+          "plusSize");
+
   private static final int MAX_TOLD = 30;
 
   private final DrawingCursor cursor;
   private final Map<String, Integer> marks = new LinkedHashMap<>();
   private final Map<String, Integer> things = new LinkedHashMap<>();
+  private final Map<Seat, List<String>> seatMarks = new IdentityHashMap<>();
+  private final Map<Area, Integer> minOccupancies = new IdentityHashMap<>();
+  private final Map<Floor, Storey> storeys = new IdentityHashMap<>();
   private boolean hasPictures;
 
   UnsupportedSeatsioFeatures(DrawingCursor cursor) {
@@ -32,6 +64,102 @@ final class UnsupportedSeatsioFeatures {
     if (cursor.isTrue() && !OF_THE_EDITOR.contains(field)) {
       count(marks, field);
     }
+  }
+
+  /** The same for a seat, whose marks are added to a list. */
+  void ofSeat(String field, List<String> seatsMarks) {
+    if (cursor.isTrue() && SEAT_MARKS.contains(field)) {
+      seatsMarks.add(field);
+    }
+    ofPlace(field);
+  }
+
+  void marked(Seat seat, List<String> names) {
+    if (!names.isEmpty()) {
+      seatMarks.put(seat, names);
+    }
+  }
+
+  void box(Area area, int minOccupancy) {
+    minOccupancies.put(area, minOccupancy);
+  }
+
+  void floor(Floor floor, String name, String displayName) {
+    String called = name.isEmpty() ? Integer.toString(storeys.size() + 1) : name;
+    storeys.put(
+        floor,
+        new Storey(
+            called,
+            displayName.isEmpty() ? called : displayName,
+            new ArrayList<>(),
+            new ArrayList<>()));
+  }
+
+  ChartDetails details(List<Floor> floors) {
+    ChartDetails details =
+        new ChartDetails(
+            0, new ArrayList<>(), new TreeMap<>(), new ArrayList<>(), new ArrayList<>());
+    for (Floor floor : floors) {
+      Storey storey = storeys.get(floor);
+      for (Part part : floor.parts()) {
+        boolean byObject = storey != null && part.section().isEmpty();
+        collect(part, details, byObject ? Objects.requireNonNull(storey).objects()::add : _ -> {});
+        if (storey != null && !byObject) {
+          storey.sections().add(part.section());
+        }
+      }
+      if (storey != null) {
+        details.floors().add(storey);
+      }
+    }
+    return details;
+  }
+
+  private void collect(Part part, ChartDetails details, Consumer<String> labels) {
+    BiFunction<String, Seat, String> seat =
+        (parent, drawn) -> {
+          String label = join(parent, drawn.label());
+          labels.accept(label);
+          seatMarks
+              .getOrDefault(drawn, List.of())
+              .forEach(
+                  mark -> details.marks().computeIfAbsent(mark, _ -> new ArrayList<>()).add(label));
+          return label;
+        };
+    for (Row row : part.rows()) {
+      String parent = join(part.prefix(), row.label());
+      for (Seat drawn : row.seats()) {
+        var _ = seat.apply(parent, drawn);
+      }
+    }
+    for (Table table : part.tables()) {
+      String label = join(part.prefix(), table.label());
+      String category = table.categoryKey().isEmpty() ? part.categoryKey() : table.categoryKey();
+      labels.accept(label);
+      List<Chair> chairs = new ArrayList<>();
+      table
+          .chairs()
+          .forEach(
+              chair ->
+                  chairs.add(
+                      new Chair(
+                          seat.apply(label, chair),
+                          chair.categoryKey().isEmpty() ? category : chair.categoryKey())));
+      details.tables().add(new DrawnTable(label, category, chairs));
+    }
+    part.booths().forEach(booth -> labels.accept(join(part.prefix(), booth.label())));
+    for (Area area : part.areas()) {
+      String label = join(part.prefix(), area.label());
+      labels.accept(label);
+      Integer min = minOccupancies.get(area);
+      if (min != null) {
+        details.boxes().add(new Box(label, min, (int) area.capacity()));
+      }
+    }
+  }
+
+  private static String join(String parent, String label) {
+    return parent.isEmpty() || label.isEmpty() ? parent + label : parent + "-" + label;
   }
 
   /** Looks at a field of a floor or a section that nobody has read. */
@@ -65,6 +193,9 @@ final class UnsupportedSeatsioFeatures {
   }
 
   void tell(ImportErrors errors) {
+    if (!minOccupancies.isEmpty()) {
+      errors.note("Areas with variable occupancy are sold whole, to one party and at one price.");
+    }
     if (hasPictures) {
       errors.note("Pictures were left out: the map shows what is for sale, shapes and texts.");
     }

@@ -9,6 +9,7 @@ import io.seatkeeper.core.chart.VenueBuilder;
 import io.seatkeeper.core.chart.VenueObject;
 import io.seatkeeper.core.chart.Zone;
 import io.seatkeeper.core.engine.Limits;
+import io.seatkeeper.server.chartdetails.ChartDetails;
 import io.seatkeeper.server.charts.Drawing.DrawnCategory;
 import io.seatkeeper.server.charts.Drawing.DrawnZone;
 import io.seatkeeper.server.charts.Drawing.Floor;
@@ -87,6 +88,10 @@ final class VenueAssembler {
       return null;
     }
     return venue;
+  }
+
+  ChartDetails details() {
+    return drawing.details();
   }
 
   /** What is for sale, by floors; null when the drawing has faults. */

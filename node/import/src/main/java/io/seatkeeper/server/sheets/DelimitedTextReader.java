@@ -14,6 +14,7 @@ import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CoderResult;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -57,7 +58,7 @@ final class DelimitedTextReader {
     Map<Charset, String> guessed = charset == null ? EncodingDetector.likely(bytes) : Map.of();
     Charset best = charset == null ? guessed.keySet().iterator().next() : charset;
     List<SheetRow> lines = lines(new String(bytes, best), watches.apply(""));
-    return new TableFile(List.of(new NamedSheet("", lines)), false, guessed);
+    return new TableFile(List.of(new NamedSheet("", lines, new BitSet())), false, guessed);
   }
 
   private static List<SheetRow> lines(String marked, RowInspector places) throws IOException {

@@ -40,8 +40,7 @@ final class ExcelFills {
   private final List<Integer> fills = new ArrayList<>();
   private final List<Integer> styles = new ArrayList<>();
   private boolean isPainted;
-  private String relation = "";
-  private String file = "";
+
   private int line;
   private int column;
 
@@ -50,25 +49,9 @@ final class ExcelFills {
   }
 
   void read(ZipFile book, String sheet) throws IOException, XMLStreamException {
-    WorkbookXml.walk(
-        book,
-        "xl/workbook.xml",
-        (path, element) -> {
-          if (endsWith(path, "sheet") && attribute(element, "name").equals(sheet)) {
-            relation = attribute(element, "id");
-          }
-        });
-    WorkbookXml.walk(
-        book,
-        "xl/_rels/workbook.xml.rels",
-        (_, element) -> {
-          if (attribute(element, "Id").equals(relation)) {
-            file = attribute(element, "Target");
-          }
-        });
     WorkbookXml.walk(book, "xl/theme/theme1.xml", this::takeTheme);
     WorkbookXml.walk(book, "xl/styles.xml", this::takeStyle);
-    WorkbookXml.walk(book, file.startsWith("/") ? file.substring(1) : "xl/" + file, this::takeCell);
+    WorkbookXml.walk(book, WorkbookXml.fileOf(book, sheet), this::takeCell);
   }
 
   private void takeTheme(List<String> path, XMLStreamReader element) {

@@ -6,6 +6,7 @@ import io.seatkeeper.server.cells.SheetRow;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -90,9 +91,11 @@ final class OdsReader {
       } else if (is(TABLE, "table")) {
         String name = attribute(TABLE, "name");
         boolean isHidden = hidden.contains(attribute(TABLE, "style-name"));
-        List<SheetRow> lines = lines(isHidden ? RowInspector.NONE : watches.apply(name));
+        BitSet hiddenRows = new BitSet();
+        List<SheetRow> lines =
+            lines(isHidden ? RowInspector.NONE : watches.apply(name), hiddenRows);
         if (!isHidden && !lines.isEmpty()) {
-          sheets.add(new NamedSheet(name, lines));
+          sheets.add(new NamedSheet(name, lines, hiddenRows));
         }
       }
     }
@@ -142,16 +145,21 @@ final class OdsReader {
     }
   }
 
-  private List<SheetRow> lines(RowInspector places) throws XMLStreamException, IOException {
+  private List<SheetRow> lines(RowInspector places, BitSet hiddenRows)
+      throws XMLStreamException, IOException {
     List<SheetRow> lines = new ArrayList<>();
     int number = 1;
     while (inside("table")) {
       if (is(TABLE, "table-row")) {
         int times = repeated(attribute(TABLE, "number-rows-repeated"));
+        boolean isHidden = List.of("collapse", "filter").contains(attribute(TABLE, "visibility"));
         List<String> cells = List.copyOf(cells(number));
         for (int time = 0; time < times && !cells.isEmpty(); time++) {
           collector.count(number + time, cells.size());
           lines.add(new SheetRow(number + time, cells));
+          if (isHidden && number + time > 0 && number + time <= NamedSheet.MAX_ROW) {
+            hiddenRows.set(number + time);
+          }
           places.count(lines.getLast());
         }
         number += times;

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.sheets;
 
+import com.fasterxml.aalto.UncheckedStreamException;
 import io.seatkeeper.server.cells.DateCorruptedRange;
 import io.seatkeeper.server.cells.SeatRangeCell;
 import io.seatkeeper.server.cells.SheetRow;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import javax.xml.stream.XMLStreamException;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
@@ -83,12 +85,12 @@ final class WorkbookReader {
         }
       }
       checkSize(zip);
+      return excelSheets(bytes, zip, watches, collector);
     }
-    return excelSheets(bytes, watches, collector);
   }
 
   private static List<NamedSheet> excelSheets(
-      byte[] bytes, Function<String, RowInspector> watches, RowCollector collector)
+      byte[] bytes, ZipFile zip, Function<String, RowInspector> watches, RowCollector collector)
       throws IOException {
     try (ReadableWorkbook book =
         new ReadableWorkbook(new ByteArrayInputStream(bytes), new ReadingOptions(true, true))) {
@@ -98,11 +100,15 @@ final class WorkbookReader {
         RowInspector places = isSeen ? watches.apply(sheet.getName()) : RowInspector.NONE;
         List<SheetRow> lines = lines(sheet, collector, places);
         if (isSeen && !lines.isEmpty()) {
-          sheets.add(new NamedSheet(sheet.getName(), lines));
+          sheets.add(
+              new NamedSheet(sheet.getName(), lines, WorkbookXml.hiddenRows(zip, sheet.getName())));
         }
       }
       return sheets;
-    } catch (ExcelReaderException | UncheckedIOException e) {
+    } catch (ExcelReaderException
+        | UncheckedIOException
+        | XMLStreamException
+        | UncheckedStreamException e) {
       throw new IOException(String.valueOf(e.getMessage()), e);
     }
   }

@@ -5,6 +5,7 @@ import io.seatkeeper.server.cells.SeatRangeCell;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
@@ -77,5 +78,47 @@ final class WorkbookXml {
     return SeatRangeCell.isNumber(value) && value.length() < 10
         ? Integer.parseInt(value)
         : otherwise;
+  }
+
+  /** The name of the file with a sheet's cells, in an Excel workbook. */
+  static String fileOf(ZipFile book, String sheet) throws IOException, XMLStreamException {
+    String[] relation = {""};
+    String[] file = {""};
+    walk(
+        book,
+        "xl/workbook.xml",
+        (path, element) -> {
+          if (endsWith(path, "sheet") && attribute(element, "name").equals(sheet)) {
+            relation[0] = attribute(element, "id");
+          }
+        });
+    walk(
+        book,
+        "xl/_rels/workbook.xml.rels",
+        (_, element) -> {
+          if (attribute(element, "Id").equals(relation[0])) {
+            file[0] = attribute(element, "Target");
+          }
+        });
+    return file[0].startsWith("/") ? file[0].substring(1) : "xl/" + file[0];
+  }
+
+  /** The numbers of a sheet's hidden rows, in an Excel workbook. */
+  static BitSet hiddenRows(ZipFile book, String sheet) throws IOException, XMLStreamException {
+    BitSet hidden = new BitSet();
+    int[] line = {0};
+    walk(
+        book,
+        fileOf(book, sheet),
+        (path, element) -> {
+          if (path.getLast().equals("row")) {
+            line[0] = number(element, "r", line[0] + 1);
+            if (line[0] <= NamedSheet.MAX_ROW
+                && List.of("1", "true").contains(attribute(element, "hidden"))) {
+              hidden.set(line[0]);
+            }
+          }
+        });
+    return hidden;
   }
 }

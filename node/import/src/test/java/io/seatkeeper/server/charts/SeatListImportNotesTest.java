@@ -7,9 +7,13 @@ import io.seatkeeper.server.charts.ImportResult.Imported;
 import io.seatkeeper.server.charts.ImportResult.Refused;
 import io.seatkeeper.server.question.SeatListImportQuestion;
 import io.seatkeeper.server.question.SeatListImportQuestion.Choice;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Map;
+import org.dhatim.fastexcel.Workbook;
+import org.dhatim.fastexcel.Worksheet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -187,5 +191,28 @@ class SeatListImportNotesTest {
     assertThat(imported.prices()).isEqualTo(Map.of("Gold", "€45"));
     assertThat(imported.notes())
         .contains("These categories have several prices in the list, but only one was used: Rest.");
+  }
+
+  @Test
+  void shouldNameSeatsOnTheSameSpot() {
+    assertThat(Lists.imported("Row,Seat,X,Y\nA,1,10,10\nA,2,10,10\nA,3,50,10\n").notes())
+        .anyMatch(note -> note.contains("on the same spot"));
+  }
+
+  @Test
+  void shouldNameHiddenRows() throws IOException {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (Workbook book = new Workbook(bytes, "test", "1.0")) {
+      Worksheet sheet = book.newWorksheet("Seats");
+      List<String> seats = List.of("Seat", "A1", "A2", "A3");
+      seats.forEach(seat -> sheet.value(seats.indexOf(seat), 0, seat));
+      sheet.hideRow(2);
+    }
+
+    Imported imported = Lists.imported(bytes.toByteArray(), SeatListImportOptions.NONE);
+
+    assertThat(Lists.neighbours(imported)).isEqualTo("A 1 2 3");
+    assertThat(imported.notes())
+        .anyMatch(note -> note.contains("hidden") && note.endsWith("line 3."));
   }
 }

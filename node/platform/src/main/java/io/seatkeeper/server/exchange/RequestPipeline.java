@@ -177,7 +177,7 @@ public final class RequestPipeline implements RequestListener {
       exchange.answer(ResponseWriter.preflight(match));
       return;
     }
-    Route found = RequestValidator.route(match, request.method());
+    Route found = RequestValidator.route(match, request);
     Route route = request.isSSL() ? found.overTls() : found;
     exchange.routed(route, match.values(), RequestValidator.query(route, request.query()));
     if (isApi(request.path()) && !inProgress.leavesRoom(route.goesFirst())) {

@@ -41,22 +41,27 @@ final class RequestValidator {
   private RequestValidator() {}
 
   /** The route that takes the request's method. */
-  static Route route(RouteTable.Match match, HttpMethod method) {
+  static Route route(RouteTable.Match match, HttpServerRequest request) {
+    HttpMethod method = request.method();
     if (match.routes().isEmpty()) {
       throw Problem.of(
               ProblemCode.PATH_UNKNOWN,
-              "This path does not exist. The available paths are listed at /docs.")
+              SeatsioWire.has(request.path())
+                  ? SeatsioWire.UNSUPPORTED
+                  : "This path does not exist. The available paths are listed at /docs.")
           .thrown();
     }
     Route route = match.routes().get(method.equals(HttpMethod.HEAD) ? HttpMethod.GET : method);
     if (route == null) {
       throw Problem.of(
               ProblemCode.METHOD_NOT_ALLOWED,
-              "This path does not support "
-                  + shorten(method.name())
-                  + ". Use one of: "
-                  + match.allowed()
-                  + ".")
+              SeatsioWire.has(request.path())
+                  ? SeatsioWire.UNSUPPORTED
+                  : "This path does not support "
+                      + shorten(method.name())
+                      + ". Use one of: "
+                      + match.allowed()
+                      + ".")
           .allowing(match.allowed())
           .thrown();
     }

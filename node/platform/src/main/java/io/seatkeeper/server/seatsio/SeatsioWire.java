@@ -29,11 +29,18 @@ public final class SeatsioWire {
 
   private static final Map<String, String> CODES =
       Map.of(
-          "EVENT_UNKNOWN", "EVENT_NOT_FOUND",
-          "CHART_UNKNOWN", "CHART_NOT_FOUND",
-          "NO_BEST_AVAILABLE", "BEST_AVAILABLE_OBJECTS_NOT_FOUND",
-          "REQUEST_KEY_REUSED", "IDEMPOTENCY_KEY_REUSED",
-          "CHART_FAULTY", "DRAWING_VALIDATION_FAILED");
+          "EVENT_UNKNOWN",
+          "EVENT_NOT_FOUND",
+          "CHART_UNKNOWN",
+          "CHART_NOT_FOUND",
+          "NO_BEST_AVAILABLE",
+          "BEST_AVAILABLE_OBJECTS_NOT_FOUND",
+          "REQUEST_KEY_REUSED",
+          "IDEMPOTENCY_KEY_REUSED",
+          "WORKSPACE_UNKNOWN",
+          "WORKSPACE_NOT_FOUND",
+          "CHART_FAULTY",
+          "DRAWING_VALIDATION_FAILED");
 
   private static final Set<Rejection> ILLEGAL_CHANGES =
       Set.of(
@@ -50,6 +57,12 @@ public final class SeatsioWire {
   public static boolean has(@Nullable String path) {
     return path != null && path.startsWith(PREFIX);
   }
+
+  /** The message for a call that has no route here. */
+  public static final String UNSUPPORTED =
+      "Seatkeeper does not support this Seats.io call. It has no seasons, workspaces, chart"
+          + " editing, resale, ticket buyers, event log or usage reports. See Migrating from"
+          + " Seats.io in the manual.";
 
   /** The key in a header Authorization, as this API has it; any other header as it is. */
   public static String asBearer(String header) {
@@ -98,6 +111,9 @@ public final class SeatsioWire {
           case "EVENT_NOT_FOUND" -> "Event not found: " + about + " was not found in workspace";
           case "CHART_NOT_FOUND" -> "Chart not found: " + about + " was not found in workspace";
           case "BEST_AVAILABLE_OBJECTS_NOT_FOUND" -> "Best available objects not found";
+          case "WORKSPACE_NOT_FOUND" ->
+              "The secret key does not belong to the workspace in X-Workspace-Key. Omit the header,"
+                  + " or send the workspaceKey that hold tokens report.";
           default -> problem.detail();
         };
     return new JsonObject()

@@ -107,14 +107,23 @@ public final class ApiClient implements AutoCloseable {
     return ask("GET", path, new byte[0]);
   }
 
+  /** Posts a list. */
+  public String upload(String path, String csv) {
+    return ask("POST", path, csv.getBytes(UTF_8), "text/csv");
+  }
+
   private String ask(String method, String path, byte[] body) {
+    return ask(method, path, body, "application/json");
+  }
+
+  private String ask(String method, String path, byte[] body, String type) {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(node.resolve(path)).header("authorization", "Bearer " + secretKey);
     if (method.equals("GET")) {
       request.GET();
     } else {
       request
-          .header("content-type", "application/json")
+          .header("content-type", type)
           .header("idempotency-key", UUID.randomUUID().toString())
           .method(method, BodyPublishers.ofByteArray(body));
     }

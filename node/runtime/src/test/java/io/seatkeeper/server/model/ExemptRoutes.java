@@ -70,6 +70,7 @@ final class ExemptRoutes {
           "PUT /v1/events/{event}/code-lists/{list}",
           "DELETE /v1/events/{event}/code-lists/{list}",
           "PUT /v1/events/{event}/code-lists/{list}/codes",
+          "PUT /v1/events/{event}/code-lists/{list}/import",
           // The ledger has five events for its whole run: OtherDatesTest, DeletedEventTest.
           "POST /v1/events/{event}/copies",
           "DELETE /v1/deleted-events/{event}",

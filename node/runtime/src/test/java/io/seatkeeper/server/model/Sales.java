@@ -108,6 +108,17 @@ final class Sales {
               String owner = event.workspace.owner();
               String list = "Name,Seat\n" + run.unique("Guest") + "," + label + "\n";
               run.change(owner, "POST " + EVENT + "/guest-lists", list, event.key);
+              run.history.removeLast();
+              JsonObject again =
+                  run.change(
+                      owner, "POST " + EVENT + "/guest-imports?update=true", list, event.key);
+              Fault.requireEqual(
+                  "an unchanged list changes nothing",
+                  List.of(
+                      again.getInteger("orders"),
+                      again.getInteger("changed"),
+                      again.getInteger("known")),
+                  List.of(0, 0, 1));
               // A list that comes again reports what is booked already, and books nothing.
               run.history.removeLast();
               String path = "/v1/events/" + event.key + "/objects/" + label;

@@ -26,6 +26,8 @@ record Scenario(List<Step> steps) {
           new Operation("booking", 5, Sales::booking),
           new Operation("contend", 2, Sales::contend),
           new Operation("imported event", 3, Sales::importedEvent),
+          new Operation("channels", 0.9, SeatsioInventoryChanges::channels),
+          new Operation("for sale", 0.9, SeatsioInventoryChanges::forSale),
           new Operation("authorise", 4, Payments::authorise),
           new Operation("capture", 8, Payments::capture),
           new Operation("card", 6, Payments::card),

@@ -174,6 +174,10 @@ final class OrderSkeletons {
         "PUT", "/v1/events/shop/code-lists/members/codes?check=true", "Code\nM-1001\n", null);
     taker.take(
         "POST", "/v1/events/shop/guest-lists?check=true", "Name,Seat\nA guest,Floor\n", null);
+    taker.take(
+        "PUT", "/v1/events/shop/code-lists/members/import?check=true", "Code\nM-1001\n", null);
+    taker.take(
+        "POST", "/v1/events/shop/guest-imports?check=true", "Name,Seat\nA guest,Floor\n", null);
     taker.take("DELETE", codes + "/SUMMER", null, null);
   }
 

@@ -3,9 +3,11 @@ package io.seatkeeper.simulation.check;
 import io.seatkeeper.core.command.Command.BookObjects;
 import io.seatkeeper.core.command.Command.HoldBestAvailable;
 import io.seatkeeper.core.command.Command.HoldObjects;
+import io.seatkeeper.core.command.Command.SetTokenDeadline;
 import io.seatkeeper.core.command.OrderCommand.OpenOrder;
 import io.seatkeeper.core.command.OrderCommand.ProlongOrder;
 import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.TokenLease;
 import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Change.ObjectChanged;
 import io.seatkeeper.core.outcome.Change.OrderChanged;
@@ -120,7 +122,11 @@ final class DeadlineInvariant {
       String groupOfOrder,
       long logMillis,
       List<String> faults) {
-    if (applied.outcome() instanceof TokenExtended extended) {
+    if (request.command() instanceof SetTokenDeadline(TokenLease lease)
+        && applied.outcome() instanceof TokenExtended) {
+      tokens.put(lease.token(), lease.deadlineLogMillis());
+      first = Math.min(first, lease.deadlineLogMillis());
+    } else if (applied.outcome() instanceof TokenExtended extended) {
       postpone(extended.token(), extended.deadlineLogMillis());
     }
     if (applied.outcome() instanceof OrderOpened opened

@@ -414,7 +414,7 @@ public final class InvariantChecker {
     return switch (command) {
       case Command.CreateEvent create -> EventOrigin.groupOf(create.key());
       case EndToken end -> ofToken;
-      case Command.ExtendToken extend -> ofToken;
+      case Command.ExtendToken _, Command.SetTokenDeadline _ -> ofToken;
       case HoldObjects hold -> ofFirst(hold.selections());
       case BookObjects book -> ofFirst(book.selections());
       case Command.ReleaseObjects release -> ofFirst(release.selections());
@@ -486,6 +486,7 @@ public final class InvariantChecker {
       case HoldObjects hold -> hold.lease().token();
       case HoldBestAvailable hold -> hold.lease().token();
       case EndToken end -> end.lease().token();
+      case Command.SetTokenDeadline set -> set.lease().token();
       case BookObjects book -> book.token();
       case Command.ReleaseObjects release -> release.token();
       default -> 0;

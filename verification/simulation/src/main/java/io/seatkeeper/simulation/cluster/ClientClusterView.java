@@ -280,6 +280,7 @@ final class ClientClusterView implements GeneratorContext, GeneratorClock {
           new HoldObjects(signed(hold.lease()), hold.selections(), hold.access());
       case HoldBestAvailable best -> TimeShift.withLease(best, signed(best.lease()));
       case EndToken end -> new EndToken(signed(end.lease()));
+      case Command.SetTokenDeadline set -> new Command.SetTokenDeadline(signed(set.lease()));
       case Enter enter -> TimeShift.withLease(enter, signed(enter.lease()));
       case LetIn guest -> new LetIn(guest.event(), signed(guest.lease()));
       default -> command;

@@ -29,6 +29,7 @@ public final class CacheEvictionRules {
         || command instanceof HoldBestAvailable
         || (command instanceof ReleaseObjects release && release.token() != 0)
         || command instanceof EndToken
+        || command instanceof Command.SetTokenDeadline
         || command instanceof ExtendToken
         || command instanceof OrderCommand;
   }

@@ -151,6 +151,7 @@ public final class NaiveShard extends NaiveView {
       case BookObjects book -> bookingRules.book(book);
       case ReleaseObjects release -> releaseRules.release(release);
       case EndToken end -> releaseRules.endToken(end);
+      case Command.SetTokenDeadline set -> tokenRules.setDeadline(set.lease());
       case ChangeObjectStatus change -> statusRules().changeStatus(change);
       case Command.ChangePlaces change -> statusRules().change(change);
       case Command.RestoreBookings restore -> new RestoreRules(this).restore(restore);

@@ -133,6 +133,14 @@ final class OrderAnnotationRules {
             0));
   }
 
+  /** A token lives a minute longer than its open order. */
+  void outliveOrder(OrderView order) {
+    NaiveToken token = shard.knownToken(order.token());
+    if (token != null) {
+      token.deadlineLogMillis = Math.max(token.deadlineLogMillis, order.payByLogMillis() + 60_000);
+    }
+  }
+
   /** A reservation with a later deadline; the same one when it has that deadline already. */
   OrderView extended(ExtendReservation command, OrderView order) {
     boolean reserved = order.state() == OrderState.CONFIRMED && !order.payment().isEmpty();

@@ -82,11 +82,7 @@ final class OrderRules {
 
   private Outcome prolong(ProlongOrder command) {
     OrderView prolonged = update(command, orderMarkRules::prolonged);
-    NaiveToken token = shard.knownToken(prolonged.token());
-    if (token != null) {
-      token.deadlineLogMillis =
-          Math.max(token.deadlineLogMillis, command.payByLogMillis() + 60_000);
-    }
+    orderMarkRules.outliveOrder(prolonged);
     return OpenOrderRules.answer(prolonged);
   }
 

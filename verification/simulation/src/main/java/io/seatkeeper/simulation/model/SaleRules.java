@@ -273,10 +273,11 @@ final class SaleRules {
 
     static NaiveSale of(NaiveEvent event, ChannelAccess access, long wallMillis) {
       boolean everybody = event.sale.state() == SaleState.ON_SALE;
+      boolean unassigned = access.everyChannel() || !access.channelsOnly();
       if (!(access.caller() instanceof Caller.Buyer buyer)) {
-        return new NaiveSale(true, access.everyChannel(), access.channels());
+        return new NaiveSale(unassigned, access.everyChannel(), access.channels());
       }
-      boolean general = everybody;
+      boolean general = everybody && unassigned;
       List<String> channels = new ArrayList<>(everybody ? access.channels() : List.of());
       for (PresaleWindow window : windows(event, wallMillis, buyer.codeHash())) {
         if (window.channel().isEmpty()) {

@@ -191,7 +191,11 @@ final class StatusRules {
 
   /** A step is the organiser's, whoever its access names. */
   private static ChannelAccess access(ObjectStatusStep step) {
-    return new ChannelAccess(step.access().everyChannel(), step.access().channels());
+    return new ChannelAccess(
+        step.access().everyChannel(),
+        step.access().channels(),
+        Caller.ORGANISER,
+        step.access().channelsOnly());
   }
 
   /** Takes a step; says how many changes that made. */

@@ -2,12 +2,14 @@ package io.seatkeeper.simulation.model;
 
 import io.seatkeeper.core.command.Command.ExtendToken;
 import io.seatkeeper.core.command.EventSettings;
+import io.seatkeeper.core.command.TokenLease;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.TokenLifecycle;
 import io.seatkeeper.simulation.rule.ModelRejection;
+import java.time.Duration;
 import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +50,34 @@ final class TokenRules {
           new TokenLifecycle(use.extensions() + 1, use.extendedMillis() + more, use.orders());
     }
     return new Outcome.TokenExtended(token.token, token.deadlineLogMillis);
+  }
+
+  Outcome setDeadline(TokenLease lease) {
+    shard.checkBehaviour(21);
+    ModelRejection.when(lease.token() == 0, Rejection.MALFORMED_COMMAND, "token");
+    NaiveToken token = shard.knownToken(lease.token());
+    long deadline = lease.deadlineLogMillis();
+    ModelRejection.when(
+        token != null && !token.workspace.equals(lease.workspace()),
+        Rejection.TOKEN_OF_ANOTHER_WORKSPACE,
+        lease.workspace());
+    ModelRejection.when(deadline <= shard.now, Rejection.TOKEN_EXPIRED, "");
+    ModelRejection.when(
+        deadline - shard.now > Duration.ofDays(30).toMillis(), Rejection.TOKEN_LEASE_TOO_LONG, "");
+    ModelRejection.when(token != null && token.ended, Rejection.TOKEN_EXPIRED, "");
+    if (token == null) {
+      shard.aboutToChange();
+      shard.tokens.add(new NaiveToken(lease.token(), lease.workspace(), lease.buyer(), deadline));
+    } else if (!token.held.isEmpty() && deadline > token.deadlineLogMillis) {
+      return extend(new ExtendToken(lease.token(), deadline));
+    } else if (deadline != token.deadlineLogMillis) {
+      for (OrderView open : shard.openOrders(lease.token())) {
+        throw ModelRejection.of(Rejection.ORDER_STILL_OPEN, open.reference());
+      }
+      shard.aboutToChange();
+      token.deadlineLogMillis = deadline;
+    }
+    return new Outcome.TokenExtended(lease.token(), deadline);
   }
 
   private void checkExtension(

@@ -1,5 +1,6 @@
 package io.seatkeeper.simulation.modelcheck;
 
+import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.BookObjects;
 import io.seatkeeper.core.command.Command.EndToken;
 import io.seatkeeper.core.command.Command.HoldBestAvailable;
@@ -42,6 +43,7 @@ public final class RecentIdentifiers {
       case HoldObjects hold -> add(hold.lease());
       case HoldBestAvailable hold -> add(hold.lease());
       case EndToken end -> add(end.lease());
+      case Command.SetTokenDeadline set -> add(set.lease());
       case BookObjects book -> buyers.add(book.buyer());
       case OpenOrder open -> tokens.add(open.token());
       default -> {

@@ -1,5 +1,6 @@
 package io.seatkeeper.simulation.workload;
 
+import io.seatkeeper.core.command.Caller;
 import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.BookObjects;
@@ -59,7 +60,10 @@ final class SaleCommandGenerator {
           ? changePlaces(event)
           : changeStatus(event);
     }
-    return new EndToken(random.chance(40) ? lease(event) : leaseThatIsNew(event));
+    TokenLease lease = random.chance(40) ? lease(event) : leaseThatIsNew(event);
+    return VersionedFeature.TOKEN_DEADLINES.isIn(context.behaviourVersion()) && random.chance(40)
+        ? new Command.SetTokenDeadline(lease)
+        : new EndToken(lease);
   }
 
   private Command hold(EventView event) {
@@ -381,6 +385,8 @@ final class SaleCommandGenerator {
     for (int named = random.between(1, 3); named > 0; named--) {
       channels.add(random.chance(3) ? "" : random.oneOf(CHANNELS));
     }
-    return new ChannelAccess(random.chance(5), channels);
+    boolean channelsOnly =
+        VersionedFeature.TOKEN_DEADLINES.isIn(context.behaviourVersion()) && random.chance(25);
+    return new ChannelAccess(random.chance(5), channels, Caller.ORGANISER, channelsOnly);
   }
 }

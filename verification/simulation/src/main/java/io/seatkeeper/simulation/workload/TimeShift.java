@@ -33,6 +33,7 @@ public final class TimeShift {
           new HoldObjects(later(hold.lease(), millis), hold.selections(), hold.access());
       case HoldBestAvailable best -> withLease(best, later(best.lease(), millis));
       case EndToken end -> new EndToken(later(end.lease(), millis));
+      case Command.SetTokenDeadline set -> new Command.SetTokenDeadline(later(set.lease(), millis));
       case Enter enter -> withLease(enter, later(enter.lease(), millis));
       case LetIn guest -> new LetIn(guest.event(), later(guest.lease(), millis));
       case ExtendToken extend ->

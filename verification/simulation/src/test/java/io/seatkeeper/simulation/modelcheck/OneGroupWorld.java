@@ -87,6 +87,8 @@ final class OneGroupWorld {
       case EndToken end when isUsed(end.lease().token()) -> new Tick();
       // A paper's revision is its command's position, which is another one where a group moves.
       case PaperCommand _ -> new Tick();
+      // A token that holds nothing does not move with the group.
+      case Command.SetTokenDeadline _ -> new Tick();
       case Enter enter when isUsed(enter.lease().token()) -> new Tick();
       case LetIn guest when isUsed(guest.lease().token()) -> new Tick();
       case ExtendToken extend when isIdle(extend.token()) -> new Tick();

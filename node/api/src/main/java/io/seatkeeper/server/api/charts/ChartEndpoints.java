@@ -26,6 +26,7 @@ import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.SetupListener;
 import io.seatkeeper.server.api.export.SeatListQuery;
 import io.seatkeeper.server.cells.CellPrice;
+import io.seatkeeper.server.chartdetails.ChartDetails;
 import io.seatkeeper.server.charts.DraftDrawingReader;
 import io.seatkeeper.server.charts.DrawingImporter;
 import io.seatkeeper.server.charts.ImportError;
@@ -65,13 +66,16 @@ public final class ChartEndpoints {
   private final SetupListener setups;
   private final VenueJsonCache cache = new VenueJsonCache();
   private final ImportLimiter importLimiter;
+  private final ChartDetailsStore details;
 
   public ChartEndpoints(
       ShardRouter shards,
       EventDirectory events,
       CommandDispatcher dispatcher,
       SetupListener setups,
-      ImportLimiter importLimiter) {
+      ImportLimiter importLimiter,
+      ChartDetailsStore details) {
+    this.details = details;
     this.shards = shards;
     this.events = events;
     this.dispatcher = dispatcher;
@@ -104,6 +108,7 @@ public final class ChartEndpoints {
     begin(exchange);
     try {
       Ready ready = ImportLimiter.compute(() -> ready(exchange));
+      details.store(exchange.credential().workspace(), chart, ready.details);
       Reply reply = send(exchange, chart, ready.pieces);
       int version = ((ChartStored) reply.outcome()).version();
       Chart stored = describe(chart, version, ready.facts, ready.notes, ready.prices);
@@ -153,7 +158,8 @@ public final class ChartEndpoints {
       List<Bytes> pieces,
       VenueSummary facts,
       List<String> notes,
-      List<ChartResponses.ListedPrice> prices) {}
+      List<ChartResponses.ListedPrice> prices,
+      ChartDetails details) {}
 
   private Ready ready(Exchange exchange) {
     Imported imported = imported(exchange, false);
@@ -167,7 +173,8 @@ public final class ChartEndpoints {
                 price ->
                     new ChartResponses.ListedPrice(
                         price.getKey(), CellPrice.amount(price.getValue()), price.getValue()))
-            .toList());
+            .toList(),
+        imported.details());
   }
 
   private static List<Bytes> pieces(byte[] bytes) {

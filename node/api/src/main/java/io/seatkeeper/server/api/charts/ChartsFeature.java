@@ -9,15 +9,22 @@ public final class ChartsFeature extends ApiFeature {
   public final ChartEndpoints charts;
   public final DraftDrawingStore drawings;
   public final ImportLimiter imports;
+  public final ChartDetailsStore details;
 
   public ChartsFeature(ApiContext context) {
     HeapUsage heap = new HeapUsage(context.shards().shards());
     HeapGuard guard = new HeapGuard(heap, context.time());
     context.dispatcher().listen(guard);
     imports = new ImportLimiter(heap.maxBytes(), guard);
+    details = new ChartDetailsStore(context);
     charts =
         new ChartEndpoints(
-            context.shards(), context.events(), context.dispatcher(), context.setups(), imports);
+            context.shards(),
+            context.events(),
+            context.dispatcher(),
+            context.setups(),
+            imports,
+            details);
     addRoutes(charts.routes());
     drawings = new DraftDrawingStore(context.shards(), context.dispatcher());
     addRoutes(new DrawingEndpoints(context.shards(), drawings, imports).routes());

@@ -8,11 +8,11 @@ import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.HoldObjects;
 import io.seatkeeper.core.command.OrderCommand.OpenOrder;
 import io.seatkeeper.core.command.OrderCommand.ShopNote;
+import io.seatkeeper.core.command.OrderItem;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.command.TokenLease;
-import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.state.OrderView;
@@ -23,6 +23,7 @@ import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.WorkspaceScope;
+import io.seatkeeper.server.api.imports.ImportedOrders.Imported;
 import io.seatkeeper.server.api.mails.NotificationService;
 import io.seatkeeper.server.api.orders.BuyerRetentionPolicy;
 import io.seatkeeper.server.api.orders.ExternallyPaidOrders;
@@ -40,6 +41,7 @@ import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -76,9 +78,8 @@ final class GuestBooker {
    * A party with its order.
    *
    * @param state null where there is none yet
-   * @param people for how many its order is; 0 for none
    */
-  record Listed(GuestParty party, OrderKeys.Naming naming, @Nullable OrderState state, int people) {
+  record Listed(GuestParty party, OrderKeys.Naming naming, @Nullable OrderState state) {
     /** Whether it is still to be booked; an open one was cut off half way. */
     boolean isMissing() {
       return state == null || state == OrderState.OPEN;
@@ -107,13 +108,7 @@ final class GuestBooker {
               && (order.state() == OrderState.EXPIRED
                   || !order.idempotencyId().equals(naming.idempotencyId()));
       if (!isTaken || attempt == MAX_ATTEMPTS) {
-        return order == null || isTaken
-            ? new Listed(party, naming, null, 0)
-            : new Listed(
-                party,
-                naming,
-                order.state(),
-                order.lines().stream().mapToInt(OrderLine::quantity).sum());
+        return new Listed(party, naming, order == null || isTaken ? null : order.state());
       }
     }
   }
@@ -219,17 +214,35 @@ final class GuestBooker {
             null));
   }
 
-  /** Whether a party that is booked has an address, and its tickets were not sent. */
-  boolean awaitsTickets(EventMetadata metadata, Listed listed) {
-    PersonalDataStore.Kept kept =
-        people.buyer(metadata.workspace(), metadata.group(), listed.naming().reference());
-    return listed.state() != null
-        && listed.state().isBooked()
-        && kept != null
-        && NotificationService.areTicketsHeldBack(kept.buyer());
+  /** Removes the places of an existing order that the list no longer has. */
+  void reduce(EventMetadata event, Imported imported) throws InterruptedException {
+    List<OrderItem> places =
+        imported.unclaimed.entrySet().stream()
+            .map(each -> new OrderItem(event.number(), each.getKey(), each.getValue(), ""))
+            .toList();
+    var _ = operations.giveBack(orders.find(event, imported.order.reference()), places);
   }
 
-  void sendTickets(EventMetadata metadata, Listed listed) throws InterruptedException {
-    service.sendTickets(orders.find(metadata, listed.naming().reference()));
+  /** A new address has had no tickets yet, and gets them only on request. */
+  Buyer renamed(Imported imported, Buyer next) {
+    boolean moved =
+        !next.mail().equalsIgnoreCase(Objects.requireNonNull(imported.buyer).buyer().mail());
+    return moved
+        ? next.withMails(List.of(NotificationService.ticketsHeldBack(time.instant())))
+        : next;
+  }
+
+  void rename(EventMetadata event, Imported imported, Buyer next) throws InterruptedException {
+    PersonalDataStore.Kept before = Objects.requireNonNull(imported.buyer);
+    people.keep(
+        event.workspace(),
+        event.group(),
+        before.revision(),
+        before.endsWallMillis(),
+        renamed(imported, next));
+  }
+
+  void sendTickets(EventMetadata metadata, Imported imported) throws InterruptedException {
+    service.sendTickets(orders.find(metadata, imported.order.reference()));
   }
 }

@@ -2,17 +2,21 @@ package io.seatkeeper.server.api.imports;
 
 import io.seatkeeper.core.command.EventSettings;
 import io.seatkeeper.core.engine.Limits;
-import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.server.api.charts.ImportLimiter;
 import io.seatkeeper.server.api.context.ApiContext;
-import io.seatkeeper.server.api.context.EventDirectory;
+import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.context.CommandVersionGuard;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.export.SeatListQuery;
 import io.seatkeeper.server.api.imports.GuestBooker.Listed;
+import io.seatkeeper.server.api.imports.ImportedOrders.Imported;
 import io.seatkeeper.server.api.imports.ListImportBodies.BroughtGuests;
+import io.seatkeeper.server.api.imports.ListImportBodies.ImportPreview;
 import io.seatkeeper.server.api.mails.NotificationService;
 import io.seatkeeper.server.api.orders.OrdersFeature;
+import io.seatkeeper.server.api.tickets.ImportedBarcodeStore;
 import io.seatkeeper.server.auth.CurrentApiKey;
 import io.seatkeeper.server.cells.ExampleCollector;
 import io.seatkeeper.server.charts.ImportError;
@@ -26,12 +30,16 @@ import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.sheets.TableFile;
+import io.seatkeeper.server.ticketing.personaldata.Buyer;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -48,11 +56,16 @@ import java.util.stream.Stream;
 final class GuestListImportEndpoint {
   private static final String MAILS = "mails";
   private static final String LANGUAGE = "language";
+  private static final String UPDATE = "update";
+  private static final String BARCODES = "barcodes";
 
   /** So many orders are on their way at once: the log takes them in one entry. */
   private static final int AT_ONCE = 256;
 
-  private final EventDirectory events;
+  private static final Duration CATCH_UP = Duration.ofSeconds(2);
+
+  private final ApiContext context;
+  private final ImportedBarcodeStore barcodes;
   private final GuestBooker booker;
   private final NotificationService service;
   private final ImportLimiter importLimiter;
@@ -61,100 +74,190 @@ final class GuestListImportEndpoint {
       ApiContext context,
       OrdersFeature orders,
       NotificationService service,
+      ImportedBarcodeStore barcodes,
       ImportLimiter importLimiter) {
-    this.events = context.events();
+    this.context = context;
+    this.barcodes = barcodes;
     this.booker = new GuestBooker(context, orders, service);
     this.service = service;
     this.importLimiter = importLimiter;
   }
 
-  Route route() {
-    return Route.ask(
-            "/v1/events/{event}/guest-lists", RouteAccess.SECRET, Endpoint.blocking(this::take))
+  Route route(String path) {
+    return Route.ask(path, RouteAccess.SECRET, Endpoint.blocking(this::take))
         .withLongBody(TableFile.MAX_BYTES)
         .taking(
             UploadedSpreadsheetRows.CHECK,
             MAILS,
             LANGUAGE,
+            UPDATE,
+            BARCODES,
+            GuestListReader.UNPAID,
+            GuestListDifference.SIMILAR,
+            UploadedSpreadsheetRows.COLUMNS,
+            UploadedSpreadsheetRows.ASK,
             GuestListReader.WHICH_SHOW,
             UploadedSpreadsheetRows.SHEET,
             UploadedSpreadsheetRows.ENCODING);
   }
 
+  /** A list that can be imported. */
+  private record Checked(
+      GuestListDifference difference, Set<String> endedBarcodes, ImportPreview preview) {}
+
   private ApiResponse take(Exchange exchange) throws InterruptedException, ExecutionException {
-    EventMetadata event = events.find(exchange);
+    EventMetadata event = context.events().find(exchange);
     boolean checks = SeatListQuery.flag(exchange, UploadedSpreadsheetRows.CHECK, false);
     boolean mails = SeatListQuery.flag(exchange, MAILS, false);
     if (mails) {
       service.requireServer();
     }
+    CommandDispatcher.catchUp(List.of(event.shard(), context.catalogue()), CATCH_UP);
+    context.personalData().catchUp(event.workspace());
     ListImportReport report = new ListImportReport();
     EventSettings settings = read(event, EventView::settings);
-    List<Listed> all =
+    Checked checked =
         importLimiter.readTable(
-            exchange.body().bytes(), () -> listed(exchange, event, settings, report));
-    List<Listed> missing = all.stream().filter(Listed::isMissing).toList();
-    List<Listed> unsent =
-        all.stream().filter(each -> mails && booker.awaitsTickets(event, each)).toList();
+            exchange.body().bytes(), () -> check(exchange, event, settings, report));
+    GuestListDifference difference = checked.difference;
+    List<Imported> unsent =
+        difference.known().stream()
+            .filter(each -> mails && awaitsTickets(difference, each))
+            .toList();
     Map<Listed, Problem> failed = Collections.synchronizedMap(new IdentityHashMap<>());
     if (!checks) {
+      together(difference.reduced, each -> booker.reduce(event, each));
       together(
-          missing,
+          List.copyOf(difference.renamed.entrySet()),
+          each -> booker.rename(event, each.getKey(), each.getValue()));
+      together(
+          difference.missing,
           each -> {
             Problem refused = booker.book(event, each, mails, settings.maxHoldMillis());
             if (refused != null) {
               failed.put(each, refused);
             }
           });
+    }
+    List<Listed> booked =
+        difference.missing.stream().filter(each -> !failed.containsKey(each)).toList();
+    List<ImportedBarcodeStore.Wanted> wanted = new ArrayList<>(difference.barcodes);
+    booked.forEach(
+        each ->
+            each.party()
+                .places()
+                .forEach(
+                    place ->
+                        wanted.addAll(
+                            GuestListDifference.wanted(each.naming().reference(), place))));
+    if (!checks) {
+      barcodes.update(event, wanted, checked.endedBarcodes);
       together(unsent, each -> booker.sendTickets(event, each));
     }
-    tell(all, failed, report);
-    List<GuestParty> booked =
-        missing.stream().filter(each -> !failed.containsKey(each)).map(Listed::party).toList();
-    long mailed = booked.stream().filter(party -> mails && !party.mail().isEmpty()).count();
+    difference.tell(report);
+    ExampleCollector refused = new ExampleCollector();
+    difference.missing.stream()
+        .filter(failed::containsKey)
+        .forEach(
+            each ->
+                refused.add(
+                    () ->
+                        "line "
+                            + each.party().line()
+                            + " ("
+                            + Objects.requireNonNull(failed.get(each)).title()
+                            + ")"));
+    refused.note(report::note, "These orders were not booked; import the list again to see why");
+    long mailed = booked.stream().filter(each -> mails && !each.party().mail().isEmpty()).count();
     return ApiResponse.json(
         200,
         Json.type(BroughtGuests.class),
         new BroughtGuests(
             booked.size(),
-            booked.stream().mapToInt(GuestParty::people).sum(),
-            all.size() - missing.size(),
+            booked.stream().mapToInt(each -> each.party().people()).sum(),
+            difference.known().size(),
             (int) mailed + unsent.size(),
             failed.size(),
-            report.notes()));
+            report.notes(),
+            difference.changed(),
+            difference.outdated(),
+            wanted.size(),
+            checked.preview));
   }
 
-  private List<Listed> listed(
+  /** Whether an order keeps tickets, which its address has not been sent. */
+  private boolean awaitsTickets(GuestListDifference difference, Imported order) {
+    Buyer renamed = difference.renamed.get(order);
+    return order.isBooked()
+        && order.buyer != null
+        && !Objects.requireNonNull(order.party).places().isEmpty()
+        && !(difference.reduced.contains(order) && order.isUnclaimed())
+        && NotificationService.areTicketsHeldBack(
+            renamed == null ? order.buyer.buyer() : booker.renamed(order, renamed));
+  }
+
+  private Checked check(
       Exchange exchange, EventMetadata event, EventSettings settings, ListImportReport report) {
+    boolean keepsBarcodes = SeatListQuery.flag(exchange, BARCODES, false);
+    if (keepsBarcodes) {
+      CommandVersionGuard.require(context.catalogue(), VersionedFeature.IMPORTED_BARCODES);
+    }
     UploadedSpreadsheetRows list =
         UploadedSpreadsheetRows.of(exchange, GuestListReader.FORM, report);
-    List<GuestParty> parties =
-        new GuestListReader(list, event, language(exchange), report)
-            .read(SeatListQuery.given(exchange, GuestListReader.WHICH_SHOW));
+    GuestListReader.Read read =
+        new GuestListReader(
+                list,
+                event,
+                new GuestListReader.Options(
+                    SeatListQuery.given(exchange, GuestListReader.WHICH_SHOW),
+                    language(exchange),
+                    choice(exchange, GuestListReader.UNPAID, "book", "skip"),
+                    keepsBarcodes),
+                report)
+            .read();
     int most = Math.min(Limits.OBJECTS_PER_COMMAND, settings.objectsPerToken());
-    List<Listed> all = new ArrayList<>();
+    GuestListDifference difference =
+        new GuestListDifference(
+            event,
+            booker,
+            new ImportedOrders(event, context.personalData()),
+            new GuestListDifference.Options(
+                SeatListQuery.flag(exchange, UPDATE, false),
+                choice(exchange, GuestListDifference.SIMILAR, "same", "new"),
+                most));
+    difference.compare(read.parties(), list);
     Map<Integer, Integer> wanted = new HashMap<>();
-    ExampleCollector large = new ExampleCollector();
-    for (GuestParty party : parties) {
-      Map<Set<Integer>, Integer> twins = new HashMap<>();
-      for (GuestParty part : party.inParts(most)) {
-        all.add(
-            booker.look(event, part, twins.merge(part.peopleByObject().keySet(), 1, Integer::sum)));
-        if (all.getLast().state() == null) {
-          part.places().forEach(place -> requireFree(event, place, wanted, report));
-        }
-      }
-      if (party.people() > most) {
-        large.add(() -> "line " + party.line());
-      }
-    }
+    difference.reduced.forEach(
+        order ->
+            order.unclaimed.forEach(
+                (object, people) -> wanted.merge(object, -people, Integer::sum)));
+    difference.missing.stream()
+        .filter(each -> each.state() == null)
+        .flatMap(each -> each.party().places().stream())
+        .forEach(place -> requireFree(event, place, wanted, report));
     report.requireNoFault();
+    ExampleCollector large = new ExampleCollector();
+    read.parties().stream()
+        .filter(party -> party.people() > most)
+        .forEach(party -> large.add(() -> "line " + party.line()));
     large.note(
         report::note,
         "An order for this event can have at most "
             + most
             + " people, so these are split into several orders");
-    return all;
+    return new Checked(difference, read.endedBarcodes(), list.preview(report));
+  }
+
+  private static String choice(Exchange exchange, String option, String one, String other) {
+    String given = SeatListQuery.given(exchange, option);
+    if (!List.of("", one, other).contains(given)) {
+      throw Problem.of(
+              ProblemCode.QUERY_INVALID,
+              "Use %s=%s or %s=%s.".formatted(option, one, option, other))
+          .about(option)
+          .thrown();
+    }
+    return given;
   }
 
   private static String language(Exchange exchange) {
@@ -168,14 +271,16 @@ final class GuestListImportEndpoint {
     return language;
   }
 
-  /** Looks at a place, and counts it among those that the list wants. */
+  /**
+   * Looks at a place, and counts it among those that the list wants in addition to those it frees.
+   */
   private static void requireFree(
       EventMetadata event,
       GuestParty.Place place,
       Map<Integer, Integer> wanted,
       ListImportReport report) {
     int people = wanted.merge(place.object(), place.quantity(), Integer::sum);
-    String fault = read(event, seen -> faultOf(seen, place.object(), people));
+    String fault = people <= 0 ? "" : read(event, seen -> faultOf(seen, place.object(), people));
     if (!fault.isEmpty()) {
       report.fault(
           place.line(),
@@ -226,42 +331,20 @@ final class GuestListImportEndpoint {
     return found;
   }
 
-  private static void tell(List<Listed> all, Map<Listed, Problem> failed, ListImportReport report) {
-    ExampleCollector cancelled = new ExampleCollector();
-    ExampleCollector refused = new ExampleCollector();
-    ExampleCollector other = new ExampleCollector();
-    for (Listed each : all) {
-      OrderState state = each.state();
-      Problem why = failed.get(each);
-      if (why != null) {
-        refused.add(() -> "line " + each.party().line() + " (" + why.title() + ")");
-      } else if (state != null && !each.isMissing() && !state.isBooked()) {
-        cancelled.add(() -> "line " + each.party().line());
-      } else if (state != null && each.people() != each.party().people()) {
-        other.add(() -> "line " + each.party().line());
-      }
-    }
-    other.note(
-        report::note,
-        "These orders already exist with a different number of people and were not changed");
-    cancelled.note(report::note, "These orders were cancelled here and are not booked again");
-    refused.note(report::note, "These orders were not booked; import the list again to see why");
-  }
-
   @FunctionalInterface
-  private interface Step {
-    void take(Listed listed) throws InterruptedException;
+  private interface Step<T> {
+    void take(T item) throws InterruptedException;
   }
 
   /** Takes a step for many parties, in the name of who has asked. The first failure ends all. */
-  private static void together(List<Listed> all, Step step)
+  private static <T> void together(Collection<T> all, Step<T> step)
       throws InterruptedException, ExecutionException {
     String acting = CurrentApiKey.name();
-    Queue<Listed> left = new ConcurrentLinkedQueue<>(all);
+    Queue<T> left = new ConcurrentLinkedQueue<>(all);
     Callable<Boolean> worker =
         () -> {
           try {
-            for (Listed next = left.poll(); next != null; next = left.poll()) {
+            for (T next = left.poll(); next != null; next = left.poll()) {
               step.take(next);
             }
             return true;

@@ -1,9 +1,15 @@
 package io.seatkeeper.server.api.imports;
 
+import static io.seatkeeper.server.api.imports.ImportColumnKind.ACTIVE;
+import static io.seatkeeper.server.api.imports.ImportColumnKind.BARCODE;
+import static io.seatkeeper.server.api.imports.ImportColumnKind.CANCELLED;
+import static io.seatkeeper.server.api.imports.ImportColumnKind.COMPANIONS;
 import static io.seatkeeper.server.api.imports.ImportColumnKind.COUNT;
 import static io.seatkeeper.server.api.imports.ImportColumnKind.FIRST_NAME;
+import static io.seatkeeper.server.api.imports.ImportColumnKind.FIRST_SEAT;
 import static io.seatkeeper.server.api.imports.ImportColumnKind.LANGUAGE;
 import static io.seatkeeper.server.api.imports.ImportColumnKind.LAST_NAME;
+import static io.seatkeeper.server.api.imports.ImportColumnKind.LAST_SEAT;
 import static io.seatkeeper.server.api.imports.ImportColumnKind.MAIL;
 import static io.seatkeeper.server.api.imports.ImportColumnKind.NAME;
 import static io.seatkeeper.server.api.imports.ImportColumnKind.ORDER;
@@ -15,36 +21,32 @@ import static io.seatkeeper.server.api.imports.ImportColumnKind.SHOW_DATE;
 import static io.seatkeeper.server.api.imports.ImportColumnKind.STATUS;
 import static io.seatkeeper.server.api.imports.ImportColumnKind.TYPE;
 
-import io.seatkeeper.core.chart.ObjectKind;
-import io.seatkeeper.core.chart.Venue;
-import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.engine.Limits;
 import io.seatkeeper.server.api.context.EventMetadata;
-import io.seatkeeper.server.api.salesrules.PromoCodeStore;
-import io.seatkeeper.server.cells.ColumnHeaderNormalizer;
 import io.seatkeeper.server.cells.CorruptedCellDetector;
 import io.seatkeeper.server.cells.DateCorruptedRange;
 import io.seatkeeper.server.cells.ExampleCollector;
+import io.seatkeeper.server.cells.SeatRangeCell;
 import io.seatkeeper.server.cells.SheetRow;
 import io.seatkeeper.server.charts.ImportError;
 import io.seatkeeper.server.question.SeatListImportQuestion;
-import io.seatkeeper.server.text.NormalizedText;
 import io.seatkeeper.server.ticketing.personaldata.MailAddress;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads people and their seats from a guest list or another system's export. */
 final class GuestListReader {
   static final String WHICH_SHOW = "show";
+  static final String UNPAID = "unpaid";
 
   static final UploadedSpreadsheetRows.Form FORM =
       new UploadedSpreadsheetRows.Form(
@@ -56,136 +58,235 @@ final class GuestListReader {
               SECTION,
               ROW,
               SEAT,
+              FIRST_SEAT,
+              LAST_SEAT,
               COUNT,
+              COMPANIONS,
               ORDER,
               TYPE,
               LANGUAGE,
               STATUS,
+              CANCELLED,
+              ACTIVE,
               SHOW,
-              SHOW_DATE),
-          List.of(SEAT, SECTION, COUNT));
-
-  /** How systems begin the word for an order that has no places any more. */
-  private static final Pattern GONE =
-      Pattern.compile(
-          "cancel|refunded|expired|void|deleted|storn|erstattet|abgelaufen|annul|rembours|expire|anulad|reembols|caducad|rimbors|scadut");
-
-  private static final Set<String> PAID =
-      Set.of(
-          ("paid sold booked confirmed complete completed valid active ok attending checkedin"
-                  + " bezahlt verkauft gebucht bestatigt paye payee vendu confirme pagado vendido"
-                  + " confirmado pagato venduto confermato")
-              .split(" ", -1));
+              SHOW_DATE,
+              BARCODE),
+          List.of(SEAT, SECTION, COUNT, MAIL, NAME, FIRST_NAME, LAST_NAME));
 
   private static final int LONGEST_NAME = 200;
   private static final int LONGEST_MAIL = 254;
+  private static final int MAX_SHOWS = 1000;
 
   private final UploadedSpreadsheetRows list;
   private final ListImportReport report;
-  private final String usualLanguage;
-  private final Venue venue;
-  private final Prices prices;
-  private final SeatNameResolver resolver;
+
+  private final Options options;
+  private final GuestPlaceReader places;
   private final Map<String, GuestParty> parties = new LinkedHashMap<>();
-  private final Map<Integer, Integer> firstLines = new HashMap<>();
+
   private final ExampleCollector gone = new ExampleCollector();
   private final ExampleCollector unsure = new ExampleCollector();
+  private final ExampleCollector skipped = new ExampleCollector();
   private final ExampleCollector empty = new ExampleCollector();
   private final ExampleCollector inherited = new ExampleCollector();
   private final ExampleCollector others = new ExampleCollector();
-  private final Set<String> strangeTypes = new LinkedHashSet<>();
+  private final Set<String> endedBarcodes = new HashSet<>();
   private @Nullable GuestParty above;
 
-  GuestListReader(
-      UploadedSpreadsheetRows list,
-      EventMetadata metadata,
-      String usualLanguage,
-      ListImportReport report) {
-    this.usualLanguage = usualLanguage;
-    this.list = list;
-    this.report = report;
-    this.venue = metadata.venue();
-    this.prices = PromoCodeStore.pricesOf(metadata);
-    this.resolver = new SeatNameResolver(metadata);
-  }
-
   /**
-   * Reads the lines of a show.
+   * The caller's choices.
    *
    * @param show as the list calls it; may be empty where it has only one
+   * @param language for rows that have none
+   * @param unpaid {@code book} or {@code skip} for rows that are neither paid nor cancelled; or
+   *     empty
    */
-  List<GuestParty> read(String show) {
-    if (!list.hasHeaders()
-        || Stream.of(NAME, FIRST_NAME, LAST_NAME, MAIL, ORDER).noneMatch(list::has)) {
+  record Options(String show, String language, String unpaid, boolean keepsBarcodes) {}
+
+  /**
+   * What a list has.
+   *
+   * @param parties one without places has only cancelled rows
+   * @param endedBarcodes those of cancelled rows
+   */
+  record Read(List<GuestParty> parties, Set<String> endedBarcodes) {}
+
+  GuestListReader(
+      UploadedSpreadsheetRows list, EventMetadata event, Options options, ListImportReport report) {
+    this.list = list;
+    this.options = options;
+    this.report = report;
+    this.places = new GuestPlaceReader(list, event, options.keepsBarcodes, report);
+  }
+
+  Read read() {
+    if (Stream.of(NAME, FIRST_NAME, LAST_NAME, MAIL, ORDER).noneMatch(list::has)) {
       throw ListImportReport.refusal(
           "",
           ImportError.Code.MISSING_FIELD,
           "No header row identifies the columns for people and seats. Add headers such as Name,"
               + " Mail, Section, Row and Seat.",
-          null);
+          list.aboutColumns(SeatListImportQuestion.Code.NO_HEADERS, List.of()));
     }
     if (list.lines().isEmpty()) {
       throw ListImportReport.refusal(
           "", ImportError.Code.MISSING_FIELD, "The list has no rows below its headers.", null);
     }
-    linesOf(show).forEach(this::take);
+    List<SheetRow> rows = ofShow(withoutTotals());
+    requireClearStatuses(rows);
+    rows.forEach(this::take);
     gone.note(report::note, "Skipped because they were cancelled");
+    skipped.note(report::note, "Skipped because their status is not paid");
     empty.note(report::note, "Skipped because they have neither a person nor a seat");
     unsure.note(report::note, "Booked although their status is not paid");
     inherited.note(report::note, "These rows have no name and were added to the row above");
     others.note(
         report::note,
         "Each order uses the name and address in its first row, so these were ignored");
-    ExampleCollector types = new ExampleCollector();
-    strangeTypes.forEach(type -> types.add(() -> ExampleCollector.cut(type)));
-    types.note(
-        report::note,
-        "The event does not offer these ticket types for those seats, so the first one offered was"
-            + " used");
-    list.tellUnread(report);
-    return List.copyOf(parties.values());
+    places.tell();
+    list.tellUnread(report, options.keepsBarcodes ? Set.of() : Set.of(BARCODE));
+    return new Read(List.copyOf(parties.values()), endedBarcodes);
   }
 
-  private List<SheetRow> linesOf(String show) {
+  private List<SheetRow> withoutTotals() {
+    List<SheetRow> rows = new ArrayList<>();
+    long people = 0;
+    for (SheetRow row : list.lines()) {
+      if (isTotal(row, people)) {
+        empty.add(() -> "line " + row.number());
+        report.leaveOut(row, "", "A row of totals");
+      } else {
+        String count = list.cell(row, COUNT);
+        people +=
+            count.length() < 10 && SeatRangeCell.isNumber(count) ? Integer.parseInt(count) : 1;
+        rows.add(row);
+      }
+    }
+    return rows;
+  }
+
+  /** Suma and Sum are also names. A guest has an address, a second name or a place. */
+  private boolean isTotal(SheetRow row, long peopleAbove) {
+    String name = RowStatus.word(list.name(row));
+    if (!row.isTotal()
+        || !list.cell(row, MAIL).isEmpty()
+        || !(name.isEmpty() || new SheetRow(0, List.of(name)).isTotal())) {
+      return false;
+    }
+    if (places.isNamed(row)) {
+      return !places.isFound(row);
+    }
+    return !List.of("sum", "suma").contains(name)
+        || (peopleAbove > 1
+            && list.cell(row, COUNT).equals(Long.toString(peopleAbove))
+            && row.equals(list.lines().getLast()));
+  }
+
+  private List<SheetRow> ofShow(List<SheetRow> rows) {
     Map<String, List<SheetRow>> shows = new LinkedHashMap<>();
     String last = "";
-    for (SheetRow row : list.lines()) {
+    for (SheetRow row : rows) {
       String named =
-          (list.cell(row, SHOW) + " " + DateCorruptedRange.shown(list.cell(row, SHOW_DATE)))
-              .strip();
+          String.join(
+              " ",
+              Stream.concat(list.cells(row, SHOW).stream(), list.cells(row, SHOW_DATE).stream())
+                  .toList());
       last = named.isEmpty() ? last : named;
       shows.computeIfAbsent(last, _ -> new ArrayList<>()).add(row);
     }
+    String show = options.show;
     if (shows.size() < 2 && (show.isEmpty() || shows.containsKey(""))) {
-      return list.lines();
+      return rows;
     }
-    List<SheetRow> its = show.isEmpty() ? null : shows.get(show);
-    if (its == null) {
-      throw ListImportReport.whichOne(
-          SeatListImportQuestion.Code.SHOW, WHICH_SHOW, shows.keySet(), list.lines());
+    // Earlier releases read fewer columns, and so knew a show by a part of its name.
+    List<String> meant =
+        show.isEmpty()
+            ? List.of()
+            : shows.containsKey(show)
+                ? List.of(show)
+                : shows.keySet().stream()
+                    .filter(name -> (" " + name + " ").contains(" " + show + " "))
+                    .toList();
+    if (meant.size() != 1) {
+      throw list.question(
+          SeatListImportQuestion.Code.SHOW,
+          WHICH_SHOW,
+          "Specify which show to import, as in show=%s. The list has %d."
+              .formatted(ExampleCollector.cut(shows.keySet().iterator().next()), shows.size()),
+          shows.keySet().stream()
+              .limit(MAX_SHOWS)
+              .map(name -> new SeatListImportQuestion.Choice(name, ""))
+              .toList());
     }
+    List<SheetRow> its = Objects.requireNonNull(shows.remove(meant.getFirst()));
+    shows.forEach(
+        (name, theirs) ->
+            theirs.forEach(
+                row ->
+                    report.leaveOut(
+                        row, list.name(row), "Another event: " + ExampleCollector.cut(name))));
     report.note("Only the rows for " + ExampleCollector.cut(show) + " were read.");
     return its;
   }
 
+  /** A row's first status that is not valid; empty for none. */
+  private String doubtfulStatus(SheetRow row) {
+    return list.cells(row, STATUS).stream()
+        .filter(cell -> list.status(cell) != RowStatus.VALID)
+        .findFirst()
+        .orElse("");
+  }
+
+  /** Unpaid rows are booked unless the caller wants to be asked. Unknown statuses always are. */
+  private void requireClearStatuses(List<SheetRow> rows) {
+    List<String> statuses =
+        !options.unpaid.isEmpty()
+            ? List.of()
+            : rows.stream()
+                .filter(row -> list.ended(row).isEmpty())
+                .flatMap(row -> list.cells(row, STATUS).stream())
+                .distinct()
+                .filter(cell -> list.status(cell) != RowStatus.VALID)
+                .toList();
+    if (statuses.stream().anyMatch(cell -> list.asks || list.status(cell) == RowStatus.UNKNOWN)) {
+      String examples =
+          statuses.stream().limit(10).map(ExampleCollector::cut).collect(Collectors.joining(", "));
+      throw list.question(
+          SeatListImportQuestion.Code.STATUS,
+          UNPAID,
+          "Some rows are neither paid nor cancelled ("
+              + examples
+              + "). Specify unpaid=skip or unpaid=book.",
+          List.of(
+              new SeatListImportQuestion.Choice("skip", examples),
+              new SeatListImportQuestion.Choice("book", examples)));
+    }
+  }
+
   private void take(SheetRow row) {
-    String status = ColumnHeaderNormalizer.plain(list.cell(row, STATUS));
     String name = list.name(row);
-    boolean namesPlace =
-        Stream.of(SECTION, ROW, SEAT).anyMatch(column -> !list.cell(row, column).isEmpty());
     boolean namesPerson = !(name + list.cell(row, MAIL) + list.cell(row, ORDER)).isEmpty();
-    if (GONE.matcher(status).lookingAt()) {
-      gone.add(() -> "line " + row.number());
+    String ended = list.ended(row);
+    String status = doubtfulStatus(row);
+    if (!ended.isEmpty() || (!status.isEmpty() && options.unpaid.equals("skip"))) {
+      (ended.isEmpty() ? skipped : gone).add(() -> "line " + row.number());
+      report.leaveOut(
+          row, name, ended.isEmpty() ? "Not paid: " + ExampleCollector.cut(status) : ended);
+      if (namesPerson && !ended.isEmpty()) {
+        GuestParty cancelled = described(row, name);
+        parties.putIfAbsent(cancelled.key(), cancelled);
+        endedBarcodes.addAll(GuestPlaceReader.barcodesIn(list.cell(row, BARCODE)));
+      }
       above = null;
       return;
     }
-    if (row.isTotal() || (!namesPlace && !namesPerson)) {
+    if (!places.isNamed(row) && !namesPerson) {
       empty.add(() -> "line " + row.number());
+      report.leaveOut(row, "", "Neither a person nor a seat");
       return;
     }
-    if (!status.isEmpty() && !PAID.contains(status)) {
-      unsure.add(
-          () -> "line " + row.number() + " (" + ExampleCollector.cut(list.cell(row, STATUS)) + ")");
+    if (!status.isEmpty()) {
+      unsure.add(() -> "line " + row.number() + " (" + ExampleCollector.cut(status) + ")");
     }
     GuestParty party = namesPerson ? party(row, name) : above;
     if (party == null) {
@@ -200,13 +301,25 @@ final class GuestListReader {
       inherited.add(() -> "line " + row.number());
     }
     above = party;
-    addPlaces(row, party);
+    places.add(row, party);
+  }
+
+  private GuestParty described(SheetRow row, String name) {
+    String mail =
+        MailAddress.typed(list.cell(row, MAIL).replaceFirst("^(?i:mailto:)|^.*<(.*)>$", "$1"));
+    return new GuestParty(
+        row.number(),
+        name,
+        mail,
+        language(row),
+        DateCorruptedRange.shown(list.cell(row, ORDER)),
+        new ArrayList<>());
   }
 
   private GuestParty party(SheetRow row, String name) {
-    String mail =
-        MailAddress.typed(list.cell(row, MAIL).replaceFirst("^(?i:mailto:)|^.*<(.*)>$", "$1"));
-    String reference = DateCorruptedRange.shown(list.cell(row, ORDER));
+    GuestParty own = described(row, name);
+    String mail = own.mail();
+    String reference = own.reference();
     if (!mail.isEmpty() && (mail.length() > LONGEST_MAIL || !MailAddress.isOne(mail))) {
       fault(
           row,
@@ -226,13 +339,8 @@ final class GuestListReader {
     if (spoiled != null) {
       fault(row, name, ImportError.Code.BAD_VALUE, spoiled);
     }
-    String who = reference.isEmpty() ? NormalizedText.fold(name + "\n" + mail) : "\n\n" + reference;
     GuestParty party =
-        parties.computeIfAbsent(
-            who,
-            _ ->
-                new GuestParty(
-                    row.number(), name, mail, language(row), reference, new ArrayList<>()));
+        parties.merge(own.key(), own, (first, _) -> first.places().isEmpty() ? own : first);
     if (!(name.isEmpty() || name.equalsIgnoreCase(party.name()))
         || !(mail.isEmpty() || mail.equalsIgnoreCase(party.mail()))) {
       others.add(() -> "line " + row.number());
@@ -242,7 +350,7 @@ final class GuestListReader {
 
   private String language(SheetRow row) {
     String its = languageIn(list.cell(row, LANGUAGE));
-    return its.isEmpty() ? usualLanguage : its;
+    return its.isEmpty() ? options.language : its;
   }
 
   /**
@@ -263,84 +371,6 @@ final class GuestListReader {
             .map(Locale::getLanguage)
             .findFirst()
             .orElse("");
-  }
-
-  private void addPlaces(SheetRow row, GuestParty party) {
-    String seats = list.cell(row, SEAT);
-    String named = (list.cell(row, SECTION) + " " + list.cell(row, ROW)).strip() + " " + seats;
-    String spoiled = CorruptedCellDetector.told(seats, "seat", true);
-    List<Integer> objects =
-        spoiled != null
-            ? List.of()
-            : resolver.find(list.cell(row, SECTION), list.cell(row, ROW), seats, row);
-    if (objects.isEmpty()) {
-      String unknown =
-          named.isBlank()
-              ? "This row has no seat. Enter a seat or a standing area."
-              : "This matches no seat in the venue, or more than one. Enter section, row and seat"
-                  + " as in the seating chart, such as "
-                  + venue.drawn(0).label()
-                  + ".";
-      fault(
-          row, named.strip(), ImportError.Code.PLACE_UNKNOWN, spoiled == null ? unknown : spoiled);
-      return;
-    }
-    Integer count = list.count(row, COUNT, Limits.OBJECTS_PER_TOKEN, report);
-    boolean isArea = objects.size() == 1 && venue.areaOf(objects.getFirst()) >= 0;
-    boolean areSeats =
-        objects.stream().allMatch(object -> venue.object(object).kind() == ObjectKind.SEAT);
-    if (areSeats && count != null && count > objects.size()) {
-      fault(
-          row,
-          named.strip(),
-          ImportError.Code.UNCLEAR,
-          "This row is for %d people but has seats for %d. List each seat."
-              .formatted(count, objects.size()));
-    }
-    for (int object : objects) {
-      Integer first =
-          venue.areaOf(object) >= 0 ? null : firstLines.putIfAbsent(object, row.number());
-      if (first == null) {
-        party
-            .places()
-            .add(
-                new GuestParty.Place(
-                    row.number(),
-                    object,
-                    isArea && count != null ? count : 1,
-                    ticketType(row, object)));
-      } else {
-        fault(
-            row,
-            venue.object(object).label(),
-            ImportError.Code.DUPLICATE_LABEL,
-            "Line " + first + " has the same seat.");
-      }
-    }
-  }
-
-  private String ticketType(SheetRow row, int object) {
-    String category = venue.categories().get(venue.object(object).category()).key();
-    List<Prices.TicketType> offered =
-        prices.ticketTypes().stream()
-            .filter(type -> prices.price(category, type.key()) != null)
-            .toList();
-    String said = list.cell(row, TYPE);
-    for (Prices.TicketType type : offered) {
-      if (type.key().equalsIgnoreCase(said) || type.name().equalsIgnoreCase(said)) {
-        return type.key();
-      }
-    }
-    if (offered.isEmpty() && !prices.isFree()) {
-      fault(
-          row,
-          venue.object(object).label(),
-          ImportError.Code.NO_PRICE,
-          "This seat's category has no price yet. Set one first; it will not be charged.");
-    } else if (!said.isEmpty() && !prices.isFree()) {
-      strangeTypes.add(said);
-    }
-    return offered.isEmpty() ? "" : offered.getFirst().key();
   }
 
   private void fault(SheetRow row, String label, ImportError.Code code, String message) {

@@ -1,6 +1,7 @@
 package io.seatkeeper.server.api.imports;
 
 import io.seatkeeper.core.command.OrderItem;
+import io.seatkeeper.server.text.NormalizedText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,8 +17,32 @@ import java.util.TreeMap;
  */
 record GuestParty(
     int line, String name, String mail, String language, String reference, List<Place> places) {
-  /** A seat, or room for some people in an area; the ticket type is empty where all is free. */
-  record Place(int line, int object, int quantity, String ticketType) {}
+  /**
+   * A seat, or room for some people in an area.
+   *
+   * @param ticketType empty where all is free
+   * @param barcodes one for each person, or none
+   */
+  record Place(int line, int object, int quantity, String ticketType, List<String> barcodes) {
+    /** Its people from one position up to another. */
+    Place slice(int from, int to) {
+      return new Place(
+          line,
+          object,
+          to - from,
+          ticketType,
+          barcodes.isEmpty() ? barcodes : barcodes.subList(from, to));
+    }
+  }
+
+  /** Rows with the same key are one party. */
+  String key() {
+    return reference.isEmpty() ? NormalizedText.fold(name + "\n" + mail) : "\n\n" + reference;
+  }
+
+  GuestParty with(List<Place> others) {
+    return new GuestParty(line, name, mail, language, reference, others);
+  }
 
   int people() {
     return places.stream().mapToInt(Place::quantity).sum();
@@ -39,7 +64,7 @@ record GuestParty(
         parts
             .getLast()
             .places()
-            .add(new Place(place.line(), place.object(), some, place.ticketType()));
+            .add(place.slice(place.quantity() - left, place.quantity() - left + some));
         left -= some;
         room -= some;
       }

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.imports;
 
+import io.seatkeeper.server.api.imports.ListImportBodies.LeftOutRow;
 import io.seatkeeper.server.cells.ExampleCollector;
 import io.seatkeeper.server.cells.SeatListColumnMapping;
 import io.seatkeeper.server.cells.SheetRow;
@@ -20,7 +21,10 @@ final class ListImportReport {
 
   private final List<DrawingFault> faults = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
+  private final List<LeftOutRow> leftOut = new ArrayList<>();
+  private int leftOutRows;
   private int count;
+  private @Nullable SeatListImportQuestion offered;
 
   /** What is wrong with a line; a label says of what, and may be empty. */
   void fault(int line, String label, ImportError.Code code, String message) {
@@ -28,6 +32,25 @@ final class ListImportReport {
       faults.add(
           new DrawingFault("line " + line, ExampleCollector.cut(label), message, code.name()));
     }
+  }
+
+  void leaveOut(SheetRow row, String label, String reason) {
+    if (leftOutRows++ < MAX_FAULTS) {
+      leftOut.add(new LeftOutRow(row.number(), ExampleCollector.cut(label), reason));
+    }
+  }
+
+  int leftOutRows() {
+    return leftOutRows;
+  }
+
+  List<LeftOutRow> leftOut() {
+    return leftOut;
+  }
+
+  /** Sends a question along with any errors, because another answer may resolve them. */
+  void offer(SeatListImportQuestion question) {
+    offered = question;
   }
 
   void note(String sentence) {
@@ -50,6 +73,7 @@ final class ListImportReport {
               "Nothing was imported. The errors (%d%s) are listed by line. Correct them and send the list again."
                   .formatted(count, count > MAX_FAULTS ? ", first " + MAX_FAULTS + " shown" : ""))
           .with(faults)
+          .asking(offered)
           .thrown();
     }
   }

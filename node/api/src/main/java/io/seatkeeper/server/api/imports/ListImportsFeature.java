@@ -7,6 +7,8 @@ import io.seatkeeper.server.api.mails.MailsFeature;
 import io.seatkeeper.server.api.orders.OrdersFeature;
 import io.seatkeeper.server.api.salesrules.SalesRulesFeature;
 import io.seatkeeper.server.api.shows.EventDetailsFeature;
+import io.seatkeeper.server.api.tickets.TicketsFeature;
+import java.util.List;
 
 /** Imports of guest lists and members' codes. */
 public final class ListImportsFeature extends ApiFeature {
@@ -16,10 +18,19 @@ public final class ListImportsFeature extends ApiFeature {
       ChartsFeature houses,
       EventDetailsFeature shows,
       OrdersFeature orders,
+      TicketsFeature tickets,
       MailsFeature mails) {
+    PromoCodeImportEndpoint codes =
+        new PromoCodeImportEndpoint(context, terms.codes, shows.book, orders.times, houses.imports);
+    GuestListImportEndpoint guests =
+        new GuestListImportEndpoint(context, orders, mails.desk, tickets.barcodes, houses.imports);
+    // Each has two paths: more parameters on the older one would change the signatures of generated
+    // clients.
     addRoutes(
-        new PromoCodeImportEndpoint(context, terms.codes, shows.book, orders.times, houses.imports)
-            .route());
-    addRoutes(new GuestListImportEndpoint(context, orders, mails.desk, houses.imports).route());
+        List.of(
+            codes.route("/v1/events/{event}/code-lists/{list}/import"),
+            codes.route("/v1/events/{event}/code-lists/{list}/codes"),
+            guests.route("/v1/events/{event}/guest-imports"),
+            guests.route("/v1/events/{event}/guest-lists")));
   }
 }

@@ -1,5 +1,7 @@
 package io.seatkeeper.server.api.imports;
 
+import static io.seatkeeper.server.api.imports.ImportColumnKind.ACTIVE;
+import static io.seatkeeper.server.api.imports.ImportColumnKind.CANCELLED;
 import static io.seatkeeper.server.api.imports.ImportColumnKind.CODE;
 import static io.seatkeeper.server.api.imports.ImportColumnKind.COUNT;
 import static io.seatkeeper.server.api.imports.ImportColumnKind.FIRST_NAME;
@@ -7,7 +9,10 @@ import static io.seatkeeper.server.api.imports.ImportColumnKind.FROM;
 import static io.seatkeeper.server.api.imports.ImportColumnKind.LAST_NAME;
 import static io.seatkeeper.server.api.imports.ImportColumnKind.MEMBER;
 import static io.seatkeeper.server.api.imports.ImportColumnKind.NAME;
+import static io.seatkeeper.server.api.imports.ImportColumnKind.REMAINING;
+import static io.seatkeeper.server.api.imports.ImportColumnKind.STATUS;
 import static io.seatkeeper.server.api.imports.ImportColumnKind.UNTIL;
+import static io.seatkeeper.server.api.imports.ImportColumnKind.USED;
 import static io.seatkeeper.server.api.imports.ImportColumnKind.USES;
 
 import io.seatkeeper.core.engine.Limits;
@@ -17,13 +22,13 @@ import io.seatkeeper.server.api.salesrules.ImportedCodes;
 import io.seatkeeper.server.api.salesrules.ImportedCodes.OwnCode;
 import io.seatkeeper.server.api.salesrules.ImportedCodes.OwnLimit;
 import io.seatkeeper.server.api.salesrules.SaleRequests;
-import io.seatkeeper.server.cells.ColumnHeaderNormalizer;
 import io.seatkeeper.server.cells.CorruptedCellDetector;
 import io.seatkeeper.server.cells.ExampleCollector;
 import io.seatkeeper.server.cells.ListDateParser;
 import io.seatkeeper.server.cells.SeatRangeCell;
 import io.seatkeeper.server.cells.SheetRow;
 import io.seatkeeper.server.charts.ImportError;
+import io.seatkeeper.server.question.SeatListImportQuestion;
 import io.seatkeeper.server.ticketing.personaldata.PromoCodeHolderStore;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -45,7 +50,21 @@ final class MemberCodeReader {
 
   static final UploadedSpreadsheetRows.Form FORM =
       new UploadedSpreadsheetRows.Form(
-          List.of(CODE, MEMBER, USES, COUNT, FROM, UNTIL, FIRST_NAME, LAST_NAME, NAME),
+          List.of(
+              CODE,
+              MEMBER,
+              USES,
+              USED,
+              REMAINING,
+              COUNT,
+              FROM,
+              UNTIL,
+              FIRST_NAME,
+              LAST_NAME,
+              NAME,
+              STATUS,
+              CANCELLED,
+              ACTIVE),
           List.of(CODE, MEMBER));
 
   /** What Excel leaves of a long number in CSV. */
@@ -58,6 +77,7 @@ final class MemberCodeReader {
   private final UploadedSpreadsheetRows list;
   private final ListImportReport report;
   private final ZoneId zone;
+  private final int usualUses;
   private final Map<String, String> used;
   private final ListDateParser parser;
   private final SortedMap<String, OwnCode> codes = new TreeMap<>();
@@ -66,6 +86,7 @@ final class MemberCodeReader {
   private final ExampleCollector repeated = new ExampleCollector();
   private final ExampleCollector without = new ExampleCollector();
   private final ExampleCollector over = new ExampleCollector();
+  private final ExampleCollector spent = new ExampleCollector();
 
   /**
    * What a list has.
@@ -77,11 +98,13 @@ final class MemberCodeReader {
   /**
    * Begins with a list whose days are those of a time zone.
    *
+   * @param usualUses of a code whose row has none
    * @param used how orders spell codes: their uses count on only under that name
    */
   MemberCodeReader(
       UploadedSpreadsheetRows list,
       ZoneId zone,
+      int usualUses,
       Map<String, String> used,
       ListImportReport report,
       TimeSource time) {
@@ -89,6 +112,7 @@ final class MemberCodeReader {
     this.used = used;
     this.list = list;
     this.zone = zone;
+    this.usualUses = usualUses;
     this.report = report;
     this.parser =
         new ListDateParser(
@@ -103,20 +127,27 @@ final class MemberCodeReader {
    * @param elsewhere says where else the event has a code; null for nowhere
    */
   Read read(Function<String, @Nullable String> elsewhere) {
-    List<SheetRow> lines = list.hasHeaders() ? list.lines() : bare();
-    if (list.has(CODE)) {
-      list.leave(MEMBER);
-    } else if (list.has(MEMBER)) {
+    List<SheetRow> lines = list.hasColumns() ? list.lines() : bare();
+    if (!list.has(CODE) && list.has(MEMBER)) {
       report.note("The column \"" + list.header(MEMBER) + "\" was used for the codes.");
     }
     for (SheetRow row : lines) {
       String code =
-          !list.hasHeaders()
+          !list.hasColumns()
               ? row.cell(row.width() - 1)
               : list.cell(row, list.has(CODE) ? CODE : MEMBER);
       String fault = code.isEmpty() ? null : faultOf(code, elsewhere);
-      if (code.isEmpty() || row.isTotal()) {
+      String ended = code.isEmpty() ? "" : ended(row);
+      if (code.isEmpty()
+          || (row.isTotal()
+              && (fault != null
+                  || new SheetRow(0, List.of(code)).isTotal()
+                  || (SeatRangeCell.isNumber(code) && Long.toString(codes.size()).equals(code))))) {
         without.add(() -> "line " + row.number());
+        report.leaveOut(row, "", "No code");
+      } else if (!ended.isEmpty()) {
+        spent.add(() -> "line " + row.number());
+        report.leaveOut(row, code, ended);
       } else if (fault != null) {
         report.fault(row.number(), code, ImportError.Code.BAD_VALUE, fault);
       } else {
@@ -126,7 +157,10 @@ final class MemberCodeReader {
     report.requireNoFault();
     if (codes.isEmpty()) {
       throw ListImportReport.refusal(
-          "", ImportError.Code.MISSING_FIELD, "No row in the list has a code.", null);
+          "",
+          ImportError.Code.MISSING_FIELD,
+          "No row in the list has a code that can still be used.",
+          null);
     }
     tell();
     used.forEach(this::spellAsOrdersDo);
@@ -153,7 +187,7 @@ final class MemberCodeReader {
           ImportError.Code.MISSING_FIELD,
           "No header row identifies the column with the codes. Add headers such as Code, Name, Uses"
               + " and Until.",
-          null);
+          list.aboutColumns(SeatListImportQuestion.Code.NO_HEADERS, List.of()));
     }
     boolean haveDigits =
         lines.stream().skip(2).allMatch(MemberCodeReader::hasDigit) && hasDigit(lines.getLast());
@@ -163,6 +197,10 @@ final class MemberCodeReader {
         "The list has no Code header, so each row was read as a code, starting at line %d (%s)."
             .formatted(first.number(), ExampleCollector.cut(first.cell(first.width() - 1))));
     return below;
+  }
+
+  static boolean isShortened(String number) {
+    return SHORTENED.matcher(number).matches();
   }
 
   private static boolean hasDigit(SheetRow row) {
@@ -175,7 +213,7 @@ final class MemberCodeReader {
     if (spoiled != null) {
       return spoiled;
     }
-    if (SHORTENED.matcher(code).matches()) {
+    if (isShortened(code)) {
       return "The spreadsheet has shortened this number. Format the column as text and enter it"
           + " again.";
     }
@@ -224,10 +262,58 @@ final class MemberCodeReader {
     }
   }
 
+  /** Why a code can no longer be used; empty if it can. */
+  private String ended(SheetRow row) {
+    String used = list.cell(row, USED);
+    boolean isCounted = used.isEmpty() || SeatRangeCell.isNumber(used) || RowStatus.isNo(used);
+    // "Yes" or a date does not say how often, so only a code for one order is certainly used up.
+    if (!isCounted && !list.has(REMAINING) && allowed(row) > 1) {
+      report.fault(
+          row.number(),
+          used,
+          ImportError.Code.UNCLEAR,
+          "This code has several uses. In column %s, enter how many are used."
+              .formatted(list.header(USED)));
+    }
+    boolean isSpent =
+        list.cells(row, STATUS).stream().anyMatch(ColumnDetector::isSpent) || remaining(row) <= 0;
+    return isSpent ? "Used up" : list.ended(row);
+  }
+
+  private int allowed(SheetRow row) {
+    String cell = list.cell(row, USES);
+    return ANY_NUMBER.contains(RowStatus.word(cell)) ? Limits.ORDERS : number(cell, usualUses);
+  }
+
+  private static int number(String cell, int otherwise) {
+    return SeatRangeCell.isNumber(cell) && cell.length() < 10 ? Integer.parseInt(cell) : otherwise;
+  }
+
+  private int used(SheetRow row) {
+    String cell = list.cell(row, USED);
+    return number(cell, cell.isEmpty() || RowStatus.isNo(cell) ? 0 : 1);
+  }
+
+  /** At least 1 for a row that says nothing of earlier uses. */
+  private int remaining(SheetRow row) {
+    return number(
+        list.cell(row, REMAINING),
+        used(row) == 0 ? Math.max(1, allowed(row)) : allowed(row) - used(row));
+  }
+
+  private @Nullable Integer uses(SheetRow row) {
+    if (!list.cell(row, REMAINING).isEmpty()
+        && !ANY_NUMBER.contains(RowStatus.word(list.cell(row, REMAINING)))) {
+      return list.count(row, REMAINING, Limits.ORDERS, report);
+    }
+    if (ANY_NUMBER.contains(RowStatus.word(list.cell(row, USES)))) {
+      return Limits.ORDERS;
+    }
+    Integer uses = list.count(row, USES, Limits.ORDERS, report);
+    return used(row) == 0 ? uses : Integer.valueOf(remaining(row));
+  }
+
   private OwnLimit limit(SheetRow row) {
-    boolean isEndless =
-        !SeatRangeCell.isNumber(list.cell(row, USES))
-            && ANY_NUMBER.contains(ColumnHeaderNormalizer.plain(list.cell(row, USES)));
     Instant from = time(row, FROM);
     Instant until = time(row, UNTIL);
     if (from != null && until != null && !until.isAfter(from)) {
@@ -240,7 +326,7 @@ final class MemberCodeReader {
       over.add(() -> "line " + row.number());
     }
     return new OwnLimit(
-        isEndless ? Integer.valueOf(Limits.ORDERS) : list.count(row, USES, Limits.ORDERS, report),
+        uses(row),
         list.count(row, COUNT, Limits.OBJECTS_PER_TOKEN, report),
         from == null ? null : from.toString(),
         until == null ? null : until.toString());
@@ -258,6 +344,7 @@ final class MemberCodeReader {
 
   private void tell() {
     without.note(report::note, "Skipped because they have no code");
+    spent.note(report::note, "Skipped because they are used up or cancelled");
     repeated.note(report::note, "These codes are duplicates and count only once");
     over.note(report::note, "These codes have already expired");
     if (list.has(FROM) || list.has(UNTIL)) {
@@ -266,8 +353,8 @@ final class MemberCodeReader {
               + zone.getId()
               + ". A code is still valid on its last day.");
     }
-    if (list.hasHeaders()) {
-      list.tellUnread(report);
+    if (list.hasColumns()) {
+      list.tellUnread(report, Set.of());
     }
   }
 }

@@ -14,6 +14,7 @@ import io.seatkeeper.server.api.prices.PromoCodeExport;
 import io.seatkeeper.server.api.salesrules.EventPromoCodes;
 import io.seatkeeper.server.api.salesrules.EventPromoCodes.KeptList;
 import io.seatkeeper.server.api.salesrules.ImportedCodes;
+import io.seatkeeper.server.api.salesrules.ImportedCodes.OwnLimit;
 import io.seatkeeper.server.api.salesrules.PromoCodeStore;
 import io.seatkeeper.server.api.shows.EventDetailsStore;
 import io.seatkeeper.server.charts.ImportError;
@@ -31,6 +32,7 @@ import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
+import org.jspecify.annotations.Nullable;
 
 /** Imports the codes of a promo code list from a spreadsheet, replacing its existing codes. */
 final class PromoCodeImportEndpoint {
@@ -60,13 +62,12 @@ final class PromoCodeImportEndpoint {
     this.importLimiter = importLimiter;
   }
 
-  Route route() {
-    return Route.put(
-            "/v1/events/{event}/code-lists/{list}/codes",
-            RouteAccess.SECRET,
-            Endpoint.blocking(this::set))
+  Route route(String path) {
+    return Route.put(path, RouteAccess.SECRET, Endpoint.blocking(this::set))
         .withLongBody(TableFile.MAX_BYTES)
         .taking(
+            UploadedSpreadsheetRows.COLUMNS,
+            UploadedSpreadsheetRows.ASK,
             UploadedSpreadsheetRows.CHECK,
             UploadedSpreadsheetRows.SHEET,
             UploadedSpreadsheetRows.ENCODING);
@@ -80,13 +81,10 @@ final class PromoCodeImportEndpoint {
             ? null
             : ownList(metadata, exchange);
     ListImportReport report = new ListImportReport();
-    MemberCodeReader.Read read =
-        importLimiter.readTable(exchange.body().bytes(), () -> read(exchange, metadata, report));
-    ApiResponse response =
-        ApiResponse.json(
-            200,
-            Json.type(BroughtCodes.class),
-            new BroughtCodes(read.codes().codes().size(), read.names().size(), report.notes()));
+    Checked checked =
+        importLimiter.readTable(exchange.body().bytes(), () -> check(exchange, metadata, report));
+    MemberCodeReader.Read read = checked.read;
+    ApiResponse response = ApiResponse.json(200, Json.type(BroughtCodes.class), checked.result);
     if (list == null) {
       return response;
     }
@@ -112,14 +110,21 @@ final class PromoCodeImportEndpoint {
     return list;
   }
 
-  private MemberCodeReader.Read read(
-      Exchange exchange, EventMetadata metadata, ListImportReport report) {
+  private record Checked(MemberCodeReader.Read read, BroughtCodes result) {}
+
+  private Checked check(Exchange exchange, EventMetadata metadata, ListImportReport report) {
     UploadedSpreadsheetRows lines =
         UploadedSpreadsheetRows.of(exchange, MemberCodeReader.FORM, report);
     Map<String, String> others = others(metadata, exchange.param("list"));
+    KeptList before = store.of(metadata).named(exchange.param("list"));
     MemberCodeReader.Read read =
         new MemberCodeReader(
-                lines, zone(metadata), PromoCodeExport.usedSpellings(metadata), report, time)
+                lines,
+                zone(metadata),
+                before == null ? 1 : before.mostOrders(),
+                PromoCodeExport.usedSpellings(metadata),
+                report,
+                time)
             .read(code -> others.get(EventPromoCodes.plain(code)));
     if (Json.type(ImportedCodes.class).toJsonBytes(read.codes()).length > MAX_KEPT_BYTES) {
       throw ListImportReport.refusal(
@@ -128,7 +133,30 @@ final class PromoCodeImportEndpoint {
           "The codes and their dates exceed 1 MB in total. Split them into two lists.",
           null);
     }
-    return read;
+    Map<String, OwnLimit> old =
+        limits(before == null || !before.isOwn() ? null : store.own(metadata, before));
+    Map<String, OwnLimit> now = limits(read.codes());
+    long kept = now.keySet().stream().filter(old::containsKey).count();
+    long same = now.entrySet().stream().filter(old.entrySet()::contains).count();
+    return new Checked(
+        read,
+        new BroughtCodes(
+            now.size(),
+            read.names().size(),
+            (int) (now.size() - kept),
+            (int) (kept - same),
+            (int) (old.size() - kept),
+            report.notes(),
+            lines.preview(report)));
+  }
+
+  /** By how codes are compared. */
+  private static Map<String, OwnLimit> limits(@Nullable ImportedCodes codes) {
+    Map<String, OwnLimit> limits = new HashMap<>();
+    for (int at = 0; codes != null && at < codes.codes().size(); at++) {
+      limits.put(EventPromoCodes.plain(codes.codes().get(at)), codes.at(at).limit());
+    }
+    return limits;
   }
 
   /** Where the event has codes besides a list, by how they are compared. */

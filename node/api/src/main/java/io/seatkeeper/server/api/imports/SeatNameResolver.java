@@ -5,6 +5,7 @@ import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.LabelResolver;
 import io.seatkeeper.server.cells.SeatRangeCell;
 import io.seatkeeper.server.cells.SheetRow;
+import io.seatkeeper.server.charts.ImportError;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -27,9 +28,26 @@ final class SeatNameResolver {
   /** By the last words of their labels; made when a line first leaves out its section. */
   private @Nullable Map<String, Integer> endings;
 
-  SeatNameResolver(EventMetadata metadata) {
+  private long namesLeft;
+
+  /**
+   * @param maxNames how many seats a list may name in all: a short range can stand for many
+   */
+  SeatNameResolver(EventMetadata metadata, long maxNames) {
+    this.namesLeft = maxNames;
     this.venue = metadata.venue();
     this.resolver = metadata.labels();
+  }
+
+  static RuntimeException tooMany(SheetRow row) {
+    return ListImportReport.refusal(
+        "line " + row.number(),
+        ImportError.Code.TOO_LARGE,
+        "Up to line "
+            + row.number()
+            + ", the list names far more places than the venue has. Check its ranges and"
+            + " quantities.",
+        null);
   }
 
   /** The objects; none unless each of them is found, and can only be one. */
@@ -58,14 +76,22 @@ final class SeatNameResolver {
   private List<Integer> inOnePiece(String section, String row, String seats, SheetRow sheetRow) {
     // 1-2 is two seats in a row, and never row 1, seat 2 of a hall that has such a label.
     SeatRangeCell cell = SeatRangeCell.of(seats, row.isEmpty(), sheetRow);
+    namesLeft -= Math.max(1, cell.names().size());
+    if (namesLeft < 0) {
+      throw tooMany(sheetRow);
+    }
     int whole = row.isEmpty() || cell.names().size() < 2 ? one(section, row, seats) : NONE;
     if (whole >= 0) {
       return List.of(whole);
     }
     String itsSection = section.isEmpty() ? cell.section() : section;
     String itsRow = cell.row().isEmpty() ? row : cell.row();
-    List<Integer> all = cell.names().stream().map(name -> one(itsSection, itsRow, name)).toList();
-    return all.contains(NONE) ? List.of() : all;
+    List<Integer> all =
+        cell.names().stream()
+            .map(name -> one(itsSection, itsRow, name))
+            .takeWhile(object -> object != NONE)
+            .toList();
+    return all.size() < cell.names().size() ? List.of() : all;
   }
 
   private int one(String section, String row, String seat) {

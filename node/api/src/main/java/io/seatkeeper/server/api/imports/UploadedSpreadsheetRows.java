@@ -1,27 +1,27 @@
 package io.seatkeeper.server.api.imports;
 
 import io.seatkeeper.server.api.export.SeatListQuery;
+import io.seatkeeper.server.api.imports.ListImportBodies.ImportPreview;
 import io.seatkeeper.server.cells.DateCorruptedRange;
 import io.seatkeeper.server.cells.ExampleCollector;
 import io.seatkeeper.server.cells.SeatRangeCell;
 import io.seatkeeper.server.cells.SheetRow;
 import io.seatkeeper.server.cells.WrongFileDetector;
 import io.seatkeeper.server.charts.ImportError;
+import io.seatkeeper.server.charts.SeatListSampler;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.question.ListSample;
 import io.seatkeeper.server.question.SeatListImportQuestion;
 import io.seatkeeper.server.sheets.NamedSheet;
 import io.seatkeeper.server.sheets.RowCollector;
 import io.seatkeeper.server.sheets.RowInspector;
 import io.seatkeeper.server.sheets.TableFile;
-import io.seatkeeper.server.text.NormalizedText;
 import java.io.IOException;
 import java.util.BitSet;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -35,6 +35,8 @@ final class UploadedSpreadsheetRows {
 
   static final String ENCODING = "encoding";
   static final String CHECK = "check";
+  static final String COLUMNS = "columns";
+  static final String ASK = "ask";
 
   /** A title and some remarks may stand above the headers. */
   private static final int HEADERS_WITHIN = 30;
@@ -43,12 +45,18 @@ final class UploadedSpreadsheetRows {
   private static final String FENCE = "```";
 
   private static final int MAX_UNREAD = 30;
+  private static final int MAX_COLUMNS = 200;
 
-  private static final Set<String> NOTHING_THERE = Set.of("nan", "n/a", "null", "none", "-");
-
-  private final Map<ImportColumnKind, Integer> columns = new EnumMap<>(ImportColumnKind.class);
+  private final Form form;
   private final SheetRow headers;
   private final List<SheetRow> lines;
+  private final int width;
+  private final boolean isChosen;
+  private final ExportFormat format;
+  private final ImportColumns columns;
+
+  /** Whether what has a documented default is asked about, too. */
+  final boolean asks;
 
   /**
    * What a kind of list has.
@@ -58,14 +66,116 @@ final class UploadedSpreadsheetRows {
    */
   record Form(List<ImportColumnKind> read, List<ImportColumnKind> needed) {}
 
-  private UploadedSpreadsheetRows(List<SheetRow> sheet, int header, Form form) {
+  private UploadedSpreadsheetRows(Exchange exchange, List<SheetRow> sheet, Form form) {
+    this.form = form;
+    asks = SeatListQuery.flag(exchange, ASK, false);
+    isChosen = exchange.query(COLUMNS) != null;
+    int named = header(sheet, form);
+    int header = named < 0 && isChosen && isHeader(sheet.getFirst()) ? 0 : named;
     headers = header < 0 ? new SheetRow(0, List.of()) : sheet.get(header);
     lines =
         sheet.stream()
             .skip(header + 1L)
             .filter(row -> !row.cells().equals(headers.cells()) && !row.cell(0).startsWith(FENCE))
             .toList();
-    columns.putAll(columnsOf(headers, form));
+    width = Math.max(headers.width(), lines.stream().mapToInt(SheetRow::width).max().orElse(0));
+    format = ExportFormat.of(headers);
+    if (isChosen) {
+      columns = chosen(SeatListQuery.given(exchange, COLUMNS));
+      return;
+    }
+    ColumnDetector detector = new ColumnDetector(headers, lines, form.read(), format);
+    columns = detector.columns;
+    ColumnDetector.Doubt doubt = header < 0 ? null : detector.doubt(width);
+    if (doubt != null) {
+      SeatListImportQuestion question = aboutColumns(doubt.code(), doubt.about());
+      throw ListImportReport.refusal(
+          "line " + headers.number(),
+          ImportError.Code.UNCLEAR,
+          doubt.message()
+              + " Specify what the columns contain, as in columns="
+              + question.proposal()
+              + ".",
+          question);
+    }
+  }
+
+  /** Headers that nobody knows have neither digits nor addresses. */
+  private static boolean isHeader(SheetRow row) {
+    return row.cells().stream()
+        .noneMatch(
+            cell -> cell.chars().anyMatch(letter -> letter == '@' || Character.isDigit(letter)));
+  }
+
+  private ImportColumns chosen(String words) {
+    ImportColumns chosen = new ImportColumns(headers);
+    String[] each = words.toLowerCase(Locale.ROOT).split(",", MAX_COLUMNS);
+    for (int column = 0; column < each.length; column++) {
+      int kind = choices().indexOf(each[column].strip());
+      if (kind < 0 && !each[column].isBlank()) {
+        throw Problem.of(
+                ProblemCode.QUERY_INVALID,
+                "List the columns from left to right, and leave unused ones empty. Valid names are "
+                    + String.join(", ", choices())
+                    + ".")
+            .about(COLUMNS)
+            .thrown();
+      }
+      chosen.set(column, kind < 0 ? null : form.read().get(kind));
+    }
+    return chosen;
+  }
+
+  private List<String> choices() {
+    return form.read().stream().map(ImportColumnKind::word).toList();
+  }
+
+  /** The first rows, with the meaning of each column. */
+  ListSample sample() {
+    return SeatListSampler.sample(
+        Stream.concat(Stream.of(headers), lines.stream().limit(HEADERS_WITHIN)).toList(),
+        0,
+        MAX_COLUMNS,
+        _ -> columns.words(Math.min(width, MAX_COLUMNS)));
+  }
+
+  ImportPreview preview(ListImportReport report) {
+    return new ImportPreview(
+        format.system.isEmpty() ? null : format.system,
+        sample(),
+        choices(),
+        report.leftOutRows(),
+        report.leftOut());
+  }
+
+  /**
+   * @param about the columns that are unclear, counted from 0
+   */
+  SeatListImportQuestion aboutColumns(SeatListImportQuestion.Code code, List<Integer> about) {
+    ListSample sample = sample();
+    return new SeatListImportQuestion(
+        code,
+        COLUMNS,
+        String.join(",", sample.columns()),
+        about.stream().map(column -> column + 1).toList(),
+        Stream.concat(choices().stream(), Stream.of(""))
+            .map(word -> new SeatListImportQuestion.Choice(word, ""))
+            .toList(),
+        sample);
+  }
+
+  /** The refusal of a list until an option has one of some values. */
+  RuntimeException question(
+      SeatListImportQuestion.Code code,
+      String option,
+      String message,
+      List<SeatListImportQuestion.Choice> choices) {
+    return ListImportReport.refusal(
+        "",
+        ImportError.Code.UNCLEAR,
+        message,
+        new SeatListImportQuestion(
+            code, option, choices.getFirst().value(), List.of(), choices, sample()));
   }
 
   /**
@@ -80,7 +190,11 @@ final class UploadedSpreadsheetRows {
       report.note(note);
     }
     List<SheetRow> sheet = sheet(file, SeatListQuery.given(exchange, SHEET), form, report);
-    return new UploadedSpreadsheetRows(sheet, header(sheet, form), form);
+    UploadedSpreadsheetRows list = new UploadedSpreadsheetRows(exchange, sheet, form);
+    if (list.asks) {
+      report.offer(list.aboutColumns(SeatListImportQuestion.Code.COLUMNS, List.of()));
+    }
+    return list;
   }
 
   private static TableFile file(Exchange exchange) {
@@ -140,6 +254,7 @@ final class UploadedSpreadsheetRows {
     if (file.sheets().size() > 1) {
       report.note("Only the sheet " + ExampleCollector.cut(meant.getFirst().name()) + " was read.");
     }
+    meant.getFirst().noteHidden(meant.getFirst().lines(), report::note);
     return meant.getFirst().lines();
   }
 
@@ -148,8 +263,8 @@ final class UploadedSpreadsheetRows {
     int header = -1;
     int most = 0;
     for (int at = 0; at < Math.min(HEADERS_WITHIN, sheet.size()); at++) {
-      Map<ImportColumnKind, Integer> named = columnsOf(sheet.get(at), form);
-      if (named.size() > most && form.needed().stream().anyMatch(named::containsKey)) {
+      Set<ImportColumnKind> named = kindsOf(sheet.get(at), form);
+      if (named.size() > most && form.needed().stream().anyMatch(named::contains)) {
         header = at;
         most = named.size();
       }
@@ -157,35 +272,30 @@ final class UploadedSpreadsheetRows {
     return header;
   }
 
-  private static Map<ImportColumnKind, Integer> columnsOf(SheetRow row, Form form) {
-    Map<ImportColumnKind, Integer> named = new EnumMap<>(ImportColumnKind.class);
-    for (int column = 0; column < row.width(); column++) {
-      for (ImportColumnKind each : form.read()) {
-        if (each.isCalled(row.cell(column))) {
-          named.putIfAbsent(each, column);
-          break;
-        }
-      }
-    }
-    return named;
+  private static Set<ImportColumnKind> kindsOf(SheetRow row, Form form) {
+    return row.cells().stream()
+        .flatMap(cell -> Stream.ofNullable(ImportColumnKind.of(cell, form.read())))
+        .collect(Collectors.toSet());
   }
 
-  boolean hasHeaders() {
-    return headers.number() > 0;
+  /** Whether headers or the request say what the columns are. */
+  boolean hasColumns() {
+    return headers.number() > 0 || isChosen;
   }
 
   boolean has(ImportColumnKind column) {
-    return columns.containsKey(column);
-  }
-
-  /** Leaves a column unread. */
-  void leave(ImportColumnKind column) {
-    columns.remove(column);
+    return columns.has(column);
   }
 
   /** What the list calls a column. */
   String header(ImportColumnKind column) {
-    return ExampleCollector.cut(cell(headers, column));
+    return header(columns.of(column).getFirst());
+  }
+
+  private String header(int column) {
+    return headers.cell(column).isEmpty()
+        ? "column " + (column + 1)
+        : ExampleCollector.cut(headers.cell(column));
   }
 
   /** The lines below the headers. */
@@ -195,24 +305,43 @@ final class UploadedSpreadsheetRows {
 
   /** What a line has in a column; empty for nothing. */
   String cell(SheetRow row, ImportColumnKind column) {
-    String cell = row.cell(columns.getOrDefault(column, -1));
-    return cell.length() < 5 && NOTHING_THERE.contains(cell.toLowerCase(Locale.ROOT)) ? "" : cell;
+    return columns.cell(row, column);
   }
 
-  /** Beside a first name, "Name" is the last one; beside a last name it is the first. */
+  /** What a line has in all columns of a kind. */
+  List<String> cells(SheetRow row, ImportColumnKind column) {
+    return columns.cells(row, column);
+  }
+
   String name(SheetRow row) {
-    boolean isWhole = has(ImportColumnKind.FIRST_NAME) && has(ImportColumnKind.LAST_NAME);
-    String parts =
-        (cell(row, ImportColumnKind.FIRST_NAME) + " " + cell(row, ImportColumnKind.LAST_NAME))
-            .strip();
-    if (isWhole && !parts.isEmpty()) {
-      return NormalizedText.clean(parts);
+    return columns.name(row);
+  }
+
+  RowStatus status(String cell) {
+    return format.status(cell);
+  }
+
+  /** The header and the value that mark a row as cancelled; empty if none does. */
+  String ended(SheetRow row) {
+    for (ImportColumnKind kind :
+        List.of(ImportColumnKind.STATUS, ImportColumnKind.CANCELLED, ImportColumnKind.ACTIVE)) {
+      for (int column : columns.of(kind)) {
+        String cell = ImportColumns.value(row, column);
+        boolean ends =
+            !cell.isEmpty()
+                && switch (kind) {
+                  case CANCELLED ->
+                      !RowStatus.isNo(cell)
+                          && (RowStatus.isYes(cell) || RowStatus.of(cell) != RowStatus.VALID);
+                  case ACTIVE -> RowStatus.isNo(cell);
+                  default -> status(cell) == RowStatus.ENDED;
+                };
+        if (ends) {
+          return header(column) + ": " + ExampleCollector.cut(DateCorruptedRange.shown(cell));
+        }
+      }
     }
-    return NormalizedText.clean(
-        Stream.of(ImportColumnKind.FIRST_NAME, ImportColumnKind.NAME, ImportColumnKind.LAST_NAME)
-            .map(column -> DateCorruptedRange.shown(cell(row, column)))
-            .filter(part -> !part.isEmpty())
-            .collect(Collectors.joining(" ")));
+    return "";
   }
 
   /** A whole number from 1 on; null for an empty cell, and with a fault for another text. */
@@ -235,21 +364,19 @@ final class UploadedSpreadsheetRows {
   }
 
   /** Says which columns have something that nobody has read. */
-  void tellUnread(ListImportReport report) {
+  void tellUnread(ListImportReport report, Set<ImportColumnKind> unused) {
     BitSet unread = new BitSet();
     for (SheetRow row : lines) {
       IntStream.range(0, row.width()).filter(at -> !row.cell(at).isEmpty()).forEach(unread::set);
     }
-    columns.values().forEach(unread::clear);
+    columns.kinds().stream()
+        .filter(kind -> !unused.contains(kind))
+        .forEach(kind -> columns.of(kind).forEach(unread::clear));
     if (!unread.isEmpty()) {
       report.note(
           unread.stream()
               .limit(MAX_UNREAD)
-              .mapToObj(
-                  at ->
-                      headers.cell(at).isEmpty()
-                          ? "column " + (at + 1)
-                          : ExampleCollector.cut(headers.cell(at)))
+              .mapToObj(this::header)
               .collect(
                   Collectors.joining(
                       ", ",

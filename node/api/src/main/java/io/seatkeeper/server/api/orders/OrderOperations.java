@@ -13,6 +13,7 @@ import io.seatkeeper.core.command.OrderCommand.VoidOrder;
 import io.seatkeeper.core.command.OrderItem;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.engine.Limits;
+import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome.PaymentRecorded;
 import io.seatkeeper.core.outcome.Outcome.Refused;
@@ -173,8 +174,17 @@ public final class OrderOperations {
   record Change(
       int seen, List<OrderItem> returned, List<NewPlace> taken, long kept, long allowance) {}
 
+  /** Removes places without a refund fee; an order that keeps none is cancelled. */
+  public Reply giveBack(Found order, List<OrderItem> places) throws InterruptedException {
+    OrderView seen = order.order();
+    return places.stream().mapToInt(OrderItem::quantity).sum()
+            == seen.lines().stream().mapToInt(OrderLine::quantity).sum()
+        ? cancel(order, null)
+        : correct(order, new Change(seen.corrections().count(), places, List.of(), 0, 0), null);
+  }
+
   /** Removes or exchanges places, or lowers the price. */
-  Reply correct(Found order, Change change, RequestKey key) throws InterruptedException {
+  Reply correct(Found order, Change change, @Nullable RequestKey key) throws InterruptedException {
     OrderView seen = order.order();
     if (hasFixedAmount(seen)) {
       throw (seen.state() == OrderState.OPEN

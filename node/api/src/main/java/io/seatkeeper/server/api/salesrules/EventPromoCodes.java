@@ -49,7 +49,7 @@ public record EventPromoCodes(List<String> hidden, List<KeptCode> codes, List<Ke
     }
 
     /** How many orders may use each of them. */
-    int mostOrders() {
+    public int mostOrders() {
       return terms.mostOrders() == null ? 1 : terms.mostOrders();
     }
 

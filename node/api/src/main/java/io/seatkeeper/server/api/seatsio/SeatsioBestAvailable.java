@@ -30,7 +30,13 @@ record SeatsioBestAvailable(
     boolean accessible,
     List<String> ticketTypes,
     List<JsonObject> extraData) {
-  static SeatsioBestAvailable of(SeatsioRequest request, Venue venue) {
+  static SeatsioBestAvailable of(SeatsioRequest request, SeatsioChartObjects chart) {
+    Venue venue = chart.venue;
+    if (!chart.config.objectCategories().isEmpty()) {
+      request.refuse(
+          "Best available searches the chart's categories, and this event overrides them.",
+          "categories");
+    }
     int number = request.number("number", 0);
     int accessible = request.number("accessibleSeats", 0);
     if (number < 1) {
@@ -57,9 +63,7 @@ record SeatsioBestAvailable(
       throw Problem.of(Rejection.NO_BEST_AVAILABLE, "").thrown();
     }
     List<JsonObject> extraData =
-        request.items("extraData").stream()
-            .map(item -> SeatsioRequest.of("Each of extraData", item).json())
-            .toList();
+        request.objects("extraData").stream().map(SeatsioRequest::json).toList();
     return new SeatsioBestAvailable(
         number,
         keys,
@@ -81,6 +85,7 @@ record SeatsioBestAvailable(
                 metadata,
                 found.object(position),
                 1,
+                0,
                 at < ticketTypes.size() ? ticketTypes.get(at) : "",
                 at < extraData.size() ? extraData.get(at) : null,
                 change));

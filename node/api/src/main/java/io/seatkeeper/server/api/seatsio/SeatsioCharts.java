@@ -33,9 +33,15 @@ final class SeatsioCharts {
   private final Shard catalogue;
   private final SeatsioEvents events;
   private final ChartsFeature houses;
+  private final SeatsioConfigFeature configs;
   private final EventChartUpdater eventChartUpdater;
 
-  SeatsioCharts(ApiContext context, SeatsioEvents events, ChartsFeature houses) {
+  SeatsioCharts(
+      ApiContext context,
+      SeatsioEvents events,
+      SeatsioConfigFeature configs,
+      ChartsFeature houses) {
+    this.configs = configs;
     this.catalogue = context.catalogue();
     this.events = events;
     this.houses = houses;
@@ -52,13 +58,15 @@ final class SeatsioCharts {
             "charts/{chart}/categories",
             exchange ->
                 SeatsioRequest.answer(
-                    JsonObject.of("categories", SeatsioEvents.categories(find(exchange).venue())))),
+                    JsonObject.of(
+                        "categories",
+                        SeatsioEvents.categories(find(exchange).venue().categories())))),
         SeatsioRequest.route(HttpMethod.GET, "charts/{chart}/version/published", this::published),
         SeatsioRequest.route(
             HttpMethod.POST, "charts/{chart}/version/draft/actions/publish", this::publish));
   }
 
-  private ChartView find(Exchange exchange) {
+  ChartView find(Exchange exchange) {
     SeatsioEvents.catchUp(catalogue);
     String key = exchange.param("chart");
     ChartView chart = catalogue.read(view -> view.chart(exchange.credential().workspace(), key));
@@ -79,33 +87,55 @@ final class SeatsioCharts {
         catalogue.read(view -> view.charts(workspace)).stream()
             .filter(
                 chart -> !tagged && chart.facts().name().toLowerCase(Locale.ROOT).contains(filter))
-            .sorted(Comparator.comparingLong(SeatsioCharts::id).reversed())
+            .sorted(Comparator.comparingLong(this::id).reversed())
             .toList();
     return SeatsioPagination.of(
-        exchange, charts, SeatsioCharts::id, chart -> document(exchange, chart, all));
+        exchange,
+        charts,
+        this::id,
+        chart ->
+            expanded(
+                document(exchange, chart, all), chart, SeatsioRequest.query(exchange, "expand")));
   }
 
-  /** Charts have no numbers here: one that stays follows from the key. */
-  private static long id(ChartView chart) {
+  /** A chart that an earlier release stored has no id: a constant one follows from its key. */
+  private long id(ChartView chart) {
+    long stored = houses.details.of(chart.workspace(), chart.chart()).record().id();
+    if (stored != 0) {
+      return stored;
+    }
     byte[] hash = WorkspaceKeys.sha256().digest(chart.chart().getBytes(UTF_8));
     return (Integer.toUnsignedLong(ByteBuffer.wrap(hash).getInt()) >>> 1) | 1;
   }
 
   private ApiResponse read(Exchange exchange) {
     ChartView chart = find(exchange);
-    Venue venue = chart.venue();
-    JsonObject document =
-        document(exchange, chart, events.all(chart.workspace()))
-            .put("venueType", venueType(venue))
-            .put("validation", JsonObject.of("errors", JsonArray.of(), "warnings", JsonArray.of()));
-    if (!venue.zones().isEmpty()) {
+    JsonObject document = document(exchange, chart, events.all(chart.workspace()));
+    return SeatsioRequest.answer(
+        expanded(
+            document,
+            chart,
+            chart.venue().zones().isEmpty()
+                ? List.of("venueType", "validation")
+                : List.of("venueType", "validation", "zones")));
+  }
+
+  private static JsonObject expanded(JsonObject document, ChartView chart, List<String> fields) {
+    if (fields.contains("venueType")) {
+      document.put("venueType", venueType(chart.venue()));
+    }
+    if (fields.contains("validation")) {
+      document.put(
+          "validation", JsonObject.of("errors", JsonArray.of(), "warnings", JsonArray.of()));
+    }
+    if (fields.contains("zones")) {
       document.put(
           "zones",
-          venue.zones().stream()
+          chart.venue().zones().stream()
               .map(zone -> JsonObject.of("key", zone.key(), "label", zone.label()))
               .toList());
     }
-    return SeatsioRequest.answer(document);
+    return document;
   }
 
   private JsonObject document(Exchange exchange, ChartView chart, List<Listed> all) {
@@ -125,7 +155,13 @@ final class SeatsioCharts {
             "archived",
             false);
     if (SeatsioRequest.query(exchange, "expand").contains("events")) {
-      document.put("events", its.stream().map(events::find).map(events::document).toList());
+      document.put(
+          "events",
+          its.stream()
+              .limit(SeatsioPagination.number(exchange, "eventsLimit", Long.MAX_VALUE))
+              .map(events::find)
+              .map(events::document)
+              .toList());
     }
     return document;
   }
@@ -148,7 +184,7 @@ final class SeatsioCharts {
             "venueType",
             venueType(venue),
             "categories",
-            JsonObject.of("list", SeatsioEvents.categories(venue))));
+            JsonObject.of("list", SeatsioEvents.categories(venue.categories()))));
   }
 
   /** There, events show what is published. */
@@ -165,6 +201,7 @@ final class SeatsioCharts {
         EventMetadata metadata = events.find(event);
         eventChartUpdater.change(
             exchange.requestKey(metadata.group(), null, metadata.number()), metadata, 0);
+        var _ = configs.edit(events.find(event), SeatsioForSale::reapply);
       }
     }
     return ApiResponse.empty(204);

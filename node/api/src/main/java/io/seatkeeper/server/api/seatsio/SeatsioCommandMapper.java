@@ -2,22 +2,25 @@ package io.seatkeeper.server.api.seatsio;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.ChangePlaces;
-import io.seatkeeper.core.command.Command.EndToken;
 import io.seatkeeper.core.command.Command.HoldBestAvailable;
 import io.seatkeeper.core.command.Command.HoldObjects;
+import io.seatkeeper.core.command.Command.ReleaseObjects;
 import io.seatkeeper.core.command.Command.UpdateObjects;
 import io.seatkeeper.core.command.ObjectStatusStep;
 import io.seatkeeper.core.command.ObjectUpdate;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.command.Selection;
+import io.seatkeeper.core.command.TokenLease;
 import io.seatkeeper.core.engine.Limits;
 import io.seatkeeper.core.outcome.Outcome.ObjectsHeld;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.context.EventMetadata;
@@ -32,12 +35,14 @@ import io.seatkeeper.server.problem.ProblemException;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Gatherers;
 
 /**
  * Maps Seats.io status changes to engine commands: one per request, so that the request is atomic.
@@ -78,13 +83,41 @@ final class SeatsioCommandMapper {
     }
     RequestKey key = exchange.requestKey(first.group(), null);
     List<ObjectStatusStep> steps = new ArrayList<>();
-    targets.forEach(target -> addSteps(target, key, steps));
+    Map<SeatsioStatusChange, ChannelAccess> access = new IdentityHashMap<>();
+    targets.forEach(
+        target ->
+            addSteps(
+                target,
+                key,
+                access.computeIfAbsent(
+                    target.change(), change -> change.accessTo(eventsOf(targets))),
+                steps));
     return send(first, key, _ -> new ChangePlaces(steps)).repeated();
   }
 
-  private static void addSteps(Target target, RequestKey key, List<ObjectStatusStep> steps) {
+  private static List<EventMetadata> eventsOf(List<Target> targets) {
+    return targets.stream().map(Target::event).distinct().toList();
+  }
+
+  /**
+   * The engine checks neither the previous status of an area's places nor the channel of a release.
+   */
+  private static void requireAllowed(Target target, SeatsioObjectState now) {
+    SeatsioStatusChange change = target.change();
+    boolean frees = change.status().equals("free");
+    if (target.isArea()) {
+      change.requirePrevious(
+          change.token() != null ? "held" : frees ? "booked" : "free", target.label());
+    } else if (frees && change.token() == null && !change.opens(now.channel())) {
+      throw Problem.of(Rejection.CHANNEL_NOT_ALLOWED, target.label()).thrown();
+    }
+  }
+
+  private static void addSteps(
+      Target target, RequestKey key, ChannelAccess access, List<ObjectStatusStep> steps) {
     SeatsioStatusChange change = target.change();
     SeatsioObjectState now = SeatsioObjectState.of(target.event(), target.object());
+    requireAllowed(target, now);
     boolean fits =
         !change.orderId().isEmpty() && change.orderId().length() <= Limits.ORDER_CHARACTERS;
     String order =
@@ -116,7 +149,7 @@ final class SeatsioCommandMapper {
                     status,
                     change.tokenNumber(),
                     owner,
-                    change.access(),
+                    access,
                     change.allowedPrevious(),
                     change.rejectedPrevious(),
                     note)));
@@ -126,7 +159,9 @@ final class SeatsioCommandMapper {
   private static Map<String, Integer> owners(
       Target target, SeatsioObjectState area, String order, List<ObjectStatusStep> before) {
     Map<String, Integer> booked = new LinkedHashMap<>(Map.of(order, 0));
-    area.shares().forEach(share -> booked.merge(share.order(), share.quantity(), Integer::sum));
+    area.shares().stream()
+        .filter(share -> target.change().opens(share.channel()))
+        .forEach(share -> booked.merge(share.order(), share.quantity(), Integer::sum));
     before.stream()
         .filter(
             step ->
@@ -143,6 +178,10 @@ final class SeatsioCommandMapper {
         owners.put(owner.getKey(), taken);
         left -= taken;
       }
+    }
+    if (left > 0
+        && area.shares().stream().anyMatch(share -> !target.change().opens(share.channel()))) {
+      throw Problem.of(Rejection.CHANNEL_NOT_ALLOWED, target.label()).thrown();
     }
     if (left > 0) {
       // The engine refuses this, unless it remembers the request.
@@ -167,7 +206,8 @@ final class SeatsioCommandMapper {
                 extraData,
                 token == null
                     ? List.of()
-                    : List.of(token.lease().deadlineLogMillis(), token.holdMillis()))
+                    : List.of(token.lease().deadlineLogMillis(), token.holdMillis()),
+                target.party())
             .text();
     if (text.getBytes(UTF_8).length > Limits.EXTRA_DATA_BYTES) {
       throw Problem.of(Rejection.EXTRA_DATA_TOO_LONG, target.label()).thrown();
@@ -177,6 +217,9 @@ final class SeatsioCommandMapper {
 
   private boolean hold(Exchange exchange, List<Target> targets) throws InterruptedException {
     SeatsioStatusChange change = targets.getFirst().change();
+    EventMetadata first = targets.getFirst().event();
+    RequestKey key = exchange.requestKey(first.group(), null);
+    boolean repeated = first.shard().read(view -> view.outcomeOf(key)) != null;
     Map<Integer, Map<Integer, Integer>> wanted = new LinkedHashMap<>();
     List<Noted> notes = new ArrayList<>();
     for (Target target : targets) {
@@ -189,9 +232,8 @@ final class SeatsioCommandMapper {
                 + " channels. Send the rest in another request.");
       }
       SeatsioObjectState now = SeatsioObjectState.of(target.event(), target.object());
-      if ((!its.allowedPrevious().isEmpty() && !its.allowedPrevious().contains(now.status()))
-          || its.rejectedPrevious().contains(now.status())) {
-        throw Problem.of(Rejection.STATUS_NOT_ALLOWED, target.label()).thrown();
+      if (!repeated) {
+        its.requirePrevious(target.isArea() ? "free" : now.status(), target.label());
       }
       notes.add(heldNote(target, now));
       if (now.token() != change.tokenNumber()) {
@@ -202,19 +244,13 @@ final class SeatsioCommandMapper {
     }
     List<Selection> selections =
         wanted.entrySet().stream().map(each -> selection(each.getKey(), each.getValue())).toList();
-    EventMetadata first = targets.getFirst().event();
     HoldToken token = Objects.requireNonNull(change.token());
-    RequestKey key = exchange.requestKey(first.group(), null);
-    boolean repeated =
-        selections.isEmpty()
-            ? first.shard().read(view -> view.outcomeOf(key)) != null
-            : send(
-                    first,
-                    key,
-                    at ->
-                        new HoldObjects(
-                            tokenLeaseConverter.in(at.shard(), token), selections, change.access()))
-                .repeated();
+    if (!selections.isEmpty()) {
+      ChannelAccess access = change.accessTo(eventsOf(targets));
+      repeated =
+          send(first, key, at -> new HoldObjects(lease(at.shard(), token), selections, access))
+              .repeated();
+    }
     keepOnHeld(exchange, notes);
     return repeated;
   }
@@ -231,7 +267,7 @@ final class SeatsioCommandMapper {
         quantities.values().stream().mapToInt(Integer::intValue).toArray());
   }
 
-  /** Writes notes on objects, with one command for each event. */
+  /** Writes notes on objects, with one command for each 100 of an event. */
   void keep(Exchange exchange, List<Noted> notes) throws InterruptedException {
     Map<EventMetadata, Map<Integer, ObjectUpdate>> updates = new LinkedHashMap<>();
     notes.forEach(
@@ -242,10 +278,15 @@ final class SeatsioCommandMapper {
                     note.object, new ObjectUpdate(note.object, null, null, null, null, note.text)));
     int part = FIRST_NOTE_PART;
     for (Map.Entry<EventMetadata, Map<Integer, ObjectUpdate>> each : updates.entrySet()) {
-      send(
-          each.getKey(),
-          exchange.requestKey(each.getKey().group(), null, part++),
-          at -> new UpdateObjects(at.number(), List.copyOf(each.getValue().values())));
+      for (List<ObjectUpdate> some :
+          each.getValue().values().stream()
+              .gather(Gatherers.windowFixed(Limits.OBJECTS_PER_COMMAND))
+              .toList()) {
+        send(
+            each.getKey(),
+            exchange.requestKey(each.getKey().group(), null, part++),
+            at -> new UpdateObjects(at.number(), some));
+      }
     }
   }
 
@@ -273,6 +314,7 @@ final class SeatsioCommandMapper {
       SeatsioStatusChange change,
       SeatsioBestAvailable available)
       throws InterruptedException {
+    change.requirePrevious("free", "the best available objects");
     RequestKey key = exchange.requestKey(event.group(), null, 1);
     HoldToken token =
         change.holds()
@@ -281,9 +323,8 @@ final class SeatsioCommandMapper {
                 .credential()
                 .tokens()
                 .again(key.identityLow() | 1, tokenLeaseConverter.nowMillis(), BRIDGE_MILLIS, "");
-    List<Target> targets =
-        available.targets(
-            event, holdBest(exchange, event, token, change, available), change.heldBy(token));
+    Selection found = holdBest(exchange, event, token, change, available);
+    List<Target> targets = available.targets(event, found, change.heldBy(token));
     try {
       if (change.holds()) {
         keepOnHeld(
@@ -296,11 +337,14 @@ final class SeatsioCommandMapper {
       }
       return targets;
     } catch (ProblemException refused) {
-      if (!change.holds() && refused.problem().status() < 500) {
-        dispatcher.sendAndWait(
-            event.shard(),
-            null,
-            Request.unkeyed(new EndToken(tokenLeaseConverter.in(event.shard(), token))));
+      if (refused.problem().status() < 500) {
+        // A rejection means that nothing is held any more.
+        var _ =
+            dispatcher.ask(
+                WorkspaceScope.of(event),
+                event.key(),
+                _ ->
+                    Request.unkeyed(new ReleaseObjects(token.lease().token(), "", List.of(found))));
       }
       throw refused;
     }
@@ -323,7 +367,7 @@ final class SeatsioCommandMapper {
                 key,
                 at ->
                     new HoldBestAvailable(
-                        tokenLeaseConverter.in(at.shard(), token),
+                        lease(at.shard(), token),
                         at.number(),
                         available.number(),
                         available.categories(),
@@ -333,7 +377,7 @@ final class SeatsioCommandMapper {
                         true,
                         true,
                         true,
-                        change.access()));
+                        change.accessTo(List.of(event))));
         return ((ObjectsHeld) reply.outcome()).selections().getFirst();
       } catch (ProblemException refused) {
         if (!refused.problem().is(Rejection.NO_BEST_AVAILABLE)) {
@@ -342,6 +386,15 @@ final class SeatsioCommandMapper {
       }
     }
     throw Problem.of(Rejection.NO_BEST_AVAILABLE, "").thrown();
+  }
+
+  /** A token that another shard has registered may not have arrived at this node yet. */
+  private TokenLease lease(Shard shard, HoldToken token) {
+    if (token.lease().deadlineLogMillis() == 0
+        && shard.read(view -> view.token(token.lease().token())) == null) {
+      tokenLeaseConverter.shards().ofEvents().forEach(SeatsioEvents::catchUp);
+    }
+    return tokenLeaseConverter.in(shard, token);
   }
 
   private Reply send(EventMetadata event, RequestKey key, Function<EventMetadata, Command> command)

@@ -9,6 +9,7 @@ import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.command.SettingsChange;
 import io.seatkeeper.core.engine.Limits;
 import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.ChartView;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.DeletedEventDocuments;
@@ -16,6 +17,7 @@ import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.events.EventDeleter;
 import io.seatkeeper.server.api.events.EventShardAssigner;
+import io.seatkeeper.server.api.salesrules.PromoCodeStore;
 import io.seatkeeper.server.api.seatsio.SeatsioEvents.Outer;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
@@ -30,6 +32,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /** The event routes of the Seats.io API: create, read, rename and delete. */
 final class SeatsioEventEndpoints {
@@ -47,10 +50,16 @@ final class SeatsioEventEndpoints {
 
   private final ApiContext context;
   private final SeatsioEvents events;
+  private final SeatsioConfigFeature configs;
   private final EventShardAssigner assigner;
   private final DeletedEventDocuments documents;
 
-  SeatsioEventEndpoints(ApiContext context, SeatsioEvents events, DeletedEventDocuments documents) {
+  SeatsioEventEndpoints(
+      ApiContext context,
+      SeatsioEvents events,
+      SeatsioConfigFeature configs,
+      DeletedEventDocuments documents) {
+    this.configs = configs;
     this.context = context;
     this.events = events;
     this.documents = documents;
@@ -76,7 +85,7 @@ final class SeatsioEventEndpoints {
         SeatsioRequest.route(
             HttpMethod.GET,
             "events/{event}",
-            exchange -> SeatsioRequest.answer(events.document(events.latest(exchange)))),
+            exchange -> SeatsioRequest.answer(events.document(events.latestWithConfig(exchange)))),
         SeatsioRequest.route(HttpMethod.POST, "events/{event}", this::update),
         SeatsioRequest.route(HttpMethod.DELETE, "events/{event}", this::delete));
   }
@@ -89,10 +98,7 @@ final class SeatsioEventEndpoints {
 
   private ApiResponse createSeveral(Exchange exchange) throws IOException, InterruptedException {
     SeatsioRequest request = SeatsioRequest.of(exchange);
-    List<SeatsioRequest> wanted =
-        request.items("events").stream()
-            .map(item -> SeatsioRequest.of("Each of events", item))
-            .toList();
+    List<SeatsioRequest> wanted = request.objects("events");
     if (wanted.isEmpty() || wanted.size() > MAX_AT_ONCE) {
       throw SeatsioRequest.refusal("Provide 1 to " + MAX_AT_ONCE + " events.");
     }
@@ -105,7 +111,8 @@ final class SeatsioEventEndpoints {
       throws InterruptedException {
     String workspace = exchange.credential().workspace();
     context.shards().shards().forEach(SeatsioEvents::catchUp);
-    if (context.catalogue().read(view -> view.chart(workspace, chart)) == null) {
+    ChartView drawn = context.catalogue().read(view -> view.chart(workspace, chart));
+    if (drawn == null) {
       throw Problem.of(Rejection.CHART_UNKNOWN, chart).thrown();
     }
     List<Outer> outers = new ArrayList<>();
@@ -115,7 +122,8 @@ final class SeatsioEventEndpoints {
       Outer outer =
           new Outer(
               given.isEmpty() ? new UUID(key.identityHigh(), key.identityLow()).toString() : given,
-              date(request));
+              date(request),
+              request.text("name").isEmpty());
       EventMetadata there = events.known(workspace, outer.key());
       if (there != null && there.shard().read(view -> view.outcomeOf(key)) == null) {
         throw Problem.of(Rejection.EVENT_EXISTS, outer.key()).thrown();
@@ -124,15 +132,25 @@ final class SeatsioEventEndpoints {
         throw SeatsioRequest.refusal("Duplicate event keys are not allowed");
       }
       requireSupported(request);
+      if (isConfigured(request)) {
+        SeatsioConfigFeature.check(
+            configured(request),
+            SeatsioEventConfig.NONE,
+            new SeatsioInventory(drawn.venue(), null));
+      }
       outers.add(outer);
     }
     JsonArray made = new JsonArray();
     for (Outer outer : outers) {
-      String name = wanted.get(made.size()).text("name");
+      SeatsioRequest request = wanted.get(made.size());
+      String name = request.text("name");
       RequestKey key = exchange.requestKey(workspace, null, made.size());
-      made.add(
-          events.document(
-              context.dispatcher().whileMoving(() -> create(workspace, chart, outer, name, key))));
+      EventMetadata event =
+          context.dispatcher().whileMoving(() -> create(workspace, chart, outer, name, key));
+      if (isConfigured(request)) {
+        var _ = configs.edit(event, configured(request));
+      }
+      made.add(events.document(event));
     }
     return made;
   }
@@ -160,15 +178,28 @@ final class SeatsioEventEndpoints {
     return metadata;
   }
 
+  private static boolean isConfigured(SeatsioRequest request) {
+    return Stream.of("channels", "forSaleConfig", "categories", "objectCategories")
+        .anyMatch(request.json()::containsKey);
+  }
+
+  private static SeatsioConfigFeature.Edit configured(SeatsioRequest request) {
+    return (before, inventory) -> {
+      SeatsioEventConfig config = before.withCategories(request, inventory.venue);
+      JsonObject forSale = request.object("forSaleConfig");
+      if (forSale != null) {
+        SeatsioRequest listed = new SeatsioRequest(forSale);
+        config = config.withForSale(SeatsioForSale.read(listed, listed.flag("forSale")));
+      }
+      config = SeatsioForSale.reapply(config, inventory);
+      return request.has("channels")
+          ? SeatsioChannels.replace(request.objects("channels")).apply(config, inventory)
+          : config;
+    };
+  }
+
   private static void requireSupported(SeatsioRequest request) {
-    request.refuse(
-        "Set channels and for-sale status with PATCH /v1/events/{event}/objects.",
-        "channels",
-        "forSaleConfig");
-    request.refuse(
-        "Categories belong to the chart: import another one for this event.",
-        "categories",
-        "objectCategories");
+    request.refuse("It has no seasons.", "isInThePast", "forSalePropagated");
     JsonObject tables = request.object("tableBookingConfig");
     if (tables != null && !"INHERIT".equals(tables.getValue("mode"))) {
       request.refuse(
@@ -192,7 +223,7 @@ final class SeatsioEventEndpoints {
 
   private ApiResponse update(Exchange exchange) throws IOException, InterruptedException {
     SeatsioRequest request = SeatsioRequest.of(exchange);
-    EventMetadata metadata = events.latest(exchange);
+    EventMetadata metadata = events.latestWithConfig(exchange);
     Outer outer = events.outer(metadata);
     requireSupported(request);
     if (request.has("eventKey") && !request.text("eventKey").equals(outer.key())) {
@@ -200,8 +231,22 @@ final class SeatsioEventEndpoints {
           "An event's key cannot be changed, because tickets and links contain it. Change its name"
               + " instead.");
     }
-    if (request.has("date")) {
-      events.keep(metadata.workspace(), metadata.key(), new Outer(outer.key(), date(request)));
+    Outer next =
+        new Outer(
+            outer.key(),
+            request.has("date") ? date(request) : outer.date(),
+            outer.unnamed() && !request.has("name"));
+    if (!PromoCodeStore.pricesOf(metadata).isFree()) {
+      request.refuse(
+          "The event has prices, which follow the chart's categories: change those in the chart"
+              + " editor.",
+          "objectCategories");
+    }
+    if (isConfigured(request)) {
+      var _ = configs.edit(metadata, configured(request));
+    }
+    if (!next.equals(outer)) {
+      events.keep(metadata.workspace(), metadata.key(), next);
     }
     if (request.has("name")) {
       send(metadata, new UpdateEvent(metadata.number(), request.text("name"), SettingsChange.NONE));

@@ -4,20 +4,22 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.avaje.jsonb.Json;
 import io.seatkeeper.core.chart.Category;
-import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.server.api.charts.ChartDetailsStore;
 import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.context.DocumentStore;
 import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.WorkspaceScope;
+import io.seatkeeper.server.auth.HoldToken;
 import io.seatkeeper.server.auth.WorkspaceKeys;
+import io.seatkeeper.server.chartdetails.ChartDetails;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.problem.Problem;
 import io.vertx.core.json.JsonArray;
@@ -29,9 +31,11 @@ import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -44,24 +48,33 @@ import org.jspecify.annotations.Nullable;
 final class SeatsioEvents {
   private static final Pattern PLAIN = Pattern.compile("[a-z0-9][a-z0-9_-]{0,63}");
   private static final int KEPT_CHARACTERS = 48;
+  private static final int MAX_INDEXED = 100;
   private static final Duration CATCH_UP = Duration.ofSeconds(2);
 
   private final ShardRouter shards;
   private final EventDirectory events;
   private final DocumentStore<Outer> documents;
+  private final SeatsioConfigFeature configs;
+  private final ChartDetailsStore details;
+  private final Map<String, Indexed> indexed = new ConcurrentHashMap<>();
 
   /**
    * What only Seats.io's clients know of an event.
    *
    * @param date yyyy-MM-dd; empty for none
+   * @param unnamed whether its key only stands in for a name
    */
   @Json
-  record Outer(String key, String date) {}
+  record Outer(String key, String date, boolean unnamed) {}
 
-  SeatsioEvents(ApiContext context) {
+  private record Indexed(long revision, SeatsioChartObjects.Details details) {}
+
+  SeatsioEvents(ApiContext context, SeatsioConfigFeature configs, ChartDetailsStore details) {
+    this.configs = configs;
+    this.details = details;
     this.shards = context.shards();
     this.events = context.events();
-    this.documents = context.documentStore("seatsio/", Outer.class, new Outer("", ""));
+    this.documents = context.documentStore("seatsio/", Outer.class, new Outer("", "", false));
   }
 
   /** The key that an event gets here. */
@@ -95,7 +108,7 @@ final class SeatsioEvents {
     String workspace = exchange.credential().workspace();
     EventMetadata found = known(workspace, outer);
     if (found == null) {
-      shards.shards().forEach(SeatsioEvents::catchUp);
+      catchUpAll();
       found = known(workspace, outer);
     }
     if (found == null) {
@@ -109,6 +122,45 @@ final class SeatsioEvents {
     EventMetadata metadata = find(exchange, exchange.param("event"));
     catchUp(metadata.shard());
     return metadata;
+  }
+
+  /** The same, with all that was written to its configuration. */
+  EventMetadata latestWithConfig(Exchange exchange) {
+    EventMetadata event = latest(exchange);
+    if (!event.shard().equals(shards.catalogue())) {
+      catchUp(shards.catalogue());
+    }
+    return event;
+  }
+
+  void catchUpAll() {
+    shards.shards().forEach(SeatsioEvents::catchUp);
+  }
+
+  SeatsioChartObjects.Details details(String workspace, String chart) {
+    DocumentStore.Kept<ChartDetails> kept = details.of(workspace, chart);
+    if (indexed.size() > MAX_INDEXED) {
+      indexed.clear();
+    }
+    return indexed.compute(
+            workspace + "/" + chart,
+            (_, known) ->
+                known != null && known.revision == kept.revision()
+                    ? known
+                    : new Indexed(kept.revision(), new SeatsioChartObjects.Details(kept.record())))
+        .details;
+  }
+
+  SeatsioChartObjects objects(EventMetadata event) {
+    return new SeatsioChartObjects(
+        event.venue(), details(event.workspace(), event.chart()), configs.of(event));
+  }
+
+  /**
+   * @param asking the token of the request; null for none
+   */
+  SeatsioObjectMapper mapper(Exchange exchange, EventMetadata event, @Nullable HoldToken asking) {
+    return new SeatsioObjectMapper(objects(event), exchange.credential().tokens(), asking);
   }
 
   @Nullable EventMetadata known(String workspace, String outer) {
@@ -157,7 +209,7 @@ final class SeatsioEvents {
 
   /** The events of a workspace, the newest first. */
   List<Listed> all(String workspace) {
-    shards.shards().forEach(SeatsioEvents::catchUp);
+    catchUpAll();
     // A moving event is on two shards for a moment.
     SortedMap<Integer, Listed> all = new TreeMap<>(Comparator.reverseOrder());
     for (Shard shard : shards.ofEvents()) {
@@ -174,7 +226,7 @@ final class SeatsioEvents {
 
   Outer outer(EventMetadata metadata) {
     Outer kept = documents.of(metadata.workspace(), metadata.key()).record();
-    return kept.key.isEmpty() ? new Outer(metadata.key(), "") : kept;
+    return kept.key.isEmpty() ? new Outer(metadata.key(), "", false) : kept;
   }
 
   void keep(String workspace, String inner, Outer outer) throws InterruptedException {
@@ -206,6 +258,18 @@ final class SeatsioEvents {
                     "createdOn",
                     Instant.ofEpochMilli(seen.createdWallMillis()).toString()));
     SeatsioRequest.put(document, "date", outer.date);
+    if (outer.unnamed && outer.key.equals(document.getString("name"))) {
+      document.remove("name");
+    }
+    SeatsioEventConfig config = configs.of(metadata);
+    if (config.forSale() != null) {
+      document.put("forSaleConfig", SeatsioForSale.document(config.forSale()));
+    }
+    if (!config.objectCategories().isEmpty()) {
+      JsonObject byLabel = new JsonObject();
+      config.objectCategories().forEach((label, key) -> byLabel.put(label, categoryKey(key)));
+      document.put("objectCategories", byLabel);
+    }
     for (String flag :
         List.of(
             "isSeason", "isTopLevelSeason", "isPartialSeason", "isEventInSeason", "isInThePast")) {
@@ -218,22 +282,22 @@ final class SeatsioEvents {
         .put("chartKey", metadata.chart())
         .put("supportsBestAvailable", true)
         .put("tableBookingConfig", JsonObject.of("mode", "INHERIT"))
-        .put("categories", categories(metadata.venue()))
-        .put("channels", JsonArray.of());
+        .put("categories", categories(config.allCategories(metadata.venue())))
+        .put("channels", SeatsioChannels.documents(config, SeatsioInventory.of(metadata)));
   }
 
   /** A key that is a number was one in the drawing. */
-  static JsonArray categories(Venue venue) {
+  private static Object categoryKey(String key) {
+    return key.matches("0|[1-9][0-9]{0,14}") ? Long.valueOf(key) : key;
+  }
+
+  static JsonArray categories(List<Category> categories) {
     JsonArray list = new JsonArray();
-    for (Category category : venue.categories()) {
-      Object key =
-          category.key().matches("0|[1-9][0-9]{0,14}")
-              ? Long.valueOf(category.key())
-              : category.key();
+    for (Category category : categories) {
       list.add(
           JsonObject.of(
               "key",
-              key,
+              categoryKey(category.key()),
               "label",
               category.label(),
               "color",

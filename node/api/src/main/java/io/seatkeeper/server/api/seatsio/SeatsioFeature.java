@@ -7,13 +7,18 @@ import io.seatkeeper.server.api.events.EventsFeature;
 
 /** The Seats.io-compatible API. */
 public final class SeatsioFeature extends ApiFeature {
-  public SeatsioFeature(ApiContext context, ChartsFeature houses, EventsFeature whole) {
-    SeatsioEvents events = new SeatsioEvents(context);
+  public SeatsioFeature(
+      ApiContext context, ChartsFeature houses, SeatsioConfigFeature configs, EventsFeature whole) {
+    SeatsioEvents events = new SeatsioEvents(context, configs, houses.details);
     SeatsioHoldTokens tokens = new SeatsioHoldTokens(context);
-    addRoutes(new SeatsioEventEndpoints(context, events, whole.deleted).routes());
-    addRoutes(new SeatsioCharts(context, events, houses).routes());
+    SeatsioCharts charts = new SeatsioCharts(context, events, configs, houses);
+    addRoutes(new SeatsioEventEndpoints(context, events, configs, whole.deleted).routes());
+    addRoutes(charts.routes());
+    addRoutes(new SeatsioChannels(events, configs).routes());
+    addRoutes(new SeatsioForSale(events, configs, context.time()).routes());
+    addRoutes(new SeatsioStatusLog(events, context.auditLog()).routes());
     addRoutes(tokens.routes());
     addRoutes(new SeatsioStatusEndpoints(events, new SeatsioCommandMapper(context)).routes());
-    addRoutes(new SeatsioReports(events).routes());
+    addRoutes(new SeatsioReportEndpoints(events, charts).routes());
   }
 }

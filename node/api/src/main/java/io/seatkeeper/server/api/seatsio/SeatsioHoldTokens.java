@@ -2,7 +2,12 @@ package io.seatkeeper.server.api.seatsio;
 
 import io.seatkeeper.core.command.Command.EndToken;
 import io.seatkeeper.core.command.Command.ExtendToken;
+import io.seatkeeper.core.command.Command.SetTokenDeadline;
+import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.TokenLease;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.context.ApiContext;
@@ -10,11 +15,13 @@ import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.context.HoldTokenState;
 import io.seatkeeper.server.api.context.TokenLeaseConverter;
 import io.seatkeeper.server.auth.HoldToken;
+import io.seatkeeper.server.auth.HoldTokenSigner;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.ProblemException;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -49,11 +56,69 @@ final class SeatsioHoldTokens {
         SeatsioRequest.route(HttpMethod.POST, "hold-tokens/{token}", this::expire));
   }
 
-  private ApiResponse make(Exchange exchange) throws IOException {
+  /**
+   * The text of a token whose deadline only the shards know. It depends on nothing that changes, so
+   * it can be written again from the token's number.
+   */
+  static HoldToken registered(HoldTokenSigner signer, long number, String buyer) {
+    long usual = Duration.ofMinutes(USUAL_MINUTES).toMillis();
+    return signer.again(number, -usual, usual, buyer);
+  }
+
+  private ApiResponse make(Exchange exchange) throws IOException, InterruptedException {
     long millis = millis(SeatsioRequest.of(exchange), 1);
-    HoldToken token =
-        exchange.credential().tokens().make(random, tokenLeaseConverter.nowMillis(), millis, "");
-    return document(exchange, token.text(), millis);
+    HoldTokenSigner signer = exchange.credential().tokens();
+    HoldToken token = signer.make(random, tokenLeaseConverter.nowMillis(), millis, "");
+    Shard home = home(exchange);
+    if (!registers(home)) {
+      return document(exchange, token.text(), millis);
+    }
+    long end = wallMillis() + millis;
+    setDeadline(home, token, millis);
+    return document(
+        exchange, registered(signer, token.lease().token(), "").text(), end - wallMillis());
+  }
+
+  /** The shard of the workspace's Seats.io events. Others learn a token from it. */
+  private Shard home(Exchange exchange) {
+    String group = exchange.credential().workspace();
+    List<Shard> all = shards.ofEvents();
+    return all.size() == 1
+        ? all.getFirst()
+        : all.stream()
+            .filter(
+                shard ->
+                    shard.read(
+                        view ->
+                            view.group(group).state() == GroupState.ACTIVE
+                                && view.events(group).stream()
+                                    .anyMatch(event -> event.group().equals(group))))
+            .findFirst()
+            .orElse(all.getFirst());
+  }
+
+  private static boolean registers(Shard shard) {
+    return VersionedFeature.TOKEN_DEADLINES.isIn(shard.read(ShardView::behaviourVersion));
+  }
+
+  private void setDeadline(Shard shard, HoldToken token, long millis) throws InterruptedException {
+    TokenLease lease = token.lease();
+    dispatcher.sendAndWait(
+        shard,
+        null,
+        Request.unkeyed(
+            new SetTokenDeadline(
+                new TokenLease(
+                    lease.token(), lease.workspace(), shard.logMillis() + millis, lease.buyer()))));
+  }
+
+  /** A text that is no token names nothing. */
+  private static HoldToken named(Exchange exchange) {
+    try {
+      return exchange.holdToken(exchange.param("token"));
+    } catch (ProblemException _) {
+      throw Problem.of(ProblemCode.PATH_UNKNOWN, "There is no such hold token.").thrown();
+    }
   }
 
   /**
@@ -76,7 +141,7 @@ final class SeatsioHoldTokens {
   }
 
   private ApiResponse read(Exchange exchange) {
-    HoldToken token = exchange.holdToken(exchange.param("token"));
+    HoldToken token = named(exchange);
     return document(exchange, token.text(), remainingMillis(token, lives(token)));
   }
 
@@ -100,7 +165,7 @@ final class SeatsioHoldTokens {
 
   private ApiResponse expire(Exchange exchange) throws IOException, InterruptedException {
     SeatsioRequest request = SeatsioRequest.of(exchange);
-    HoldToken token = exchange.holdToken(exchange.param("token"));
+    HoldToken token = named(exchange);
     List<HoldTokenState> lives = lives(token);
     long remaining = remainingMillis(token, lives);
     long wanted = millis(request, 0);
@@ -112,8 +177,9 @@ final class SeatsioHoldTokens {
       }
       return document(exchange, token.text(), 0);
     }
-    if (lives.isEmpty()) {
-      // Nobody keeps a token that has held nothing: its end stands in its text.
+    if (lives.isEmpty() && !registers(home(exchange))) {
+      // Before behaviour version 21, the deadline of a token that has held nothing is in its text.
+
       HoldToken other =
           exchange
               .credential()
@@ -121,14 +187,19 @@ final class SeatsioHoldTokens {
               .again(number, tokenLeaseConverter.nowMillis(), wanted, token.lease().buyer());
       return document(exchange, other.text(), wanted);
     }
-    for (HoldTokenState state : wanted > remaining ? lives : List.<HoldTokenState>of()) {
-      dispatcher.sendAndWait(
-          state.shard(),
-          null,
-          Request.unkeyed(new ExtendToken(number, state.shard().logMillis() + wanted)));
+    long end = wallMillis() + wanted;
+    for (Shard shard :
+        lives.isEmpty()
+            ? List.of(home(exchange))
+            : lives.stream().map(HoldTokenState::shard).toList()) {
+      if (wanted > remaining && !registers(shard)) {
+        dispatcher.sendAndWait(
+            shard, null, Request.unkeyed(new ExtendToken(number, shard.logMillis() + wanted)));
+      } else {
+        setDeadline(shard, token, wanted);
+      }
     }
-    return document(
-        exchange, token.text(), remainingMillis(token, HoldTokenState.of(shards, number, null)));
+    return document(exchange, token.text(), end - wallMillis());
   }
 
   private ApiResponse document(Exchange exchange, String token, long remainingMillis) {

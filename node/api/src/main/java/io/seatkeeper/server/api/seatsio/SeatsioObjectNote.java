@@ -13,14 +13,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param about the status, and its token or order; empty in areas
  * @param lease the deadline and the length in the text of the token that holds; empty for none
+ * @param quantity the size of the party in a box; 0 for other objects
  */
 record SeatsioObjectNote(
     String about,
     String orderId,
     String ticketType,
     @Nullable JsonObject extraData,
-    List<Long> lease) {
-  static final SeatsioObjectNote NONE = new SeatsioObjectNote("", "", "", null, List.of());
+    List<Long> lease,
+    int quantity) {
+  static final SeatsioObjectNote NONE = new SeatsioObjectNote("", "", "", null, List.of(), 0);
 
   private static final String MARK = "seatsio";
 
@@ -50,12 +52,17 @@ record SeatsioObjectNote(
               json.getString("orderId", ""),
               json.getString("ticketType", ""),
               json.getJsonObject("extraData"),
-              lease)
+              lease,
+              json.getInteger("quantity", 0))
           : NONE;
     } catch (DecodeException | ClassCastException _) {
       // An organiser's own text that only begins like a note.
       return NONE;
     }
+  }
+
+  SeatsioObjectNote with(String state, @Nullable JsonObject data) {
+    return new SeatsioObjectNote(state, orderId, ticketType, data, lease, quantity);
   }
 
   /** As extra data; empty when it says nothing. */
@@ -65,6 +72,7 @@ record SeatsioObjectNote(
     SeatsioRequest.put(json, "ticketType", ticketType);
     SeatsioRequest.put(json, "extraData", extraData);
     SeatsioRequest.put(json, "lease", lease.isEmpty() ? null : lease);
+    SeatsioRequest.put(json, "quantity", quantity == 0 ? null : Integer.valueOf(quantity));
     return json.size() == 1 ? "" : json.encode();
   }
 }

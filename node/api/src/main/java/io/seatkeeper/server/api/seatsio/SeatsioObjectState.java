@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.seatsio;
 
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.EventView.AllotmentView;
 import io.seatkeeper.core.state.EventView.AreaShareView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.TokenView;
@@ -28,7 +29,8 @@ record SeatsioObjectState(
     int held,
     int booked,
     List<Holder> holders,
-    List<AreaShareView> shares) {
+    List<AreaShareView> shares,
+    List<AllotmentView> allotments) {
 
   /** A token, with what it takes to write it again. */
   record Holder(long token, String buyer, int quantity) {}
@@ -56,7 +58,8 @@ record SeatsioObjectState(
         List.copyOf(holders),
         shares.stream()
             .filter(share -> share.token() == 0 && view.order(event.event(), share.order()) == null)
-            .toList());
+            .toList(),
+        area ? event.allotments(object) : List.of());
   }
 
   /** An object as it is now. */
@@ -74,7 +77,11 @@ record SeatsioObjectState(
     return venue.areaOf(object) >= 0 ? "" : SeatsioObjectNote.about(status, token, order);
   }
 
+  /** A hold by the map, or a search for the best seats, leaves a free seat's extra data on it. */
   SeatsioObjectNote note(Venue venue) {
-    return SeatsioObjectNote.in(text, about(venue));
+    SeatsioObjectNote own = SeatsioObjectNote.in(text, about(venue));
+    return token == 0 || !own.equals(SeatsioObjectNote.NONE)
+        ? own
+        : SeatsioObjectNote.NONE.with(about(venue), SeatsioObjectNote.in(text, "free").extraData());
   }
 }

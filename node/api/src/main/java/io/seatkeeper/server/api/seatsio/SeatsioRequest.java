@@ -3,49 +3,77 @@ package io.seatkeeper.server.api.seatsio;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.netty.handler.codec.http.QueryStringDecoder;
+import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.exchange.RouteAccess;
+import io.seatkeeper.server.json.InvalidJsonException;
+import io.seatkeeper.server.json.JsonEncoding;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.seatsio.SeatsioWire;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request body, or an object in it, parsed as Seats.io does: unknown fields are ignored, and null
- * counts as absent.
+ * A request body, or an object in it, parsed as Seats.io does: fields that it does not know are
+ * ignored, and null counts as absent.
  */
 record SeatsioRequest(JsonObject json) {
   /** A route below the prefix. Some clients send a body with whatever is no GET. */
   static Route route(HttpMethod method, String path, Endpoint.Blocking endpoint) {
     String template = SeatsioWire.PREFIX + path;
+    Endpoint checked =
+        Endpoint.blocking(
+            exchange -> {
+              requireOwnWorkspace(exchange);
+              return endpoint.answer(exchange);
+            });
     return method.equals(HttpMethod.GET)
-        ? Route.get(template, RouteAccess.SECRET, Endpoint.blocking(endpoint))
-        : Route.change(method, template, RouteAccess.SECRET, Endpoint.blocking(endpoint));
+        ? Route.get(template, RouteAccess.SECRET, checked)
+        : Route.change(method, template, RouteAccess.SECRET, checked);
+  }
+
+  /** A key works in its own workspace only, and event keys recur in others. */
+  private static void requireOwnWorkspace(Exchange exchange) {
+    String own = exchange.credential().workspace();
+    for (String named : exchange.request().headers().getAll("X-Workspace-Key")) {
+      if (!named.isEmpty() && !named.equals(own)) {
+        throw Problem.of(Rejection.WORKSPACE_UNKNOWN, named).thrown();
+      }
+    }
   }
 
   /** A request's body. */
   static SeatsioRequest of(Exchange exchange) throws IOException {
+    return of("The body", body(exchange));
+  }
+
+  /** A request's body as any JSON value; an empty object for none. */
+  static Object body(Exchange exchange) throws IOException {
     try (InputStream body = exchange.body().open()) {
       Object value =
-          exchange.body().isEmpty() ? null : Buffer.buffer(body.readAllBytes()).toJsonValue();
-      SeatsioRequest request =
-          value == null ? new SeatsioRequest(new JsonObject()) : of("The body", value);
-      if (!UTF_8.newEncoder().canEncode(request.json.encode())) {
+          exchange.body().isEmpty()
+              ? null
+              : Buffer.buffer(JsonEncoding.toUtf8(body.readAllBytes())).toJsonValue();
+      if (!UTF_8.newEncoder().canEncode(Json.encode(value))) {
         throw refusal("A string in the body contains an unpaired surrogate. Send valid Unicode.");
       }
-      return request;
-    } catch (DecodeException _) {
+      return value == null ? new JsonObject() : value;
+    } catch (DecodeException | InvalidJsonException _) {
       throw refusal("The body is not valid JSON.");
     }
   }
@@ -63,6 +91,11 @@ record SeatsioRequest(JsonObject json) {
     } catch (IllegalArgumentException _) {
       throw refusal("The query cannot be decoded. Percent-encode it as UTF-8.");
     }
+  }
+
+  /** The first value of a query parameter; empty for none. */
+  static String parameter(Exchange exchange, String name) {
+    return query(exchange, name).stream().findFirst().orElse("");
   }
 
   static ApiResponse answer(JsonObject document) {
@@ -126,12 +159,34 @@ record SeatsioRequest(JsonObject json) {
     return items(name).stream().map(item -> text("Each of " + name, item)).toList();
   }
 
+  /** The members of a list of objects; empty when it is not there. */
+  List<SeatsioRequest> objects(String name) {
+    return items(name).stream().map(item -> of("Each of " + name, item)).toList();
+  }
+
+  /** Numbers of places by the labels of their areas; empty when it is not there. */
+  Map<String, Integer> quantities(String name) {
+    SeatsioRequest given =
+        new SeatsioRequest(Objects.requireNonNullElseGet(object(name), JsonObject::new));
+    Map<String, Integer> quantities = new LinkedHashMap<>();
+    for (String label : given.json.fieldNames()) {
+      quantities.put(label, given.number(label, 0));
+      if (given.number(label, 0) < 0) {
+        throw refusal("The numbers in " + name + " must not be negative.");
+      }
+    }
+    return quantities;
+  }
+
   /** Refuses what would change the meaning of a request if it were passed over. */
   void refuse(String instead, String... names) {
     for (String name : names) {
       Object value = json.getValue(name);
       boolean empty =
-          value == null || new JsonArray().equals(value) || new JsonObject().equals(value);
+          value == null
+              || new JsonArray().equals(value)
+              || new JsonObject().equals(value)
+              || Boolean.FALSE.equals(value);
       if (!empty) {
         throw refusal("Seatkeeper does not support " + name + " here. " + instead);
       }

@@ -1,14 +1,17 @@
 package io.seatkeeper.server.api.seatsio;
 
+import io.seatkeeper.core.command.Caller;
 import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.auth.HoldToken;
+import io.seatkeeper.server.chartdetails.ChartDetails.Box;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.problem.Problem;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,11 +29,18 @@ record SeatsioStatusChange(
     List<String> allowedPrevious,
     List<String> rejectedPrevious) {
 
-  /** What it is about. */
+  private static final Pattern STATUS = Pattern.compile("[A-Za-z0-9_-]{1,32}");
+
+  /**
+   * One object of a change.
+   *
+   * @param party the number of people in a box, which is one object; otherwise 0
+   */
   record Target(
       EventMetadata event,
       int object,
       int quantity,
+      int party,
       String ticketType,
       @Nullable JsonObject extraData,
       SeatsioStatusChange change) {
@@ -52,8 +62,14 @@ record SeatsioStatusChange(
       throw SeatsioRequest.refusal(
           "Seatkeeper has no seasons: book the same objects in several events with one request.");
     }
-    String status =
-        inner(!fixed.isEmpty() ? fixed : type.equals("RELEASE") ? "free" : request.text("status"));
+    request.refuse("It has no seasons and no resale.", "season", "resaleListingId");
+    String outer =
+        !fixed.isEmpty() ? fixed : type.equals("RELEASE") ? "free" : request.text("status");
+    if (outer.equals("held") || !STATUS.matcher(outer).matches()) {
+      throw SeatsioRequest.refusal(
+          "A status must be up to 32 letters, digits, _ and -, and not held, which is reserved.");
+    }
+    String status = inner(outer);
     if (status.equals("resale")) {
       throw SeatsioRequest.refusal(
           "Seatkeeper has no resale. Release the objects to sell them again.");
@@ -63,14 +79,23 @@ record SeatsioStatusChange(
     if (status.equals("held") && token == null) {
       throw SeatsioRequest.refusal("A holdToken is required to hold objects.");
     }
-    List<String> channels =
-        request.texts("channelKeys").stream().filter(key -> !key.equals("NO_CHANNEL")).toList();
+    List<String> channels = request.texts("channelKeys");
+    boolean every = request.flag("ignoreChannels");
     return new SeatsioStatusChange(
         status,
         token,
         request.text("orderId"),
         request.flag("keepExtraData"),
-        new ChannelAccess(request.flag("ignoreChannels"), channels),
+        new ChannelAccess(
+            every,
+            channels.stream()
+                .filter(
+                    key ->
+                        !key.equals(SeatsioChannels.NO_CHANNEL)
+                            && !key.equals(SeatsioInventory.NOT_FOR_SALE))
+                .toList(),
+            Caller.ORGANISER,
+            !every && !channels.isEmpty() && !channels.contains(SeatsioChannels.NO_CHANNEL)),
         inner(request.texts("allowedPreviousStatuses")),
         inner(request.texts("rejectedPreviousStatuses")));
   }
@@ -87,6 +112,39 @@ record SeatsioStatusChange(
     return status.equals("held");
   }
 
+  /** Rejects the change of an object that has a status, unless the previous statuses allow it. */
+  void requirePrevious(String previous, String label) {
+    if ((!allowedPrevious.isEmpty() && !allowedPrevious.contains(previous))
+        || rejectedPrevious.contains(previous)) {
+      throw Problem.of(Rejection.STATUS_NOT_ALLOWED, label).thrown();
+    }
+  }
+
+  /** Whether its channels include one; empty for the objects without a channel. */
+  boolean opens(String channel) {
+    return channel.isEmpty()
+        ? access.includesGeneral()
+        : access.everyChannel() || access.channels().contains(channel);
+  }
+
+  /** Its channels at some events. Ignoring channels must not open places that are not for sale. */
+  ChannelAccess accessTo(List<EventMetadata> events) {
+    if (!access.everyChannel()
+        || events.stream()
+            .noneMatch(
+                event ->
+                    SeatsioEvents.read(
+                        event, (_, seen) -> seen.hasChannel(SeatsioInventory.NOT_FOR_SALE)))) {
+      return access;
+    }
+    return new ChannelAccess(
+        false,
+        events.stream()
+            .flatMap(event -> SeatsioInventory.of(event).channels().stream())
+            .distinct()
+            .toList());
+  }
+
   long tokenNumber() {
     return token == null ? 0 : token.lease().token();
   }
@@ -98,24 +156,34 @@ record SeatsioStatusChange(
   }
 
   /** The objects that a call names, in an event. */
-  List<Target> targets(EventMetadata event, SeatsioRequest request) {
+  List<Target> targets(EventMetadata event, SeatsioChartObjects chart, SeatsioRequest request) {
+    request.refuse("Send it to the route of one event, without objects.", "bestAvailable");
     List<Target> targets = new ArrayList<>();
     for (Object item : request.items("objects")) {
       SeatsioRequest named =
           item instanceof String label
               ? new SeatsioRequest(JsonObject.of("objectId", label))
               : SeatsioRequest.of("Each of objects", item);
-      int object = event.venue().indexOf(named.text("objectId"));
-      if (object < 0) {
-        throw SeatsioRequest.refusal(Rejection.OBJECT_UNKNOWN.explain(named.text("objectId")));
-      }
+      int object = SeatsioInventory.indexOf(event.venue(), named.text("objectId"));
       int quantity = named.number("quantity", 1);
       if (quantity < 1 || quantity > event.venue().object(object).capacity()) {
         throw Problem.of(Rejection.QUANTITY_INVALID, named.text("objectId")).thrown();
       }
+      Box box = chart.box(event.venue().object(object));
+      if (box != null && !status.equals("free") && quantity < box.minOccupancy()) {
+        throw SeatsioRequest.refusal(
+            "%s is for one party of %d to %d. Set quantity."
+                .formatted(box.label(), box.minOccupancy(), box.maxOccupancy()));
+      }
       targets.add(
           new Target(
-              event, object, quantity, named.text("ticketType"), named.object("extraData"), this));
+              event,
+              object,
+              box == null ? quantity : 1,
+              box == null || status.equals("free") ? 0 : quantity,
+              named.text("ticketType"),
+              named.object("extraData"),
+              this));
     }
     return targets;
   }

@@ -91,20 +91,26 @@ final class SeatsioStatusEndpoints {
       throws InterruptedException {
     SeatsioStatusChange change = SeatsioStatusChange.of(exchange, request, status);
     List<Target> targets =
-        keys.stream()
-            .flatMap(key -> change.targets(events.find(exchange, key), request).stream())
-            .toList();
+        keys.stream().flatMap(key -> targets(exchange, change, key, request).stream()).toList();
     boolean repeated = mapper.change(exchange, targets);
     return changed(exchange, repeated, () -> JsonObject.of("objects", infos(exchange, targets)));
   }
 
+  private List<Target> targets(
+      Exchange exchange, SeatsioStatusChange change, String key, SeatsioRequest request) {
+    EventMetadata event = events.find(exchange, key);
+    return change.targets(event, events.objects(event), request);
+  }
+
   private ApiResponse changeInBatch(Exchange exchange) throws IOException, InterruptedException {
     List<List<Target>> items = new ArrayList<>();
-    for (Object item : SeatsioRequest.of(exchange).items("statusChanges")) {
-      SeatsioRequest request = SeatsioRequest.of("Each of statusChanges", item);
+    for (SeatsioRequest request : SeatsioRequest.of(exchange).objects("statusChanges")) {
       items.add(
-          SeatsioStatusChange.of(exchange, request, "")
-              .targets(events.find(exchange, request.text("event")), request));
+          targets(
+              exchange,
+              SeatsioStatusChange.of(exchange, request, ""),
+              request.text("event"),
+              request));
     }
     boolean repeated = mapper.change(exchange, items.stream().flatMap(List::stream).toList());
     return changed(
@@ -133,7 +139,7 @@ final class SeatsioStatusEndpoints {
       throws IOException, InterruptedException {
     SeatsioRequest request = SeatsioRequest.of(exchange);
     JsonObject best = request.object("bestAvailable");
-    if (best == null) {
+    if (best == null || !request.items("objects").isEmpty()) {
       return changeAlike(exchange, request, List.of(exchange.param("event")), status);
     }
     EventMetadata metadata = events.find(exchange, exchange.param("event"));
@@ -143,7 +149,7 @@ final class SeatsioStatusEndpoints {
             exchange,
             metadata,
             change,
-            SeatsioBestAvailable.of(new SeatsioRequest(best), metadata.venue()));
+            SeatsioBestAvailable.of(new SeatsioRequest(best), events.objects(metadata)));
     JsonObject found =
         JsonObject.of(
             "objects",
@@ -157,12 +163,10 @@ final class SeatsioStatusEndpoints {
   }
 
   /** The objects as they are now, by their labels; of several events, as the last one has them. */
-  private static JsonObject infos(Exchange exchange, List<Target> targets) {
+  private JsonObject infos(Exchange exchange, List<Target> targets) {
     JsonObject infos = new JsonObject();
     for (Target target : targets) {
-      SeatsioObjectMapper words =
-          new SeatsioObjectMapper(
-              target.event().venue(), exchange.credential().tokens(), target.change().token());
+      SeatsioObjectMapper words = events.mapper(exchange, target.event(), target.change().token());
       infos.put(target.label(), words.of(SeatsioObjectState.of(target.event(), target.object())));
     }
     return infos;
@@ -170,8 +174,7 @@ final class SeatsioStatusEndpoints {
 
   private JsonObject read(Exchange exchange, List<String> labels) {
     EventMetadata metadata = events.latest(exchange);
-    SeatsioObjectMapper words =
-        new SeatsioObjectMapper(metadata.venue(), exchange.credential().tokens(), null);
+    SeatsioObjectMapper words = events.mapper(exchange, metadata, null);
     JsonObject infos = new JsonObject();
     labels.forEach(
         label ->
@@ -193,13 +196,7 @@ final class SeatsioStatusEndpoints {
       SeatsioObjectNote before = state.note(metadata.venue());
       JsonObject extraData =
           SeatsioRequest.of("The extraData of " + label, byLabel.getValue(label)).json();
-      SeatsioObjectNote note =
-          new SeatsioObjectNote(
-              state.about(metadata.venue()),
-              before.orderId(),
-              before.ticketType(),
-              extraData,
-              before.lease());
+      SeatsioObjectNote note = before.with(state.about(metadata.venue()), extraData);
       notes.add(new SeatsioCommandMapper.Noted(metadata, state.object(), note.text()));
     }
     mapper.keep(exchange, notes);

@@ -50,6 +50,7 @@ final class GoLiveExclusions {
           Map.entry("collected", Reason.TILLS),
           Map.entry("doors", Reason.DOOR),
           Map.entry("scan", Reason.DOOR),
+          Map.entry("barcodes", Reason.DOOR),
           Map.entry("revoked", Reason.KEYS),
           Map.entry("sessions", Reason.KEYS),
           Map.entry("connection", Reason.CARD_KEYS),

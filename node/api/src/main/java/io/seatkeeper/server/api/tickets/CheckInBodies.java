@@ -145,7 +145,21 @@ public final class CheckInBodies {
                   + " an order's tickets are simply numbered from 0 within each object.")
           @Nullable List<Integer> ordinals,
       @ApiDoc("Tickets whose holders have since moved to another place; absent if there are none.")
-          @Nullable List<FormerTicket> former) {}
+          @Nullable List<FormerTicket> former,
+      @ApiDoc("Barcodes from another system; absent if there are none.")
+          @Nullable List<ImportedBarcode> barcodes) {}
+
+  /** A barcode that stands for a ticket. */
+  @Json
+  @ResponseSchema
+  record ImportedBarcode(
+      @ApiDoc(
+              "The first 8 bytes of the SHA-256 of the barcode in upper case, in hexadecimal. A"
+                  + " barcode for several people has several entries.")
+          String hash,
+      @ApiDoc("The order number as it appears in tickets.") long order,
+      @ApiDoc("The ticket's place, as an index into house.labels.") int object,
+      @ApiDoc("The ticket's ordinal.") int ordinal) {}
 
   /** A ticket whose owner has another place. */
   @Json

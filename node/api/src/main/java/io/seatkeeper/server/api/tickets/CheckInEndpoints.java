@@ -82,13 +82,14 @@ public final class CheckInEndpoints {
       ScanStore store,
       CheckInNames names,
       TicketPlaceLookup places,
+      ImportedBarcodeStore barcodes,
       TimeSource time) {
     this.time = time;
     this.events = events;
     this.shows = shows;
     this.store = store;
     this.keys = keys;
-    this.cache = new CheckInListCache(events, names, places, time);
+    this.cache = new CheckInListCache(events, names, places, barcodes, time);
   }
 
   public List<Route> routes() {

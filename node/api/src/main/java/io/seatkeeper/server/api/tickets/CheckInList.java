@@ -9,6 +9,7 @@ import io.seatkeeper.core.state.EventView.AreaShareView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.server.api.tickets.CheckInBodies.FormerTicket;
+import io.seatkeeper.server.api.tickets.CheckInBodies.ImportedBarcode;
 import io.seatkeeper.server.api.tickets.CheckInBodies.PlacePart;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.ticketing.ticket.PhoneScans;
@@ -186,7 +187,11 @@ record CheckInList(
    *
    * @param changed the places of orders that have given something back, by reference
    */
-  static CheckInList of(Seen seen, Map<String, TicketPlaces> changed, Names names) {
+  static CheckInList of(
+      Seen seen,
+      Map<String, TicketPlaces> changed,
+      Names names,
+      Map<String, List<ImportedBarcodeStore.Entry>> barcodes) {
     List<Columns> parts = new ArrayList<>();
     for (int part = 0; part < PARTS; part++) {
       parts.add(new Columns());
@@ -218,6 +223,17 @@ record CheckInList(
       parts.get((int) (order % PARTS)).add(order, place, name);
       people += place.people;
     }
+    barcodes.forEach(
+        (its, entries) -> {
+          long number = TicketCode.orderNumber(its);
+          entries.forEach(
+              entry ->
+                  parts
+                      .get((int) (number % PARTS))
+                      .add(
+                          new ImportedBarcode(
+                              entry.hash(), number, entry.object(), entry.ordinal())));
+        });
     List<PlacePart> described = new ArrayList<>();
     for (int part = 0; part < PARTS; part++) {
       described.add(parts.get(part).described(part));
@@ -248,6 +264,7 @@ record CheckInList(
     private final List<String> names = new ArrayList<>();
     private final List<Integer> ordinals = new ArrayList<>();
     private final List<FormerTicket> former = new ArrayList<>();
+    private final List<ImportedBarcode> barcodes = new ArrayList<>();
     private final Map<List<Long>, Integer> counted = new HashMap<>();
     private boolean inTurn = true;
     private final MessageDigest digest = WorkspaceKeys.sha256();
@@ -286,6 +303,11 @@ record CheckInList(
       digest.update(added.toString().getBytes(UTF_8));
     }
 
+    void add(ImportedBarcode barcode) {
+      barcodes.add(barcode);
+      digest.update(barcode.toString().getBytes(UTF_8));
+    }
+
     PlacePart described(int part) {
       String version = HexFormat.of().formatHex(digest.digest(), 0, VERSION_BYTES);
       boolean named = names.stream().anyMatch(name -> !name.isEmpty());
@@ -298,7 +320,8 @@ record CheckInList(
           types,
           named ? names : null,
           inTurn ? null : ordinals,
-          former.isEmpty() ? null : former);
+          former.isEmpty() ? null : former,
+          barcodes.isEmpty() ? null : barcodes);
     }
   }
 }

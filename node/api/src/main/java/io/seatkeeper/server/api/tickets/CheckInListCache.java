@@ -19,6 +19,7 @@ final class CheckInListCache {
   private final EventDirectory events;
   private final CheckInNames names;
   private final TicketPlaceLookup places;
+  private final ImportedBarcodeStore barcodes;
   private final Map<String, Made> made = new ConcurrentHashMap<>();
 
   private record Made(int event, long nanos, CheckInList list) {
@@ -28,7 +29,12 @@ final class CheckInListCache {
   }
 
   CheckInListCache(
-      EventDirectory events, CheckInNames names, TicketPlaceLookup places, TimeSource time) {
+      EventDirectory events,
+      CheckInNames names,
+      TicketPlaceLookup places,
+      ImportedBarcodeStore barcodes,
+      TimeSource time) {
+    this.barcodes = barcodes;
     this.time = time;
     this.events = events;
     this.names = names;
@@ -62,7 +68,10 @@ final class CheckInListCache {
     }
     CheckInList list =
         CheckInList.of(
-            seen, places.of(event.shard(), seen.changed()), names.of(event, seen.orders()));
+            seen,
+            places.of(event.shard(), seen.changed()),
+            names.of(event, seen.orders()),
+            barcodes.of(event));
     return new Made(event.number(), nanos, list);
   }
 }

@@ -11,6 +11,7 @@ import io.seatkeeper.server.api.texts.CustomTextsFeature;
 public final class TicketsFeature extends ApiFeature {
   public final TicketPlaceLookup places;
   public final ScanStore scans;
+  public final ImportedBarcodeStore barcodes;
   public final TicketService tickets;
 
   public TicketsFeature(
@@ -31,6 +32,8 @@ public final class TicketsFeature extends ApiFeature {
             context.personalData(),
             context.time());
     attach(scans);
+    barcodes = new ImportedBarcodeStore(context, places);
+    attach(barcodes);
     addRoutes(
         new CheckInEndpoints(
                 new ScannerKeys(context.catalogue(), context.dispatcher(), context.time()),
@@ -39,6 +42,7 @@ public final class TicketsFeature extends ApiFeature {
                 scans,
                 new CheckInNames(context.personalData(), shows.book, context.time()),
                 places,
+                barcodes,
                 context.time())
             .routes());
     addRoutes(new TicketEndpoints(tickets, context.shards(), texts.texts.pages()).routes());

@@ -178,7 +178,7 @@ class GuestListTest {
     assertThat(again.number("orders")).isZero();
     assertThat(again.list("notes"))
         .containsExactly(
-            "These orders already exist with a different number of people and were not changed:"
+            "These orders already exist with other places, names or addresses and were not changed:"
                 + " line 2.");
   }
 

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The codes that members have already, brought in a spreadsheet. */
 class OwnCodesTest {
@@ -88,6 +89,30 @@ class OwnCodesTest {
     assertThat(order("Stalls-A-5", "M-1002").code()).isEqualTo("CODE_USED_UP");
     assertThat(server.get(shop.path("/codes")).body())
         .contains("\"codes\":2,\"own\":true", "\"used\":2,\"orders\":3");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Voucher code,Redeemed,Maximum usages|SPENT742,1,1|GROUP915,3,5",
+        "Code,Uses left|SPENT742,0|GROUP915,2",
+        "Code,Uses,Status|SPENT742,1,used|GROUP915,2,active"
+      })
+  void shouldAllowOnlyTheUsesThatAreLeft(String list) {
+    sound(bring(list));
+
+    assertThat(tried("SPENT742")).isNotEqualTo("valid");
+    sound(order("Stalls-A-1", "GROUP915"));
+    sound(order("Stalls-A-2", "GROUP915"));
+    assertThat(order("Stalls-A-3", "GROUP915").code()).isEqualTo("CODE_USED_UP");
+  }
+
+  @Test
+  void shouldReportTheDifferenceToThePreviousFile() {
+    sound(bring("Code,Uses|M-1001,1|M-1002,1|M-1003,1"));
+
+    assertThat(sound(bring("Code,Uses|M-1001,1|M-1002,2|M-1004,1|M-1005,1")).body())
+        .contains("\"added\":2,\"changed\":1,\"removed\":1");
   }
 
   @Test

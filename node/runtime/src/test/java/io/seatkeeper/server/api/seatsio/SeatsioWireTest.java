@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
+import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.HashMap;
@@ -148,5 +149,44 @@ class SeatsioWireTest {
     assertThat(refused.json()).containsKeys("messages", "requestId");
     assertThat(refused.list("errors")).hasSize(1);
     assertThat(booked()).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+  void shouldReadJsonWithAByteOrderMark(String encoding) {
+    Charset charset = Charset.forName(encoding);
+    Map<String, String> json = Map.of("Content-Type", "application/json");
+
+    Response theirs =
+        server.sendBytes(
+            "POST",
+            "/seatsio" + BOOK,
+            server.secretKey(),
+            ("\uFEFF" + THREE).getBytes(charset),
+            json);
+    Response ours =
+        server.sendBytes(
+            "PATCH",
+            "/v1/events/gala",
+            server.secretKey(),
+            "\uFEFF{\"name\":\"Große Gala\"}".getBytes(charset),
+            json);
+
+    assertThat(theirs.status()).as(theirs.body()).isEqualTo(200);
+    assertThat(ours.json("name")).isEqualTo("Große Gala");
+  }
+
+  @Test
+  void shouldRejectTheKeyOfAnotherWorkspace() {
+    Response answer = ask("POST", BOOK, THREE, "X-Workspace-Key", "other");
+
+    assertThat(answer.body()).contains("WORKSPACE_NOT_FOUND");
+    assertThat(booked()).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/seasons", "/workspaces", "/charts"})
+  void shouldNameWhatIsNotSupported(String path) {
+    assertThat(ask("POST", path, "{}").body()).contains("does not support this Seats.io call");
   }
 }

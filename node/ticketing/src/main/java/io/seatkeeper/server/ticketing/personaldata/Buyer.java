@@ -91,6 +91,18 @@ public record Buyer(
         other, order, name, mail, language, bought, mails, unconfirmed, told, checkout);
   }
 
+  /** The same with another name and address. */
+  public Buyer named(String otherName, String otherMail) {
+    return new Buyer(
+        event, order, otherName, otherMail, language, bought, mails, unconfirmed, told, checkout);
+  }
+
+  /** The same with another record of its emails. */
+  public Buyer withMails(List<BuyerMail> others) {
+    return new Buyer(
+        event, order, name, mail, language, bought, others, unconfirmed, told, checkout);
+  }
+
   /** The same whose order has been paid. */
   public Buyer whoBought() {
     return new Buyer(event, order, name, mail, language, true, mails, unconfirmed, told, checkout);

@@ -1,0 +1,56 @@
+package io.seatkeeper.server.api.charts;
+
+import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.version.VersionedFeature;
+import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.context.DocumentStore;
+import io.seatkeeper.server.chartdetails.ChartDetails;
+import io.seatkeeper.server.json.Json;
+
+/**
+ * Stores the details of each chart's latest Seats.io drawing, and the order in which charts were
+ * created.
+ */
+public final class ChartDetailsStore {
+  /** What fits into one entry of the log, as nodes are usually set. */
+  private static final int MAX_BYTES = 1_000_000;
+
+  private final ApiContext context;
+  private final DocumentStore<ChartDetails> documents;
+
+  ChartDetailsStore(ApiContext context) {
+    this.context = context;
+    this.documents = context.documentStore("chartdetails/", ChartDetails.class, ChartDetails.NONE);
+  }
+
+  public DocumentStore.Kept<ChartDetails> of(String workspace, String chart) {
+    return documents.of(workspace, chart);
+  }
+
+  /**
+   * Call before the chart is stored, so that a box is never on sale without its limits. A version
+   * from the chart editor has no details, and keeps those of the imported one.
+   */
+  void store(String workspace, String chart, ChartDetails details) throws InterruptedException {
+    if (!VersionedFeature.TOKEN_DEADLINES.isIn(
+        context.catalogue().read(ShardView::behaviourVersion))) {
+      return;
+    }
+    ChartDetails before = of(workspace, chart).record();
+    boolean isNew =
+        before.id() == 0 && context.catalogue().read(view -> view.chart(workspace, chart)) == null;
+    boolean keeps =
+        details.equals(ChartDetails.NONE)
+            || Json.type(ChartDetails.class).toJsonBytes(details).length > MAX_BYTES;
+    ChartDetails next = (keeps ? before : details).withId(isNew ? nextId(chart) : before.id());
+    if (!next.equals(before)) {
+      documents.store(workspace, chart, PaperCommand.ANY_REVISION, next);
+    }
+  }
+
+  /** Above the ids of earlier releases' charts. The key tells concurrent imports apart. */
+  private long nextId(String chart) {
+    return (1L << 31) + (context.catalogue().status().index() << 10) + (chart.hashCode() & 1023);
+  }
+}
