@@ -22,7 +22,7 @@ function boxOf(points, margin) {
 export function namePlacer(chart) {
   const boxes = boxesOf.get(chart) ?? [
     ...chart.blocks.map(({ hull }) => boxOf(hull, chart.radius)),
-    ...[...chart.crowds.values()].map(({ outline }) => boxOf(outline, 0)),
+    ...[...chart.crowds.values()].map(({ outline }) => boxOf(Array.from({ length: outline.length / 2 }, (_, at) => [outline[2 * at], outline[2 * at + 1]]), 0)),
     ...chart.decorations.map(({ x, y, width, height: depth }) => boxOf([[x, y], [x + width, y + depth]], 0)),
   ];
   boxesOf.set(chart, boxes);

@@ -23,7 +23,7 @@ export class ImportColumns extends LitElement {
     thead th:has(select) { padding: 8px; }
     tbody tr { border-top: 1px solid var(--line); }
     tbody th { color: var(--muted); font-variant-numeric: tabular-nums; }
-    thead select { width: auto; min-width: 116px; max-width: 240px; }
+    thead select { width: auto; field-sizing: content; min-width: 104px; max-width: 240px; }
     .ignored { color: var(--muted); }
     .asked { background: color-mix(in srgb, var(--accent) 9%, transparent); color: var(--text); }
   `];

@@ -51,7 +51,7 @@ export class OfficeCodes extends OfficePart {
     this.failure = '';
     /** The list whose codes somebody is bringing anew. @type {CodeList | null} */
     this.replaced = null;
-    /** @type {{codes: number} | null} */
+    /** @type {{codes: number, added: number, changed: number, removed: number} | null} */
     this.brought = null;
   }
 

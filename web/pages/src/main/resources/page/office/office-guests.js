@@ -46,6 +46,7 @@ export class OfficeGuests extends OfficePart {
   show(checked) {
     const keeps = checked?.preview.list.columns.includes('barcode') && !this.list.options.barcodes;
     Object.assign(this, { checked, booked: null });
+    this.requestUpdate();
     if (keeps) {
       this.list.setOptions({ barcodes: 'true' });
     }
@@ -58,7 +59,7 @@ export class OfficeGuests extends OfficePart {
         await this.list.take(null);
         this.booked = booked;
       } catch (error) {
-        this.list.show(error);
+        this.list.show(/** @type {any} */ (error));
       }
       this.tell('guests-booked', {});
     });
@@ -70,7 +71,7 @@ export class OfficeGuests extends OfficePart {
       <p class="hint">${text('guestsHint')}</p>
       <office-list-file .desk=${this.desk} .path=${eventPath(this.event, 'guest-imports')}
         @list-checked=${(/** @type {CustomEvent} */ { detail }) => this.show(detail)}></office-list-file>
-      ${this.renderOptions()}
+      ${this.renderSwitches()}
       ${checked ? this.renderChecked(checked) : nothing}
       <div role="status">${booked ? html`<div class="notice ${booked.failed > 0 ? 'warn' : 'good'}" id="booked"><b>${text('booked', { count: booked.orders })}</b>
         ${booked.changed > 0 ? html`<span>${text('changed', { count: booked.changed })}</span>` : nothing}
@@ -79,7 +80,7 @@ export class OfficeGuests extends OfficePart {
   }
 
   /** These stay while the list is checked again or has errors, so that they can be turned off. */
-  renderOptions() {
+  renderSwitches() {
     const { barcodes, update } = this.list?.options ?? {};
     const box = (/** @type {string} */ option, /** @type {string | undefined} */ value) => html`<label class="check"><input type="checkbox" id=${option} .checked=${value === 'true'}
       @change=${(/** @type {any} */ { target }) => this.list.setOptions({ [option]: String(target.checked) })}> ${text(option)}</label>`;
@@ -91,7 +92,7 @@ export class OfficeGuests extends OfficePart {
     const sends = this.mails && known > 0;
     return html`<p id="found"><b>${text('orders', { count: orders })}${orders > 0 ? `, ${text('people', { count: people })}` : ''}.</b> ${known > 0 ? text('known', { count: known }) : nothing}
         ${changed > 0 ? text('willChange', { count: changed }) : nothing} ${outdated > 0 ? text('outdated', { count: outdated }) : nothing}</p>
-      <p class="hint">${text('noMoney')} ${barcodes > 0 ? text('oldBarcodes', { count: barcodes }) : text('newTicketsOnly')}</p>
+      <p class="hint">${text('noMoney')} ${barcodes > 0 ? text('oldBarcodes', { count: barcodes }) : orders > 0 ? text('newTicketsOnly') : nothing}</p>
       ${this.sends ? html`<label class="check"><input type="checkbox" id="mails" .checked=${this.mails}
         @change=${(/** @type {any} */ { target }) => (this.mails = target.checked)}> ${text('sendTickets')}</label>` : html`<p class="hint">${text('noMail')}</p>`}
       <div><button class="go" id="book" ?disabled=${this.busy || (orders + changed + barcodes === 0 && !sends)} @click=${this.book}>${text(orders > 0 ? 'book' : sends && changed === 0 ? 'send' : 'apply')}</button></div>`;

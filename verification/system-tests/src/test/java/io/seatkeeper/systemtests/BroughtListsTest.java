@@ -70,8 +70,8 @@ class BroughtListsTest {
     String season =
         """
         Event,Name,Section,Row,Seat,Barcode
-        Faust,One,Stalls,A,1,7
-        Hamlet,A guest,Stalls,A,%s,8
+        Faust,One,Stalls,A,1,70001
+        Hamlet,A guest,Stalls,A,%s,80001
         """;
     enter(onAPhone ? Look.PHONE : Look.LIGHT, event, "orders");
     clerk.click("#guests");
@@ -156,9 +156,9 @@ class BroughtListsTest {
   @Test
   void shouldLetTheColumnsOfACleanSeatListBeCorrected() {
     clerk.logIn().go("new");
-    clerk.upload("mapped.csv", "Row,Seat,Remark\nA,1-3,Front\nB,1-3,Back\n".getBytes(UTF_8));
+    clerk.upload("remarks.csv", "Row,Seat,Remark\nA,1-3,Front\nB,1-3,Back\n".getBytes(UTF_8));
     clerk.awaitText("Column 3 (Remark) was not read.");
-    assertThat(house.get("/v1/charts")).doesNotContain("mapped");
+    assertThat(house.get("/v1/charts")).doesNotContain("remarks");
 
     clerk.find("#column-3").selectOption("section");
     clerk.awaitText("2 sections, 2 rows");
@@ -166,7 +166,7 @@ class BroughtListsTest {
     clerk.click("#use-list");
     clerk.find("#name").waitFor();
 
-    assertThat(house.get("/v1/charts/mapped/drawing")).contains("\"section\":\"Back\"");
+    assertThat(house.get("/v1/charts/remarks/drawing")).contains("\"section\":\"Back\"");
   }
 
   @Test
