@@ -128,10 +128,12 @@ class BroughtListsTest {
     enter(Look.PHONE, "mapped", "orders");
     clerk.click("#guests");
     choose(
-        "Name,Section,Row,Seat,Remark,Barcode\n"
-            + "One,Stalls,A,1,,OLD-1\n"
-            + "Two,Stalls,A,2,refunded,OLD-2\n"
-            + "Three,Stalls,A,3,,OLD-3\n");
+        """
+        Name,Section,Row,Seat,Remark,Barcode
+        One,Stalls,A,1,,OLD-1
+        Two,Stalls,A,2,refunded,OLD-2
+        Three,Stalls,A,3,,OLD-3
+        """);
     clerk.awaitText("The highlighted columns may change what is imported.");
     clerk.show("a question about a column");
     clerk.click("#confirm-columns");

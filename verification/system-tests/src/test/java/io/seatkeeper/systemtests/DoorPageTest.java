@@ -127,10 +127,12 @@ class DoorPageTest {
   void shouldAcceptTheBarcodesOfAnotherSystemOnce() {
     putOnSale("moved");
     String list =
-        "Name,Seat,Quantity,Barcode,Status\n"
-            + "One,S-A-1,,old-1x,paid\n"
-            + "Two,Floor,2,4711000012,paid\n"
-            + "Three,S-A-3,,old-3x,paid\n";
+        """
+        Name,Seat,Quantity,Barcode,Status
+        One,S-A-1,,old-1x,paid
+        Two,Floor,2,4711000012,paid
+        Three,S-A-3,,old-3x,paid
+        """;
     house.upload("/v1/events/moved/guest-imports?barcodes=true", list);
     house.upload(
         "/v1/events/moved/guest-imports?barcodes=true&update=true",

@@ -50,9 +50,9 @@ final class UnsupportedSeatsioFeatures {
   private final DrawingCursor cursor;
   private final Map<String, Integer> marks = new LinkedHashMap<>();
   private final Map<String, Integer> things = new LinkedHashMap<>();
-  private final Map<Seat, List<String>> seatMarks = new IdentityHashMap<>();
-  private final Map<Area, Integer> minOccupancies = new IdentityHashMap<>();
-  private final Map<Floor, Storey> storeys = new IdentityHashMap<>();
+  private final IdentityHashMap<Seat, List<String>> seatMarks = new IdentityHashMap<>();
+  private final IdentityHashMap<Area, Integer> minOccupancies = new IdentityHashMap<>();
+  private final IdentityHashMap<Floor, Storey> storeys = new IdentityHashMap<>();
   private boolean hasPictures;
 
   UnsupportedSeatsioFeatures(DrawingCursor cursor) {

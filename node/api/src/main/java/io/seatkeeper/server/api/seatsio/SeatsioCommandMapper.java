@@ -83,7 +83,7 @@ final class SeatsioCommandMapper {
     }
     RequestKey key = exchange.requestKey(first.group(), null);
     List<ObjectStatusStep> steps = new ArrayList<>();
-    Map<SeatsioStatusChange, ChannelAccess> access = new IdentityHashMap<>();
+    IdentityHashMap<SeatsioStatusChange, ChannelAccess> access = new IdentityHashMap<>();
     targets.forEach(
         target ->
             addSteps(

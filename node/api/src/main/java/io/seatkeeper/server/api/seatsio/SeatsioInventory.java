@@ -31,6 +31,7 @@ final class SeatsioInventory {
   /**
    * @param allotments for each area, its places by channel
    */
+  @SuppressWarnings("ArrayRecordComponent") // Never compared or hashed.
   private record Flags(
       String[] channels, BitSet notForSale, Map<Integer, Map<String, Integer>> allotments) {
     Flags copy() {

@@ -11,6 +11,7 @@ import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
@@ -31,7 +32,7 @@ class ExportStylesTest {
       List.of("Suma", "Total", "Zoë", "Name", "Nan Li", "Seat", "Guest");
 
   /** Fields in braces are filled from a ticket. {@code status} is one of the style's two words. */
-  private enum Style {
+  enum Style {
     EVENTBRITE_CLASSIC(
         ",",
         "Order #,Order Date,First Name,Last Name,Email,Quantity,Ticket Type,Attendee"
@@ -190,7 +191,8 @@ class ExportStylesTest {
       List<Ticket> tickets = audience(style, random);
       int misleading = audience % 3;
       String export = export(style, tickets, misleading, random);
-      TestShop shop = TestShop.open(server, "style-" + style.ordinal() + "-" + audience);
+      TestShop shop =
+          TestShop.open(server, "style-" + style.name().toLowerCase(Locale.ROOT) + "-" + audience);
 
       Response response =
           BroughtLists.send(shop, "POST", "/guest-imports?ask=true", export.getBytes(UTF_8));
