@@ -1,7 +1,7 @@
 /** What a shop's server asks of Seats.io, asked of a node through their own client. The chart `hall` is SmallHall. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { BestAvailableParams, Category, CreateEventParams, Region, SeatsioClient, StatusChangeRequest, UpdateEventParams } from 'seatsio';
+import { BestAvailableParams, Category, ChartListParams, CreateEventParams, Region, SeatsioClient, StatusChangeRequest, UpdateEventParams } from 'seatsio';
 
 const region = new Region(`${process.env.NODE}/seatsio`);
 const { chartReports, charts, events, eventReports, holdTokens } = new SeatsioClient(region, process.env.SECRET);
@@ -282,4 +282,74 @@ test('should list all objects of an event, and summarise them in depth', async (
   await events.book(event, 'S-A-1');
   assert.equal((await eventReports.flatList(event)).length, 31);
   assert.equal((await eventReports.deepSummaryByStatus(event)).booked.byCategoryLabel.Stalls.count, 1);
+});
+
+/** Imports a drawing with two floors, a marked seat and a box, under a new key. */
+async function importFloors(key) {
+  const row = (label, more) => ({ label, seats: [{ label: '1', x: 0, y: 0, categoryKey: 1, ...more }, { label: '2', x: 20, y: 0, categoryKey: 1 }] });
+  const box = { label: 'Box', capacity: 6, categoryKey: 1, type: 'rectangle', center: { x: 0, y: 200 }, width: 80, height: 40, variableOccupancy: true, minOccupancy: 4, maxOccupancy: 6 };
+  const body = JSON.stringify({
+    name: key,
+    categories: { list: [{ key: 1, label: 'All' }] },
+    subChartFloors: [
+      { floorName: '1', floorDisplayName: 'Ground', rows: [row('A', { liftUpArmrests: true })], generalAdmissionAreas: [box] },
+      { floorName: '2', floorDisplayName: 'Upstairs', rows: [row('B')] },
+    ],
+  });
+  const headers = { 'Authorization': `Bearer ${process.env.SECRET}`, 'Content-Type': 'application/json', 'Idempotency-Key': key };
+  const stored = await fetch(`${process.env.NODE}/v1/charts/${key}`, { method: 'POST', headers, body });
+  assert.ok(stored.ok, await stored.text());
+  return key;
+}
+
+test('should report floors and the marks of seats', async () => {
+  const { key } = await events.create(await importFloors('floors'));
+  const { objects } = await events.book(key, ['A-1', 'B-1']);
+  assert.deepEqual([objects['A-1'].floor.displayName, objects['B-1'].floor.name], ['Ground', '2']);
+  assert.deepEqual([objects['A-1'].hasLiftUpArmrests, objects['B-1'].hasLiftUpArmrests], [true, false]);
+});
+
+test('should sell a box to one party of an allowed size', async () => {
+  const { key } = await events.create(await importFloors('boxes'));
+  await assert.rejects(events.book(key, { objectId: 'Box', quantity: 3 }));
+  await events.book(key, { objectId: 'Box', quantity: 4 });
+  await assert.rejects(events.book(key, { objectId: 'Box', quantity: 1 }));
+  await assert.rejects(events.book(key, { objectId: 'Box', quantity: 4 }));
+});
+
+test('should list charts with their expanded fields, the newest first', async () => {
+  const made = [await importFloors('first'), await importFloors('second'), await importFloors('third')];
+  const { items } = await charts.listFirstPage(new ChartListParams().withExpandVenueType(true).withExpandValidation(true), 3);
+  assert.deepEqual(items.map(({ key }) => key), made.reverse());
+  assert.deepEqual([items[0].venueType, items[0].validation.errors], ['SIMPLE', []]);
+});
+
+test('should give no name to an event that was created without one', async () => {
+  assert.ok(!(await events.retrieve(await newEvent())).name);
+});
+
+test("should report an area's holds under the shop's token", async () => {
+  const [event, token] = [await newEvent(), await newToken()];
+  await events.hold(event, { objectId: 'Floor', quantity: 2 }, token);
+  assert.deepEqual(Object.keys((await info(event, 'Floor')).holds), [token]);
+});
+
+test('should leave the category maps out of a summary by category', async () => {
+  const { floor } = await eventReports.summaryByCategoryKey(await newEvent());
+  assert.deepEqual([floor.byCategoryKey, floor.byCategoryLabel], [undefined, undefined]);
+});
+
+test('should keep extra data through best available', async () => {
+  const event = await newEvent();
+  const { objects: [label] } = await events.bookBestAvailable(event, best(1));
+  await events.release(event, label);
+  await events.updateExtraData(event, label, { gate: 'north' });
+  await events.bookBestAvailable(event, best(1), null, null, true);
+  assert.deepEqual([await statuses(event, label), (await info(event, label)).extraData], [['booked'], { gate: 'north' }]);
+});
+
+test('should hold nothing when a hold is rejected', async () => {
+  const event = await newEvent();
+  await assert.rejects(events.holdBestAvailable(event, best(2).withExtraData([{ note: 'x'.repeat(2000) }, {}]), await newToken()));
+  assert.equal((await eventReports.byStatus(event)).reservedByToken, undefined);
 });

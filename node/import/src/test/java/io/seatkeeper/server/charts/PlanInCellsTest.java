@@ -32,7 +32,7 @@ class PlanInCellsTest {
           A,1,,2,,3,,,,4/B,1,,2,,3,,4 : A 1 2 3 | A 4 | B 1 2 3 4
           1,x,x,x,,x,x,x,1/2,x,x,x,x,x,x,,2/3,x,x,x,x,x,,,3 : 1 1 2 3 | 1 4 5 6 | 2 1 2 3 4 5 6 | 3 1 2 3 4 5
           STAGE,,,,,,Price/A,1,2,3,4,,45/B,1,2,3,4,,30 : A 1 2 3 4 | B 1 2 3 4
-          VII,1,2,3,4/VIII,1,2,3,4/X,1,2,3,4 : VII 1 2 3 4 | VIII 1 2 3 4 | X 1 2 3 4
+          VI,1,2,3,4/VII,1,2,3,4/VIII,1,2,3,4 : VI 1 2 3 4 | VII 1 2 3 4 | VIII 1 2 3 4
           A1,B1,,C1,D1/A2,B2,,C2,D2/A3,B3,,C3,D3 : 1 A B | 1 C D | 2 A B | 2 C D | 3 A B | 3 C D
           Stalls/A,1,2,3,4/Circle/A,1,2,3,4 : Stalls-A 1 2 3 4 | Circle-A 1 2 3 4
           Stalls,A,1,2,3,4/,B,1,2,3/Circle,A,1,2,3 : Stalls-A 1 2 3 4 | Stalls-B 1 2 3 | Circle-A 1 2 3

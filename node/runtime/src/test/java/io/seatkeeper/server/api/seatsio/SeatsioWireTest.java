@@ -155,7 +155,8 @@ class SeatsioWireTest {
   @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
   void shouldReadJsonWithAByteOrderMark(String encoding) {
     Charset charset = Charset.forName(encoding);
-    Map<String, String> json = Map.of("Content-Type", "application/json");
+    Map<String, String> json =
+        Map.of("Content-Type", "application/json", "Idempotency-Key", "ours");
 
     Response theirs =
         server.sendBytes(
@@ -163,7 +164,7 @@ class SeatsioWireTest {
             "/seatsio" + BOOK,
             server.secretKey(),
             ("\uFEFF" + THREE).getBytes(charset),
-            json);
+            Map.of());
     Response ours =
         server.sendBytes(
             "PATCH",
@@ -188,5 +189,23 @@ class SeatsioWireTest {
   @ValueSource(strings = {"/seasons", "/workspaces", "/charts"})
   void shouldNameWhatIsNotSupported(String path) {
     assertThat(ask("POST", path, "{}").body()).contains("does not support this Seats.io call");
+  }
+
+  @Test
+  void shouldCreateOneTokenUnderOneIdempotencyKey() {
+    Response first = ask("POST", "/hold-tokens", "{}", "Idempotency-Key", "abc");
+
+    assertThat(ask("POST", "/hold-tokens", "{}", "Idempotency-Key", "abc").json("holdToken"))
+        .isEqualTo(first.json("holdToken"));
+  }
+
+  @Test
+  void shouldNotDeleteANewEventOnARepeatedDeletion() {
+    ask("DELETE", "/events/gala", null, "Idempotency-Key", "abc");
+    server.createEvent("gala");
+
+    assertThat(ask("DELETE", "/events/gala", null, "Idempotency-Key", "abc").status())
+        .isEqualTo(204);
+    assertThat(ask("GET", "/events/gala", null).status()).isEqualTo(200);
   }
 }
