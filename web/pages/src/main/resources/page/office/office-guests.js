@@ -82,9 +82,9 @@ export class OfficeGuests extends OfficePart {
   /** These stay while the list is checked again or has errors, so that they can be turned off. */
   renderSwitches() {
     const { barcodes, update } = this.list?.options ?? {};
-    const box = (/** @type {string} */ option, /** @type {string | undefined} */ value) => html`<label class="check"><input type="checkbox" id=${option} .checked=${value === 'true'}
-      @change=${(/** @type {any} */ { target }) => this.list.setOptions({ [option]: String(target.checked) })}> ${text(option)}</label>`;
-    return html`${barcodes ? box('barcodes', barcodes) : nothing}${update || this.checked?.outdated ? box('update', update) : nothing}`;
+    const box = (/** @type {string} */ option, /** @type {string | undefined} */ value, /** @type {string} */ label) => html`<label class="check"><input type="checkbox" id=${option} .checked=${value === 'true'}
+      @change=${(/** @type {any} */ { target }) => this.list.setOptions({ [option]: String(target.checked) })}> ${label}</label>`;
+    return html`${barcodes ? box('barcodes', barcodes, text('barcodes')) : nothing}${update || this.checked?.outdated ? box('update', update, text('update')) : nothing}`;
   }
 
   /** @param {Brought} checked */

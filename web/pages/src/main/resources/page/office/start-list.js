@@ -125,8 +125,9 @@ export class StartList extends OfficePart {
 
   render() {
     const question = this.questions.at(-1);
+    const isClear = this.questions.every(({ code }) => code === 'COLUMNS');
     return !question ? nothing : html`<section class="card stack" id="unclear">
-      <h2 tabindex="-1">${text(this.questions.every(({ code }) => code === 'COLUMNS') ? 'review' : 'unclear', { file: this.file?.name ?? '' })}</h2>
+      <h2 tabindex="-1">${text(isClear ? 'review' : 'unclear', { file: this.file?.name ?? '' })}</h2>
       ${this.questions.filter(({ code }) => code !== 'COLUMNS').map((each) => html`<div class="fields">${this.renderQuestion(each)}</div>`)}
       ${this.renderLines(this.preview?.list ?? question.list)}
       ${this.faults.length > 0 ? html`<p class="notice warn" role="alert">${text('otherAnswer')}</p><office-faults .faults=${this.faults}></office-faults>` : this.renderHouse()}

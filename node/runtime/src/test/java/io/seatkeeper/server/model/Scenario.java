@@ -87,6 +87,28 @@ record Scenario(List<Step> steps) {
           Map.entry("consent", List.of("order", "capture", "consent")),
           Map.entry("withdraw", List.of("order", "reserve")));
 
+  /**
+   * Steps that reach their routes only while few orders exist. They begin the first covering
+   * scenario.
+   */
+  private static final List<String> OPENING =
+      List.of(
+          "delete event",
+          "order",
+          "end",
+          "order",
+          "end",
+          "order",
+          "end",
+          "order",
+          "card",
+          "end",
+          "refund",
+          "order",
+          "card",
+          "end",
+          "refund");
+
   private static final Operation RESTORE = new Operation("restore", 0, Restoring::restore);
 
   /** How often a scenario restores, chosen evenly. */
@@ -137,6 +159,9 @@ record Scenario(List<Step> steps) {
   static Scenario covering(int part) {
     SplittableRandom random = new SplittableRandom(part);
     List<Step> steps = new ArrayList<>();
+    if (part == 0) {
+      OPENING.forEach(name -> steps.add(new Step(named(name), random.nextLong())));
+    }
     for (int at = part * COVERED; at < (part + 1) * COVERED; at++) {
       Operation next = OPERATIONS.get(at % OPERATIONS.size());
       for (int times = next.weight < 1 ? 1 : 3; times > 0; times--) {

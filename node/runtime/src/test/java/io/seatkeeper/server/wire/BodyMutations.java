@@ -110,7 +110,9 @@ final class BodyMutations {
   private static void unhinge(Draft draft, Skeleton skeleton, RandomGenerator random) {
     String sound = Objects.requireNonNull(skeleton.body());
     int at = random.nextInt(sound.length());
-    while (STRUCTURE.indexOf(sound.charAt(at)) < 0) {
+    // Without its comma, [1,2] is still valid JSON.
+    while (STRUCTURE.indexOf(sound.charAt(at)) < 0
+        || sound.substring(Math.max(0, at - 1)).matches("(?s)\\d,\\d.*")) {
       at = (at + 1) % sound.length();
     }
     draft.body = (sound.substring(0, at) + sound.substring(at + 1)).getBytes(UTF_8);

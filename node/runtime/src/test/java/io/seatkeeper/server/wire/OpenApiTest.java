@@ -112,7 +112,15 @@ class OpenApiTest {
         .isEqualTo(route.access().name().toLowerCase(Locale.ROOT));
     assertThat(operation.described().get("security")).isEqualTo(security(route.access()));
     assertThat(names(operation, "path")).isEqualTo(parametersOf(route.template()));
-    assertThat(names(operation, "query")).isEqualTo(queryOf(route));
+    // A superseded operation keeps its signature, and its route takes the parameters of its
+    // successor.
+    Operation current =
+        operation.described().get("x-superseded-by") instanceof String path
+            ? description.operation(route.method().name(), path)
+            : operation;
+    assertThat(names(current, "query"))
+        .isEqualTo(queryOf(route))
+        .containsAll(names(operation, "query"));
     assertThat(names(operation, "header").contains("Idempotency-Key")).isEqualTo(route.keyed());
     assertThat(names(operation, "header").contains("Seatkeeper-Token")).isEqualTo(route.causal());
     assertThat(operation.described().containsKey("requestBody")).isEqualTo(route.bodyBytes() > 0);

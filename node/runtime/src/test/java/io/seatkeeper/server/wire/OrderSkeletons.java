@@ -109,9 +109,10 @@ final class OrderSkeletons {
     step(taker, open(), "confirmation", payment, OrderBodies.OwnPayment.class);
     Opened failing = open();
     step(taker, failing, "failure", failing.shown(), OrderBodies.Shown.class);
+    Opened reserved = awaited();
     step(
         taker,
-        awaited(),
+        reserved,
         "extensions",
         "{\"until\":\"" + Instant.now().plus(Duration.ofDays(30)) + "\"}",
         OrderBodies.ReservationExtension.class);
@@ -132,7 +133,7 @@ final class OrderSkeletons {
     taker.take("GET", unpaid.path + "/tickets.pdf?after=0&lang=de&key=" + unpaid.key, null, null);
     taker.take("GET", "/v1/events/shop/payment-ways", null, null);
     taker.take("PUT", "/v1/events/shop/payment-ways", WAYS, PaymentMethodRequests.Ways.class);
-    taker.take("GET", awaited().path + "/payment", null, null);
+    taker.take("GET", reserved.path + "/payment", null, null);
     tills(taker);
     receipts(taker, paid());
     Opened due = paidAndCancelled();

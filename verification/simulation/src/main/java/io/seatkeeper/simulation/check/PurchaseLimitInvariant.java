@@ -12,6 +12,7 @@ import io.seatkeeper.core.command.Command.RestoredOrder;
 import io.seatkeeper.core.command.OrderCommand.CorrectOrder;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.Selection;
+import io.seatkeeper.core.command.TokenLease;
 import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Change.ObjectChanged;
 import io.seatkeeper.core.outcome.Change.Reason;
@@ -75,6 +76,11 @@ final class PurchaseLimitInvariant {
         }
       }
     }
+    if (request.command() instanceof Command.SetTokenDeadline(TokenLease lease)
+        && applied.outcome() instanceof Outcome.TokenExtended
+        && !applied.repeated()) {
+      learn(lease.token(), lease.buyer());
+    }
     buyerInRequest =
         switch (request.command()) {
           case HoldObjects hold -> hold.lease().buyer();
@@ -86,7 +92,7 @@ final class PurchaseLimitInvariant {
         };
   }
 
-  /** A token keeps the buyer of its first hold for as long as it lives. */
+  /** A token keeps the buyer of its first hold or deadline for as long as it lives. */
   void learn(long token, String buyer) {
     buyerOfToken.putIfAbsent(token, buyer);
   }

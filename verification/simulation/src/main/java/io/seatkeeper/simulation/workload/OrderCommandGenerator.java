@@ -199,7 +199,7 @@ final class OrderCommandGenerator {
       kind =
           switch (order.state()) {
             case OPEN -> random.oneOf(1, 1, 1, 45);
-            case CONFIRMED -> random.oneOf(30, 30, 60);
+            case CONFIRMED -> random.oneOf(30, 30, 30, 30, 60, 60, 80);
             case REFUND_DUE -> 95;
             case EXPIRED, FAILED, CANCELLED, VOIDED -> 30;
             case CAPTURED, REFUNDED -> kind;

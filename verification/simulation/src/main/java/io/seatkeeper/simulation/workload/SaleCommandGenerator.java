@@ -386,7 +386,7 @@ final class SaleCommandGenerator {
       channels.add(random.chance(3) ? "" : random.oneOf(CHANNELS));
     }
     boolean channelsOnly =
-        VersionedFeature.TOKEN_DEADLINES.isIn(context.behaviourVersion()) && random.chance(25);
+        VersionedFeature.TOKEN_DEADLINES.isIn(context.behaviourVersion()) && random.chance(12);
     return new ChannelAccess(random.chance(5), channels, Caller.ORGANISER, channelsOnly);
   }
 }

@@ -9,6 +9,7 @@ import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.testsupport.Until;
+import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -94,9 +95,15 @@ class ReservationTest {
   @Test
   void shouldRemindADayBeforeTheDeadline() {
     TestShop shop = TestShop.open(server, "reminded");
-    reserve(shop, shop.order("Stalls-A-1"));
+    Opened order = reserve(shop, shop.order("Stalls-A-1"));
+    JsonObject shown = new JsonObject(server.get(shop.path("/orders/" + order.order())).body());
+    // The deadline is the end of a day, so the time left depends on when the test runs.
+    Duration left =
+        Duration.between(
+            Instant.parse(shown.getString("openedAt")),
+            Instant.parse(shown.getJsonObject("awaited").getString("until")));
 
-    server.advance(Duration.ofHours(49));
+    server.advance(left.minusHours(23));
 
     assertThat(mail(shop, 2)).contains("Payment reminder: Show", "Amount: €67.50", "IBAN: ");
   }
