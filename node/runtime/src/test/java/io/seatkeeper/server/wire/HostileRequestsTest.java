@@ -87,9 +87,11 @@ class HostileRequestsTest {
       for (int number = 0; number < REQUESTS; number++) {
         SplittableRandom random = new SplittableRandom(SEED * 1_000_003 + number);
         Skeleton skeleton = skeletons.get(number % skeletons.size());
-        Mutation mutation =
-            BodyMutations.pick(
-                MUTATIONS.stream().filter(one -> one.fits().test(skeleton)).toList(), random);
+        List<Mutation> fitting =
+            MUTATIONS.stream().filter(one -> one.fits().test(skeleton)).toList();
+        // Unused ones come first: some fit only one route, and chance may never pick them.
+        List<Mutation> unused = fitting.stream().filter(one -> !uses.containsKey(one)).toList();
+        Mutation mutation = BodyMutations.pick(unused.isEmpty() ? fitting : unused, random);
         Draft draft = new Draft(skeleton, "hostile-" + number);
         mutation.effect().spoil(draft, skeleton, random);
 
