@@ -125,7 +125,7 @@ class DoorPageTest {
 
   @Test
   void shouldAcceptTheBarcodesOfAnotherSystemOnce() {
-    putOnSale("moved");
+    putOnSale("imported");
     String list =
         """
         Name,Seat,Quantity,Barcode,Status
@@ -133,11 +133,11 @@ class DoorPageTest {
         Two,Floor,2,4711000012,paid
         Three,S-A-3,,old-3x,paid
         """;
-    house.upload("/v1/events/moved/guest-imports?barcodes=true", list);
+    house.upload("/v1/events/imported/guest-imports?barcodes=true", list);
     house.upload(
-        "/v1/events/moved/guest-imports?barcodes=true&update=true",
+        "/v1/events/imported/guest-imports?barcodes=true&update=true",
         list.replace("3x,paid", "3x,refunded"));
-    try (DoorPhone phone = phoneAt("moved", "North")) {
+    try (DoorPhone phone = phoneAt("imported", "North")) {
       phone.awaitExpected(3);
       phone.network(false);
 
