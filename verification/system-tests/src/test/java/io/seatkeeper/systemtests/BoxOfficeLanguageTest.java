@@ -67,7 +67,7 @@ class BoxOfficeLanguageTest {
       clerk.click("#more");
       named(clerk, AriaRole.LINK, "Preise").click();
       clerk.fill("[aria-label='Stalls, Adult']", "72,50");
-      named(clerk, AriaRole.BUTTON, "Preise speichern").click();
+      named(clerk, AriaRole.BUTTON, "Speichern").click();
       clerk.awaitText("Gespeichert. Neue Bestellungen kosten so viel");
       named(clerk, AriaRole.LINK, "Saal").click();
       clerk.awaitMap();
