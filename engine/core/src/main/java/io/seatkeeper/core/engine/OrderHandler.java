@@ -46,7 +46,6 @@ final class OrderHandler implements Handler<OrderCommand> {
   private final OpenOrderHandler open;
   private final CorrectionHandler corrections;
   private final ProlongOrderHandler prolonging;
-
   private final OrderTransitions transfers;
 
   OrderHandler(

@@ -131,7 +131,7 @@ public final class SeatListImporter {
           read.equals(sheet.lines())
               || file.sheets().stream().noneMatch(other -> read.equals(other.lines()));
       if (errors.isEmpty() && isRead) {
-        sheet.noteHidden(sheet.lines(), errors::note);
+        sheet.noteHidden(errors::note);
       }
     }
   }

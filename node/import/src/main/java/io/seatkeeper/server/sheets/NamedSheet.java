@@ -16,10 +16,10 @@ public record NamedSheet(String name, List<SheetRow> lines, BitSet hidden) {
   /** The last row of a sheet in Excel and LibreOffice. */
   static final int MAX_ROW = 1 << 20;
 
-  /** Names the hidden rows among some that were imported. */
-  public void noteHidden(List<SheetRow> imported, Consumer<String> notes) {
+  /** Adds a note that names the hidden rows. */
+  public void noteHidden(Consumer<String> notes) {
     ExampleCollector rows = new ExampleCollector();
-    imported.stream()
+    lines.stream()
         .filter(row -> hidden.get(row.number()))
         .forEach(row -> rows.add(() -> "line " + row.number()));
     rows.note(

@@ -130,6 +130,14 @@ final class Sales {
                       List.of(new Seat(event, label, 0)));
               order.authorise("");
               run.ledger.orders.add(order);
+              OrderChecks.order(run, order);
+              if (run.random.nextBoolean()) {
+                String refunded = list.replace("Seat\n", "Seat,Status\n").strip() + ",refunded\n";
+                run.change(
+                    owner, "POST " + EVENT + "/guest-imports?update=true", refunded, event.key);
+                run.history.removeLast();
+                order.end();
+              }
             });
   }
 

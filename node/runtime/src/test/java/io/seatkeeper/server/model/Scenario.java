@@ -61,7 +61,7 @@ record Scenario(List<Step> steps) {
           new Operation("lapse", 1, Disturbances::lapse),
           new Operation("restart", 0.4, Disturbances::restart));
 
-  /** How many operations a covering scenario is about. */
+  /** The number of operations per covering scenario. */
   private static final int COVERED = 10;
 
   /** The operations that give another one something to act on. */

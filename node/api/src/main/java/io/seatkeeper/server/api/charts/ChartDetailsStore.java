@@ -13,7 +13,7 @@ import io.seatkeeper.server.json.Json;
  * created.
  */
 public final class ChartDetailsStore {
-  /** What fits into one entry of the log, as nodes are usually set. */
+  /** Below the default maximum size of a log entry. */
   private static final int MAX_BYTES = 1_000_000;
 
   private final ApiContext context;

@@ -237,7 +237,7 @@ final class ColumnDetector {
             });
   }
 
-  /** What an unmapped column may be; null if it cannot matter. */
+  /** The likely kind of an unmapped column; null if it cannot affect the import. */
   private @Nullable ImportColumnKind suspected(int column) {
     String header = RowStatus.word(headers.cell(column));
     boolean ofCodes = kinds.contains(CODE);

@@ -24,7 +24,7 @@ enum ImportColumnKind {
       "uses use maxuses timesusable usagelimit maxusages maximumuses maxorders limit nutzungen"
           + " verwendungen einlosungen utilisations usos utilizzi usi maximumusages maxredemptions"
           + " usagelimitpercode maximalenutzungen maximaleanzahlnutzungen"),
-  /** How often a code was used in the old system, or whether it was. */
+  /** The redemption count in the old system, or a redeemed flag. */
   USED(
       "used redeemed timesused timesredeemed usagecount usedcount redemptions redeemedat usedat"
           + " eingelost benutzt utilise canjeado utilizzato"),
@@ -115,7 +115,7 @@ enum ImportColumnKind {
     this.words = " " + words + " ";
   }
 
-  /** What the option {@code columns} calls it. */
+  /** Its name in the query parameter {@code columns}. */
   String word() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }

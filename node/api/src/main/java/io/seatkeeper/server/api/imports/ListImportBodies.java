@@ -45,7 +45,7 @@ public final class ListImportBodies {
       @ApiDoc("Tickets in the list whose old barcodes check-in accepts.") int barcodes,
       ImportPreview preview) {}
 
-  /** How a list was read. */
+  /** The column mapping and skipped rows of an import. */
   @Json
   @ResponseSchema
   public record ImportPreview(

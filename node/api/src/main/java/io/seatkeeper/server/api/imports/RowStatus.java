@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** What a status in another system's export means for its row. */
+/** The normalised status of a row in another system's export. */
 enum RowStatus {
   /** Paid, confirmed or free of charge; also no status at all. */
   VALID,

@@ -254,7 +254,7 @@ final class UploadedSpreadsheetRows {
     if (file.sheets().size() > 1) {
       report.note("Only the sheet " + ExampleCollector.cut(meant.getFirst().name()) + " was read.");
     }
-    meant.getFirst().noteHidden(meant.getFirst().lines(), report::note);
+    meant.getFirst().noteHidden(report::note);
     return meant.getFirst().lines();
   }
 
@@ -308,7 +308,7 @@ final class UploadedSpreadsheetRows {
     return columns.cell(row, column);
   }
 
-  /** What a line has in all columns of a kind. */
+  /** A row's values in all columns of a kind. */
   List<String> cells(SheetRow row, ImportColumnKind column) {
     return columns.cells(row, column);
   }

@@ -110,7 +110,7 @@ final class SeatsioEventEndpoints {
   private JsonArray create(Exchange exchange, String chart, List<SeatsioRequest> wanted)
       throws InterruptedException {
     String workspace = exchange.credential().workspace();
-    context.shards().shards().forEach(SeatsioEvents::catchUp);
+    events.catchUpAll();
     ChartView drawn = context.catalogue().read(view -> view.chart(workspace, chart));
     if (drawn == null) {
       throw Problem.of(Rejection.CHART_UNKNOWN, chart).thrown();

@@ -10,6 +10,7 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -165,8 +166,12 @@ final class SeatsioStatusEndpoints {
   /** The objects as they are now, by their labels; of several events, as the last one has them. */
   private JsonObject infos(Exchange exchange, List<Target> targets) {
     JsonObject infos = new JsonObject();
+    Map<List<Long>, SeatsioObjectMapper> mappers = new HashMap<>();
     for (Target target : targets) {
-      SeatsioObjectMapper words = events.mapper(exchange, target.event(), target.change().token());
+      SeatsioObjectMapper words =
+          mappers.computeIfAbsent(
+              List.of((long) target.event().number(), target.change().tokenNumber()),
+              _ -> events.mapper(exchange, target.event(), target.change().token()));
       infos.put(target.label(), words.of(SeatsioObjectState.of(target.event(), target.object())));
     }
     return infos;

@@ -201,7 +201,7 @@ class GuestImportTest {
   void shouldRejectFarMoreSeatsThanTheVenueHas() {
     Response refused = upload("", "Name,Row,Seat" + "|A,A,1-999".repeat(5000));
 
-    assertThat(refused.status()).isIn(413, 422);
+    assertThat(refused.status()).isEqualTo(413);
     sound(upload("", "Name,Row,Seat|A guest,A,1"));
   }
 }
