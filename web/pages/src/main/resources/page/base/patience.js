@@ -3,6 +3,8 @@
 
 const FIRST_MILLIS = 500;
 const LONGEST_MILLIS = 30_000;
+/** The longest backoff at the head of a queue, where few wait and a delay costs them their turn. */
+export const URGENT_MILLIS = 3000;
 
 /**
  * What a response's Retry-After asks for, in milliseconds; 0 for nothing.
@@ -18,9 +20,10 @@ export function retryAfterMillis(response) {
  * for everybody by chance, so that those who were turned away together do not return together.
  * @param {number} attempt
  * @param {number} askedMillis
+ * @param {number} longestMillis limits the backoff, but not what the node asked for
  */
-export function waitMillis(attempt, askedMillis) {
-  const own = Math.min(LONGEST_MILLIS, FIRST_MILLIS * 2 ** Math.min(attempt, 10));
+export function waitMillis(attempt, askedMillis, longestMillis = LONGEST_MILLIS) {
+  const own = Math.min(longestMillis, FIRST_MILLIS * 2 ** Math.min(attempt, 10));
   return Math.max(own, askedMillis) * (1 + 0.5 * Math.random());
 }
 

@@ -1,6 +1,6 @@
 // @ts-check
 import { fetchEarly } from './early-answers.js';
-import { pause, retryAfterMillis, waitMillis } from './patience.js';
+import { URGENT_MILLIS, pause, retryAfterMillis, waitMillis } from './patience.js';
 
 /**
  * @typedef {{people: number, batches: number, line: string, seed?: string, firstBatch?: number, before?: number}} Draw
@@ -62,7 +62,8 @@ export class LineNews {
       } else {
         this.page.silent(response !== null);
       }
-      const millis = line ? this.untilNext(line) : waitMillis(failures, retryAfterMillis(response));
+      const millis = line ? this.untilNext(line)
+        : waitMillis(failures, retryAfterMillis(response), this.page.isNear() ? URGENT_MILLIS : undefined);
       if (!this.wake.signal.aborted) {
         await pause(millis, this.wake.signal);
       }

@@ -1,7 +1,7 @@
 // @ts-check
 import { drawOf, positionOf } from './line-slip.js';
 import { refusalFrom } from './line-words.js';
-import { pause, waitMillis } from './patience.js';
+import { URGENT_MILLIS, pause, waitMillis } from './patience.js';
 
 /** @typedef {import('./line-news.js').Line} Line */
 /** @typedef {{holdToken: string, remainingMillis: number, pass: string}} Entry what somebody gets who is let in */
@@ -192,7 +192,7 @@ export class LineVisit {
       this.page.changed();
       await pause(NOT_YET.has(code)
         ? Math.max(askedMillis, NEXT_MILLIS) * (1 + Math.random())
-        : waitMillis(tries, askedMillis));
+        : waitMillis(tries, askedMillis, URGENT_MILLIS));
     }
     this.entering = false;
     this.page.changed();
