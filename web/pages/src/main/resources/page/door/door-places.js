@@ -10,7 +10,7 @@ import { sha256 } from './sha256.js';
  *
  * A ticket whose owner has another place; `toObject` is missing when that is at another event. Tickets of this name that were made since `reusedSeconds`
  * are the other place's; 0 for none.
- * @typedef {{order: number, object: number, ordinal: number, toObject?: number, toOrdinal?: number, reusedSeconds: number}} Former
+ * @typedef {{order: number, object: number, ordinal: number, toObject?: number, toOrdinal?: number, reusedSeconds: number, transferred?: boolean}} Former
  *
  * One person's place; `type` is what the ticket type is called, `name` who bought it, where that is known.
  * @typedef {{object: number, ordinal: number, order: number, type: string, name: string}} Place

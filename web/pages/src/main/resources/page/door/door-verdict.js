@@ -3,7 +3,7 @@
 /**
  * What is said of a ticket: whether its owner may pass, and why not.
  *
- * @typedef {'in' | 'out' | 'notTicket' | 'notOurs' | 'otherDate' | 'otherTicket' | 'cancelled' | 'moved' | 'alreadyIn' | 'otherEntrance' | 'notIn'} Reason
+ * @typedef {'in' | 'out' | 'notTicket' | 'notOurs' | 'otherDate' | 'otherTicket' | 'cancelled' | 'moved' | 'transferred' | 'alreadyIn' | 'otherEntrance' | 'notIn'} Reason
  * @typedef {{
  *   good: boolean, reason: Reason, event: import('./door-event.js').DoorEvent | null, ticket: import('./door-scans.js').Ticket | null,
  *   label: string, type: string, name: string, isNew: boolean,
@@ -42,6 +42,9 @@ export function verdictOn(text, code, event, entrance, goingOut) {
   const place = places.find(code);
   const named = { ...verdict, label: places.labelOf(code.object), type: place?.type ?? places.ticketTypes[code.ticketType] ?? '', name: place?.name ?? '' };
   // The list says who had a place at its moment: a ticket that is older and not on it was cancelled, a newer one was sold since.
+  if (!place && former?.transferred) {
+    return { ...named, reason: 'transferred' };
+  }
   if (!place && code.seconds < places.seconds) {
     if (former) {
       return { ...named, reason: 'moved', place: former.toObject === undefined ? '' : places.labelOf(former.toObject) };

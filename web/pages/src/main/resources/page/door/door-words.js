@@ -50,6 +50,8 @@ export function reasonWords({ reason, entry, entrance, place, isNew }) {
       return text('otherTicket', { place });
     case 'moved':
       return place ? text('moved', { place }) : text('movedDate');
+    case 'transferred':
+      return text('transferred');
     case 'cancelled':
       return text('cancelled');
     case 'notIn':

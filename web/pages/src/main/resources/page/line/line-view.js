@@ -21,6 +21,7 @@ const FRAME = `
     <div class="acts">
       <button id="go" class="go" hidden></button>
       <button id="tickets" class="other" hidden></button>
+      <button id="waiting-list" class="go" hidden></button>
     </div>
     <div id="linked" hidden>
       <p></p>
@@ -59,6 +60,7 @@ const LABELS = () => ({
   '#room': text('room'),
   '#title': text('moment'),
   '#tickets': text('seeTickets'),
+  '#waiting-list': text('joinWaitingList'),
   '#linked p': text('otherPlace'),
   '#take': text('useOtherPlace'),
   '#stock h2': text('whatIsLeft'),

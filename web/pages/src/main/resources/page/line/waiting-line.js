@@ -13,6 +13,7 @@ import { LineVisit } from './line-visit.js';
 import { stoppedWords, wordsFor } from './line-words.js';
 import { pause, waitMillis } from './patience.js';
 import { broughtEntry, dropEntry, keepEntry, takeEntry } from './room-entry.js';
+import { request } from './single-request.js';
 import { texts, textsOf } from './texts.js';
 
 const text = textsOf('line');
@@ -76,6 +77,8 @@ class LinePage {
     this.goingIn = null;
     /** @type {HTMLLinkElement | undefined} */
     this.preload = undefined;
+    /** @type {ReturnType<typeof request> | undefined} */
+    this.waitingList = undefined;
   }
 
   begin() {
@@ -139,6 +142,7 @@ class LinePage {
     });
     on('#tickets', () => this.goIn());
     on('#presale', () => this.goIn());
+    on('#waiting-list', () => location.assign(`/e/${encodeURIComponent(this.event)}/waiting-list`));
     const ask = (/** @type {boolean} */ leaving, /** @type {string} */ next) => {
       this.leaving = leaving;
       this.show();
@@ -190,9 +194,18 @@ class LinePage {
     view.offer('#message', Boolean(line.message));
     view.showStock(line.state === 'over' ? { ...line, left: [] } : line);
     this.visit.heard(line, ageMillis);
+    this.offerWaitingList(line.state === 'sold-out');
     if (this.visit.isNear && !this.shop) {
       this.preloadShop();
     }
+  }
+
+  /** The list's state is read once, and only after the sell-out. @param {boolean} soldOut */
+  async offerWaitingList(soldOut) {
+    if (soldOut) {
+      this.waitingList ??= request('GET', `/v1/events/${encodeURIComponent(this.event)}/waiting-list`);
+    }
+    this.view.offer('#waiting-list', soldOut && ['open', 'paused'].includes((await this.waitingList)?.answer?.state));
   }
 
   /** @param {string} name */

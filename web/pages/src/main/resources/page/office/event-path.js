@@ -9,7 +9,7 @@ const text = textsOf('office');
 
 export const STEPS = ['show', 'map', 'prices', 'sale'];
 const SELLING = ['live', 'orders', 'till', 'door'];
-const OTHERS = ['codes', 'room', 'rules', 'checkout', 'audience', 'dates', 'books', 'seat', 'end'];
+const OTHERS = ['codes', 'room', 'rules', 'checkout', 'resale', 'audience', 'dates', 'books', 'seat', 'end'];
 
 /** @typedef {{what: 'date' | 'price' | 'seller' | 'payment' | 'mail', step: string, place?: string}} Lack */
 

@@ -4,6 +4,7 @@ import './office-books.js';
 import './office-calloff.js';
 import './office-chart.js';
 import './office-checkout.js';
+import './office-resale.js';
 import './office-codes.js';
 import './office-dates.js';
 import './office-deleted.js';
@@ -268,6 +269,8 @@ export class OfficeEvent extends OfficePart {
         return html`<office-rules .desk=${desk} .event=${event} .known=${known}></office-rules>`;
       case 'checkout':
         return html`<office-checkout .desk=${desk} .event=${event}></office-checkout>`;
+      case 'resale':
+        return html`<office-resale .desk=${desk} .event=${event}></office-resale>`;
       case 'audience':
         return html`<office-audience .desk=${desk} .event=${event} .zone=${zone}></office-audience>`;
       case 'dates':

@@ -14,7 +14,8 @@ const OF_ORDER = 'order-';
 const WHAT = ['held', 'booked', 'released', 'expired', 'status_changed', 'updated'];
 const STATUSES = ['free', 'held', 'booked'];
 const OF_EVENT = 'event-';
-const FACTS = ['created', 'updated', 'deleted', 'fenced', 'moved_here', 'priced', 'sale_changed', 'sale_opened', 'room_changed', 'draw_closed', 'chart_changed', 'brought_back', 'forgotten'];
+const FACTS = ['created', 'updated', 'deleted', 'fenced', 'moved_here', 'priced', 'sale_changed', 'sale_opened', 'room_changed', 'draw_closed', 'chart_changed', 'brought_back', 'forgotten',
+  'waiting_list_changed', 'waiting_list_entry'];
 
 function words({ what, quantity }) {
   if (what.startsWith(OF_ORDER)) {
@@ -129,7 +130,7 @@ export class OfficeHistory extends OfficePart {
       <thead><tr><th>${text('when')}</th>${seats ? html`<th>${text('seat')}</th>` : nothing}<th>${text('what')}</th><th class="wide">${text('before')}</th><th>${text('after')}</th>${orders ? html`<th class="wide">${text('by')}</th>` : nothing}<th>${text('key')}</th></tr></thead>
       <tbody>${this.items.map((item, at) => html`<tr><td>${when(item.at, this.zone)}</td>
         ${seats ? html`<td>${item.label ? this.place('seat', item.label, this.desk.names.seat(item.label)) : ''}</td>` : nothing}
-        <td>${isChange(item, this.items.slice(at + 1)) ? text('orderChanged') : words(item)}</td><td class="wide">${statusOf(item.previousStatus)}</td><td>${statusOf(item.status)}${item.blocked ? ` · ${text('blocked')}` : ''}</td>
+        <td>${item.order && item.detail ? text(`ticket.${item.detail}`) : isChange(item, this.items.slice(at + 1)) ? text('orderChanged') : words(item)}</td><td class="wide">${statusOf(item.previousStatus)}</td><td>${statusOf(item.status)}${item.blocked ? ` · ${text('blocked')}` : ''}</td>
         ${orders ? html`<td class="wide">${item.order ? this.place('orders', item.order) : item.token ? html`<code>${item.token}</code>` : ''}</td>` : nothing}
         <td>${this.staff.get(item.key) ?? item.key ?? ''}</td></tr>`)}</tbody></table></div>`;
   }

@@ -54,6 +54,7 @@ export const office = css`
 
   /* One line, however narrow the screen is: the work comes first. */
   .tabs { display: flex; gap: 2px; margin: 0 -4px 14px; padding: 4px; overflow-x: auto; scrollbar-width: thin; }
+  @media (min-width: 900px) { .tabs.rest { flex-wrap: wrap; } }
   .tabs a { display: flex; gap: 8px; align-items: center; padding: 9px 15px; border-radius: 10px; color: var(--muted); text-decoration: none; font-weight: 580;
     font-size: 14.5px; white-space: nowrap; }
   .tabs a:hover { background: var(--raised); color: var(--text); }

@@ -17,7 +17,7 @@ const text = (/** @type {string} */ key, values = {}) => words(`webhooks.${key}`
 
 const EVERY_MILLIS = 3000;
 const PATH = '/v1/webhooks';
-const KINDS = ['order', 'place', 'event', 'scan'];
+const KINDS = ['order', 'place', 'event', 'scan', 'waiting-list'];
 
 /** @type {Record<string, {sign: string, tone: string}>} */
 const STATES = { 'delivered': { sign: '✓', tone: 'good' }, 'waiting': { sign: '…', tone: 'warn' }, 'given-up': { sign: '✕', tone: 'bad' } };

@@ -47,7 +47,7 @@ function secondsOf({ millis }) {
 }
 
 /** The one thing that everybody on the page should know now. */
-function renderBanner({ fenced, wait, offline, stale, age, soldOut, counts, shop, calledOff, about }) {
+function renderBanner({ fenced, wait, offline, stale, age, soldOut, counts, shop, calledOff, about, event }) {
   if (fenced) {
     return html`<p class="warn"><b>${text('salesStopped')}</b> ${text('mayNotChange')}</p>`;
   }
@@ -71,6 +71,10 @@ function renderBanner({ fenced, wait, offline, stale, age, soldOut, counts, shop
   }
   if (shop.closed) {
     return html`<p id="booking-closed"><b>${mapText('bookingClosed')}</b> ${about?.seller?.contact}</p>`;
+  }
+  if (soldOut && about?.waitingList) {
+    return shop.held.size > 0 || shop.till.ordering || shop.till.paid.length > 0 ? nothing : html`<p><b>${text('soldOut')}</b>
+      <a id="join-waiting-list" href="/e/${encodeURIComponent(event)}/waiting-list">${text('joinWaitingList')}</a></p>`;
   }
   if (soldOut && shop.till.paid.length === 0) {
     const held = counts.reduce((sum, count) => sum + count.held, 0);

@@ -175,6 +175,7 @@ export const style = css`
     pointer-events: none; }
   .banner p { max-width: 600px; margin: 0; padding: 9px 16px; border-radius: 12px; background: var(--tip); color: var(--text); font-size: 13.5px;
     box-shadow: var(--shadow), 0 0 0 1px var(--line), inset 3px 0 0 var(--accent); text-wrap: balance; }
+  .banner a { color: inherit; font-weight: 620; pointer-events: auto; }
   .banner p.warn { box-shadow: var(--shadow), 0 0 0 1px var(--line), inset 3px 0 0 var(--warn); }
   .turn { display: inline-block; width: 11px; height: 11px; margin-right: 9px; vertical-align: -1px; border-radius: 50%;
     border: 2px solid var(--muted); border-top-color: transparent; animation: turn 1.1s linear infinite; }

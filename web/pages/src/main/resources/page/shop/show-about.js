@@ -23,7 +23,7 @@ export class ShowAbout extends LitElement {
     :host { display: block; color: var(--muted); font-size: 13.5px; }
     p { margin: 3px 0 0; }
     .off { padding: 8px 12px; border-radius: 10px; background: var(--panel); color: var(--text); box-shadow: inset 4px 0 0 var(--warn); white-space: pre-line; }
-    button { padding: 0 2px; border: 0; background: none; color: var(--accent); font: inherit; cursor: pointer; pointer-events: auto;
+    button, #waiting-list { padding: 0 2px; border: 0; background: none; color: var(--accent); font: inherit; cursor: pointer; pointer-events: auto;
       text-decoration: underline; text-underline-offset: 3px; }
     :is(button, a):focus-visible { outline: 2px solid var(--accent); outline-offset: 2px; border-radius: 4px; }
     dialog { box-sizing: border-box; width: min(560px, calc(100vw - 32px)); max-height: calc(100dvh - 48px); overflow: auto; padding: 24px; border: 0;
@@ -62,7 +62,7 @@ export class ShowAbout extends LitElement {
     this.closed = false;
     /** Whether somebody has asked for more: only then it is written, and its picture loaded. */
     this.opened = false;
-    /** Who sells, and the show's other dates. @type {{house?: string, logo?: string, otherDates?: OtherDate[]}} */
+    /** Who sells, and the show's other dates. @type {{house?: string, logo?: string, otherDates?: OtherDate[], waitingList?: boolean}} */
     this.around = {};
   }
 
@@ -99,7 +99,8 @@ export class ShowAbout extends LitElement {
     return html`${this.calledOff === undefined ? nothing : html`<p class="off" role="status"><b>${text('calledOff')}</b> ${this.calledOff}</p>`}
       <p>${summaryOf(this.show, this.house)}
       ${this.hasMore ? html`<button id="about" @click=${this.open}>${text('aboutShow')}</button>` : nothing}
-      ${dates.length > 0 ? html`<button id="other-dates" @click=${this.open}>${text('otherDates')}</button>` : nothing}</p>
+      ${dates.length > 0 ? html`<button id="other-dates" @click=${this.open}>${text('otherDates')}</button>` : nothing}
+      ${this.around.waitingList ? html`<a id="waiting-list" href="/e/${encodeURIComponent(this.event)}/waiting-list">${text('waitingList')}</a>` : nothing}</p>
       ${this.renderDates(dates.slice(0, MOST_DATES), dates.length > MOST_DATES ? html`<button @click=${this.open}>${text('allDates')}</button>` : nothing)}
       ${this.opened ? this.renderMore() : nothing}`;
   }

@@ -10,7 +10,7 @@ import { textsOf } from './texts.js';
  *   website?: string, ageLimit?: number, access?: string, picture?: string, place?: Place}} Show
  * @typedef {{event: string, startsAt: string, timeZone?: string, soldOut: boolean}} OtherDate
  * @typedef {{show: Show, calledOff?: string, house?: string, logo?: string, otherDates?: OtherDate[],
- *   seller?: import('./way-choice.js').Seller, ticketList?: boolean, bookingClosed?: boolean}} About the response of GET …/show
+ *   seller?: import('./way-choice.js').Seller, ticketList?: boolean, bookingClosed?: boolean, waitingList?: boolean}} About the response of GET …/show
  */
 
 const text = textsOf('shop');

@@ -3,6 +3,7 @@ import { LitElement, css, html, nothing, svg } from 'lit';
 import { timeAt } from './formats.js';
 import { language } from './language.js';
 import { textsOf } from './texts.js';
+import './ticket-resale.js';
 
 const text = textsOf('ticket');
 
@@ -11,7 +12,7 @@ const text = textsOf('ticket');
  * @typedef {{
  *   ticket: string, number: string, event: string, eventName: string, kind: string, entrance: string, section: string, row: string,
  *   seat: string, categoryName: string, ticketTypeName: string, test: boolean, code: string | null, picture: string | null,
- *   link: string, url: string,
+ *   link: string, url: string, resale?: {status: string, returnable: boolean, transferable: boolean},
  *   show: { subtitle: string, startsAt: string | null, doorsAt: string | null, timeZone: string, house: string, town: string, ageLimit?: number }
  * }} Ticket
  */
@@ -77,7 +78,8 @@ export class TicketCard extends LitElement {
       <header>${house || logo ? html`<p class="house">${logo ? html`<img src="/v1/pictures/${logo}" alt="" @error=${hide}>` : nothing}${house}</p>` : nothing}
         <h2>${ticket.eventName}</h2>${renderShow(ticket)}</header>
       ${renderPlace(ticket)}
-      ${ticket.code ? this.renderCode(ticket) : html`<div class="gone" role="status"><b>${text('cancelled')}</b><p>${text('cancelledMeans')}</p></div>`}
+      ${ticket.code ? this.renderCode(ticket) : renderVoid(ticket)}
+      ${ticket.resale && ticket.code ? html`<ticket-resale .ticket=${ticket}></ticket-resale>` : nothing}
     </article>` : nothing;
   }
 
@@ -113,6 +115,12 @@ export class TicketCard extends LitElement {
     // Pages that came unencrypted have no clipboard, only the older way.
     await navigator.clipboard?.writeText(field.value).catch(() => document.execCommand('copy')) ?? document.execCommand('copy');
   }
+}
+
+/** @param {Ticket} ticket */
+function renderVoid({ resale }) {
+  const why = resale?.status === 'transferred' ? text('transferred') : resale?.status === 'resold' ? text('resold') : text('cancelled');
+  return html`<div class="gone" role="status"><b>${why}</b><p>${text('cancelledMeans')}</p></div>`;
 }
 
 /** A ticket opens without a network; its logo may not. @param {{target: HTMLElement}} event */

@@ -9,7 +9,7 @@ import { printLinks } from './ticket-print.js';
 import { textsOf } from './texts.js';
 
 /** @typedef {import('./ticket-card.js').Ticket} Ticket */
-/** @typedef {{ state: string, house?: string, logo?: string, tickets: Ticket[] }} Tickets */
+/** @typedef {{ state: string, house?: string, logo?: string, tickets: Ticket[], transferred?: number }} Tickets */
 
 const text = textsOf('ticket');
 
@@ -115,12 +115,13 @@ export class TicketList extends LitElement {
     if (known?.state === 'cancelled' && !this.about) {
       return html`<section><p>${text('allCancelled')}</p></section>`;
     }
-    return known && known.tickets.length > 0 ? html`<section aria-labelledby="title">
+    const transferred = known?.transferred ? html`<section><p id="transferred">${text('transferredCount', { count: known.transferred })}</p></section>` : nothing;
+    return known && known.tickets.length > 0 ? html`<section aria-labelledby="title" @resale=${this.load}>
       <h2 id="title">${text('tickets', { count: known.tickets.length })}</h2>
       <p>${text('showAtTheDoor')}
         ${known.tickets.length > 1 ? printLinks(this.path, this.key, known.tickets.length, text('printAll')) : nothing}</p>
       ${forgetsSoon() ? html`<p class="soon">${text('openAgain')}</p>` : nothing}
-      ${known.tickets.map((ticket) => html`<ticket-card .ticket=${ticket} .seller=${known}></ticket-card>`)}</section>` : nothing;
+      ${known.tickets.map((ticket) => html`<ticket-card .ticket=${ticket} .seller=${known}></ticket-card>`)}</section>${transferred}` : transferred;
   }
 }
 

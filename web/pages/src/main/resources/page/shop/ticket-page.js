@@ -6,6 +6,7 @@ import { retryAfterMillis, waitMillis } from './patience.js';
 import './ticket-card.js';
 import { forgetsSoon, keepForOffline } from './ticket-keeper.js';
 import { texts, textsOf } from './texts.js';
+import './transfer-invitation.js';
 
 /** @typedef {import('./ticket-card.js').Ticket} Ticket */
 
@@ -48,7 +49,9 @@ export class TicketPage extends LitElement {
 
   connectedCallback() {
     super.connectedCallback();
-    this.look();
+    if (!this.invitation) {
+      this.look();
+    }
   }
 
   disconnectedCallback() {
@@ -56,11 +59,20 @@ export class TicketPage extends LitElement {
     clearTimeout(this.next);
   }
 
+  get path() {
+    return `/v1/${['events', this.event, 'orders', this.order, 'tickets'].map(encodeURIComponent).join('/')}`;
+  }
+
+  /** The key of a transfer, from the link in its invitation. */
+  get invitation() {
+    return new URLSearchParams(location.hash.slice(1)).get('transfer');
+  }
+
   /** Asks for the ticket, again and again: it may be cancelled while it is shown. */
   async look() {
-    const path = ['events', this.event, 'orders', this.order, 'tickets'].map(encodeURIComponent).join('/');
+    clearTimeout(this.next);
     const key = new URLSearchParams(location.search).get('key') ?? '';
-    const response = await fetch(`/v1/${path}?${new URLSearchParams({ ticket: this.ticket, key })}`).catch(() => null);
+    const response = await fetch(`${this.path}?${new URLSearchParams({ ticket: this.ticket, key })}`).catch(() => null);
     const found = await response?.json().catch(() => null);
     let again = ASK_AGAIN_MILLIS;
     if (response?.ok && found) {
@@ -84,8 +96,10 @@ export class TicketPage extends LitElement {
   }
 
   render() {
-    const { known, failure, state } = this;
-    return html`<main>${!known ? html`<p role="status">${failure || text('looking')}</p>`
+    const { known, failure, state, invitation } = this;
+    return html`<main @resale=${this.look}>${invitation
+      ? html`<transfer-invitation .path=${`${this.path}/${this.ticket}/transfer`} .key=${invitation}></transfer-invitation>`
+      : !known ? html`<p role="status">${failure || text('looking')}</p>`
       : state === 'unpaid' ? html`<p role="status">${text('unpaid')}</p>`
         : html`<ticket-card .ticket=${known} .seller=${this.seller}></ticket-card>${forgetsSoon() ? html`<p class="soon">${text('openAgain')}</p>` : nothing}`}
       <legal-links .event=${this.event}></legal-links><language-choice></language-choice></main>`;

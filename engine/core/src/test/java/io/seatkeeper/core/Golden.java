@@ -32,6 +32,8 @@ public final class Golden {
           ", draft=false",
           ", channelsOnly=false",
           ", extendedUntilWallMillis=0",
+          ", tickets=TicketHistory[changes=[]]",
+          ", action=NONE",
           ", over=false",
           ", withoutFees=false",
           ", note=ShopNote[reference=, metadata=, basket=]",

@@ -52,6 +52,7 @@ public final class PageBundler {
           new Bundle("order-page"),
           new Bundle("ticket-page"),
           new Bundle("receipt-page"),
+          new Bundle("waiting-list-page"),
           new Bundle("door-page"),
           new Bundle("page-start"),
           new Bundle("map-worker"),

@@ -57,7 +57,8 @@ public final class ArchiveDecoder implements ArchiveSource {
               (long) event.orders().length
                   + event.buyers().length
                   + event.extraData().texts().length
-                  + event.room().entries().size();
+                  + event.room().entries().size()
+                  + event.waitingList().entries().size();
           long objects = opened.venue().objectCount();
           return new Decoded<>(
               event.view(opened), EVENT_BYTES + entries * ENTRY_BYTES + objects * OBJECT_BYTES);

@@ -38,7 +38,8 @@ public final class ChangeCodec {
               OrderChangedMessage.newBuilder()
                   .setOrder(order.order())
                   .setState(OrderWire.write(order.state()))
-                  .setTotal(order.total()));
+                  .setTotal(order.total())
+                  .setAction(order.action().number()));
     }
     return ProtobufEnvelope.write(FORMAT, message.build());
   }
@@ -96,7 +97,8 @@ public final class ChangeCodec {
             part.getOrder(),
             OrderWire.read(part.getState()),
             part.getTotal(),
-            message.getBy());
+            message.getBy(),
+            ResaleWire.action(part.getAction()));
       }
       case CHANGE_NOT_SET -> throw new UnreadableException("a change without a kind");
     };
@@ -159,6 +161,8 @@ public final class ChangeCodec {
       case CHART_CHANGED -> 20;
       case BROUGHT_BACK -> 30;
       case FORGOTTEN -> 31;
+      case WAITING_LIST_CHANGED -> 40;
+      case WAITING_LIST_ENTRY -> 41;
     };
   }
 
@@ -178,6 +182,8 @@ public final class ChangeCodec {
       case 20 -> Change.EventFact.CHART_CHANGED;
       case 30 -> Change.EventFact.BROUGHT_BACK;
       case 31 -> Change.EventFact.FORGOTTEN;
+      case 40 -> Change.EventFact.WAITING_LIST_CHANGED;
+      case 41 -> Change.EventFact.WAITING_LIST_ENTRY;
       default -> throw new UnknownFormatException("a change with the unknown fact " + number);
     };
   }

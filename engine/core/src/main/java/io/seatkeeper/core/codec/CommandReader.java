@@ -140,6 +140,11 @@ final class CommandReader {
       case LET_IN -> WaitingRoomCommandWire.letIn(known(request.getLetIn()));
       case ADD_TIME -> WaitingRoomCommandWire.read(known(request.getAddTime()));
       case CALL_MORE -> WaitingRoomCommandWire.read(known(request.getCallMore()));
+      case SET_WAITING_LIST -> ResaleWire.read(known(request.getSetWaitingList()));
+      case JOIN_WAITING_LIST -> ResaleWire.read(known(request.getJoinWaitingList()));
+      case LEAVE_WAITING_LIST -> ResaleWire.read(known(request.getLeaveWaitingList()));
+      case START_OFFER -> ResaleWire.read(known(request.getStartOffer()));
+      case CHANGE_TICKET -> ResaleWire.read(known(request.getChangeTicket()));
       case COMMAND_NOT_SET -> throw new UnreadableException("a request without a command");
       default -> OrderWire.read(request);
     };

@@ -47,6 +47,7 @@ import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.command.SettingsChange;
 import io.seatkeeper.core.command.TokenLease;
+import io.seatkeeper.core.command.WaitingListCommand;
 import java.util.List;
 
 /** Converts commands to protobuf messages. */
@@ -64,6 +65,7 @@ final class CommandWriter {
       case Command.GroupCommand group -> PlacementGroupCommandWire.write(group, request);
       case ArchiveCommand archive -> ArchiveWire.write(archive, request);
       case OrderCommand order -> OrderWire.write(order, request);
+      case WaitingListCommand list -> ResaleWire.write(list, request);
       case RoomCommand room -> WaitingRoomCommandWire.write(room, request);
     }
   }

@@ -19,6 +19,7 @@ import io.seatkeeper.core.state.EventStateSnapshot.Texts;
 import io.seatkeeper.core.state.StandingAreaSnapshot;
 import io.seatkeeper.core.state.StandingAreaSnapshot.Shares;
 import io.seatkeeper.core.state.WaitingRoomSnapshot;
+import io.seatkeeper.core.waitinglist.WaitingListSnapshot;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -65,6 +66,9 @@ final class EventSnapshotWire {
           DeletionMessage.newBuilder()
               .setWallMillis(event.deletion().wallMillis())
               .setUntilLogMillis(event.deletion().untilLogMillis()));
+    }
+    if (!event.waitingList().equals(WaitingListSnapshot.NONE)) {
+      message.setWaitingList(ResaleWire.write(event.waitingList()));
     }
     writeCells(event.cells(), venue, message);
     for (int count : event.orderCounts()) {
@@ -172,7 +176,8 @@ final class EventSnapshotWire {
         message.hasRoom()
             ? WaitingRoomSnapshotWire.read(known(message.getRoom()))
             : WaitingRoomSnapshot.NONE,
-        message.hasDeletion() ? read(known(message.getDeletion())) : Deletion.NONE);
+        message.hasDeletion() ? read(known(message.getDeletion())) : Deletion.NONE,
+        ResaleWire.read(message.getWaitingList()));
   }
 
   private static Deletion read(DeletionMessage message) {

@@ -13,6 +13,7 @@ import io.seatkeeper.core.command.OrderCommand.ExtendReservation;
 import io.seatkeeper.core.command.OrderCommand.ProlongOrder;
 import io.seatkeeper.core.command.OrderCommand.ShopNote;
 import io.seatkeeper.core.order.OrderAnnotations;
+import io.seatkeeper.core.order.TicketHistory;
 
 /**
  * Converts promo codes, payment extensions and other order metadata to and from protobuf messages.
@@ -86,6 +87,7 @@ final class OrderMetadataWire {
         .setReceiptSeries(marks.receiptSeries())
         .addAllFailedRefunds(marks.failedRefunds())
         .setExtendedUntilWallMillis(marks.extendedUntilWallMillis())
+        .addAllTickets(marks.tickets().changes().stream().map(ResaleWire::write).toList())
         .build();
   }
 
@@ -100,7 +102,10 @@ final class OrderMetadataWire {
         message.getReceiptSeries(),
         message.getFailedRefundsList(),
         read(message.getNote()),
-        message.getExtendedUntilWallMillis());
+        message.getExtendedUntilWallMillis(),
+        message.getTicketsCount() == 0
+            ? TicketHistory.NONE
+            : new TicketHistory(message.getTicketsList().stream().map(ResaleWire::read).toList()));
   }
 
   static ShopNoteMessage write(ShopNote note) {

@@ -48,6 +48,7 @@ final class OrderWire {
           request.setCorrectOrder(CorrectionWire.write(correct));
       case OrderCommand.ProlongOrder prolong ->
           request.setProlongOrder(OrderMetadataWire.write(prolong));
+      case OrderCommand.ChangeTicket ticket -> request.setChangeTicket(ResaleWire.write(ticket));
       case OrderCommand.ExtendReservation extend ->
           request.setExtendReservation(OrderMetadataWire.write(extend));
       case OrderCommand.RecordRefundFailure failure ->

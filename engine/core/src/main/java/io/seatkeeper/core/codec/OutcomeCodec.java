@@ -92,10 +92,10 @@ public final class OutcomeCodec {
       case Outcome.EventsNumbered(int firstEvent, int lastEvent) ->
           message.setEventsNumbered(CommandWriter.numbers(firstEvent, lastEvent));
       case Outcome.GroupPlaced(String group, String shard, long epoch) ->
-          message.setGroupPlaced(PlacementGroupOutcomeWire.placed(group, shard, epoch));
-      case Outcome.MoveBegun begun -> message.setMoveBegun(PlacementGroupOutcomeWire.begun(begun));
+          message.setGroupPlaced(PlacementGroupCommandWire.placed(group, shard, epoch));
+      case Outcome.MoveBegun begun -> message.setMoveBegun(PlacementGroupCommandWire.begun(begun));
       case Outcome.MoveFinished(String group, String shard, long epoch) ->
-          message.setMoveFinished(PlacementGroupOutcomeWire.placed(group, shard, epoch));
+          message.setMoveFinished(PlacementGroupCommandWire.placed(group, shard, epoch));
       case Outcome.MoveAbandoned(String group, long epoch) ->
           message.setMoveAbandoned(PlacementGroupCommandWire.move(group, epoch));
       case Outcome.GroupFrozen(String group, long epoch) ->
@@ -103,7 +103,7 @@ public final class OutcomeCodec {
       case Outcome.GroupUnfrozen(String group, long epoch) ->
           message.setGroupUnfrozen(PlacementGroupCommandWire.move(group, epoch));
       case Outcome.GroupChunkStored stored ->
-          message.setGroupChunkStored(PlacementGroupOutcomeWire.stored(stored));
+          message.setGroupChunkStored(PlacementGroupCommandWire.stored(stored));
       case Outcome.GroupActivated(String group, long epoch) ->
           message.setGroupActivated(PlacementGroupCommandWire.move(group, epoch));
       case Outcome.GroupForgotten(String group, long epoch) ->
@@ -184,9 +184,9 @@ public final class OutcomeCodec {
         NumberEventsMessage part = known(message.getEventsNumbered());
         yield new Outcome.EventsNumbered(part.getFirstEvent(), part.getLastEvent());
       }
-      case GROUP_PLACED -> PlacementGroupOutcomeWire.placed(known(message.getGroupPlaced()));
-      case MOVE_BEGUN -> PlacementGroupOutcomeWire.begun(known(message.getMoveBegun()));
-      case MOVE_FINISHED -> PlacementGroupOutcomeWire.finished(known(message.getMoveFinished()));
+      case GROUP_PLACED -> PlacementGroupCommandWire.placed(known(message.getGroupPlaced()));
+      case MOVE_BEGUN -> PlacementGroupCommandWire.begun(known(message.getMoveBegun()));
+      case MOVE_FINISHED -> PlacementGroupCommandWire.finished(known(message.getMoveFinished()));
       case MOVE_ABANDONED ->
           PlacementGroupCommandWire.read(message.getMoveAbandoned(), Outcome.MoveAbandoned::new);
       case GROUP_FROZEN ->
@@ -194,7 +194,7 @@ public final class OutcomeCodec {
       case GROUP_UNFROZEN ->
           PlacementGroupCommandWire.read(message.getGroupUnfrozen(), Outcome.GroupUnfrozen::new);
       case GROUP_CHUNK_STORED ->
-          PlacementGroupOutcomeWire.stored(known(message.getGroupChunkStored()));
+          PlacementGroupCommandWire.stored(known(message.getGroupChunkStored()));
       case GROUP_ACTIVATED ->
           PlacementGroupCommandWire.read(message.getGroupActivated(), Outcome.GroupActivated::new);
       case GROUP_FORGOTTEN ->

@@ -6,12 +6,16 @@ import static io.seatkeeper.core.codec.ProtobufEnvelope.text;
 import io.seatkeeper.core.codec.wire.ActivateGroupChunkMessage;
 import io.seatkeeper.core.codec.wire.BeginMoveMessage;
 import io.seatkeeper.core.codec.wire.FreezeGroupMessage;
+import io.seatkeeper.core.codec.wire.GroupChunkStoredMessage;
+import io.seatkeeper.core.codec.wire.GroupPlacedMessage;
+import io.seatkeeper.core.codec.wire.MoveBegunMessage;
 import io.seatkeeper.core.codec.wire.MoveMessage;
 import io.seatkeeper.core.codec.wire.PlaceGroupMessage;
 import io.seatkeeper.core.codec.wire.RequestMessage;
 import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.outcome.Outcome;
 
-/** Converts placement group commands to and from protobuf messages. */
+/** Converts placement group commands and outcomes to and from protobuf messages. */
 final class PlacementGroupCommandWire {
   private PlacementGroupCommandWire() {}
 
@@ -90,5 +94,42 @@ final class PlacementGroupCommandWire {
 
   static MoveMessage move(String group, long epoch) {
     return MoveMessage.newBuilder().setGroup(text(group)).setEpoch(epoch).build();
+  }
+
+  static GroupPlacedMessage placed(String group, String shard, long epoch) {
+    return GroupPlacedMessage.newBuilder().setGroup(group).setShard(shard).setEpoch(epoch).build();
+  }
+
+  static MoveBegunMessage begun(Outcome.MoveBegun begun) {
+    return MoveBegunMessage.newBuilder()
+        .setGroup(begun.group())
+        .setFromShard(begun.fromShard())
+        .setToShard(begun.toShard())
+        .setEpoch(begun.epoch())
+        .build();
+  }
+
+  static GroupChunkStoredMessage stored(Outcome.GroupChunkStored stored) {
+    return GroupChunkStoredMessage.newBuilder()
+        .setGroup(stored.group())
+        .setChunk(stored.chunk())
+        .build();
+  }
+
+  static Outcome placed(GroupPlacedMessage message) {
+    return new Outcome.GroupPlaced(message.getGroup(), message.getShard(), message.getEpoch());
+  }
+
+  static Outcome finished(GroupPlacedMessage message) {
+    return new Outcome.MoveFinished(message.getGroup(), message.getShard(), message.getEpoch());
+  }
+
+  static Outcome begun(MoveBegunMessage message) {
+    return new Outcome.MoveBegun(
+        message.getGroup(), message.getFromShard(), message.getToShard(), message.getEpoch());
+  }
+
+  static Outcome stored(GroupChunkStoredMessage message) {
+    return new Outcome.GroupChunkStored(message.getGroup(), message.getChunk());
   }
 }

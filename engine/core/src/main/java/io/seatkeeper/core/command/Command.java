@@ -13,7 +13,8 @@ public sealed interface Command
         Command.GroupCommand,
         ArchiveCommand,
         OrderCommand,
-        RoomCommand {
+        RoomCommand,
+        WaitingListCommand {
 
   /** Commands that set up a tenant and its drawings. */
   sealed interface CatalogueCommand extends Command {}

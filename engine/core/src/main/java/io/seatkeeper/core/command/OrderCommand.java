@@ -94,6 +94,24 @@ public sealed interface OrderCommand extends Command {
       implements OrderCommand {}
 
   /**
+   * Offers one ticket for return, withdraws that offer, or transfers the ticket.
+   *
+   * @param ordinal distinguishes the order's tickets for that place
+   * @param corrections the number of corrections after which the ticket has this ordinal
+   * @param transfer identifies a transfer, so that its retry changes nothing; otherwise 0
+   */
+  record ChangeTicket(
+      int event,
+      String order,
+      TicketAction action,
+      int object,
+      int ordinal,
+      String ticketType,
+      int corrections,
+      long transfer)
+      implements OrderCommand {}
+
+  /**
    * Books an open order's places, whose payment is authorised.
    *
    * @param payment the provider's reference of the payment, at most 128 characters; empty for an
@@ -213,6 +231,31 @@ public sealed interface OrderCommand extends Command {
 
     public boolean isNone() {
       return equals(NONE);
+    }
+  }
+
+  /** A change to a single ticket of an order. */
+  enum TicketAction {
+    /** The change is about the order as a whole. */
+    NONE(0),
+    /** The buyer offers the ticket for return. It stays valid while its place is on sale again. */
+    OFFER_RETURN(1),
+    /** The buyer keeps the ticket after all. */
+    WITHDRAW_RETURN(2),
+    /** Somebody else has paid for the place, so the ticket is void. Not a command. */
+    RESELL(3),
+    /** The ticket goes to another person, with a new ordinal and therefore a new code. */
+    TRANSFER(4);
+
+    private final int number;
+
+    TicketAction(int number) {
+      this.number = number;
+    }
+
+    /** The number in logs and snapshots. */
+    public int number() {
+      return number;
     }
   }
 }

@@ -63,4 +63,13 @@ public sealed interface RoomCommand extends Command {
 
   /** Calls so many more people and has room for them, also while the door is paused. */
   record CallMore(int event, int people) implements RoomCommand {}
+
+  /**
+   * Proves that a hashed entry is in the queue.
+   *
+   * @param batch the batch with which it joined, counted from 0
+   * @param leaf its number in the batch, from 0
+   * @param path the hashes beside its way up the batch's tree, one after the other
+   */
+  record MerkleProof(int batch, int leaf, Bytes path) {}
 }

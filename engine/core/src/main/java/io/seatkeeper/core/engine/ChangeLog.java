@@ -1,5 +1,6 @@
 package io.seatkeeper.core.engine;
 
+import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.Change.EventChanged;
 import io.seatkeeper.core.outcome.Change.EventFact;
@@ -56,6 +57,10 @@ final class ChangeLog {
 
   /** Tells that an order has a new state. */
   void order(EventState event, OrderView order) {
+    order(event, order, TicketAction.NONE);
+  }
+
+  void order(EventState event, OrderView order, TicketAction action) {
     changes.add(
         new OrderChanged(
             event.number(),
@@ -63,7 +68,13 @@ final class ChangeLog {
             order.reference(),
             order.state(),
             order.total(),
-            by));
+            by,
+            action));
+  }
+
+  /** The changes so far; the list grows with further ones. */
+  List<Change> pending() {
+    return changes;
   }
 
   /** The changes since the last call. */

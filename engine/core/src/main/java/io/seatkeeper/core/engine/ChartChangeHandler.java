@@ -7,6 +7,7 @@ import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.ChartChanged;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.ChartChangeConflictFinder;
 import io.seatkeeper.core.state.ChartVersion;
 import io.seatkeeper.core.state.EventState;
 import io.seatkeeper.core.state.ShardState;

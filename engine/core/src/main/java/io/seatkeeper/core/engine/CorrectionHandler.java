@@ -1,11 +1,13 @@
 package io.seatkeeper.core.engine;
 
 import io.seatkeeper.core.command.Caller;
+import io.seatkeeper.core.command.OrderCode;
 import io.seatkeeper.core.command.OrderCommand.CorrectOrder;
 import io.seatkeeper.core.command.OrderCommand.NewPlace;
 import io.seatkeeper.core.command.OrderItem;
 import io.seatkeeper.core.command.Prices.TicketType;
 import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.order.TicketChange;
 import io.seatkeeper.core.order.TicketCounts;
 import io.seatkeeper.core.order.TierStatus;
 import io.seatkeeper.core.outcome.OrderState;
@@ -14,12 +16,13 @@ import io.seatkeeper.core.outcome.Outcome.OrderCorrected;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventState;
-import io.seatkeeper.core.state.OrderTable;
+import io.seatkeeper.core.state.InvariantBrokenException;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardState;
 import io.seatkeeper.core.version.VersionedFeature;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,6 +78,9 @@ final class CorrectionHandler {
 
   @Nullable Refused check(CorrectOrder command, OrderView order) {
     Refused refused = stands(command, order);
+    if (refused == null && touchesOfferedTickets(command, order)) {
+      refused = new Refused(Rejection.RETURN_PENDING, order.reference());
+    }
     for (OrderItem item : command.returned()) {
       refused = refused == null ? selectionCheck.event(item.event(), null) : refused;
     }
@@ -99,6 +105,38 @@ final class CorrectionHandler {
         corrected.refundDue(),
         corrected.owed(),
         correction.returned().size() + correction.taken().size());
+  }
+
+  /**
+   * The order after one of its offered tickets was resold. Its refund is what the order still has.
+   */
+  OrderView without(TicketChange ticket, OrderView order) {
+    List<OrderItem> item =
+        List.of(new OrderItem(ticket.event(), ticket.object(), 1, ticket.ticketType()));
+    OrderView corrected = returning(item, 0, order);
+    long overdrawn = -corrected.amountIn(ticket.event());
+    return overdrawn > 0 ? returning(item, overdrawn, order) : corrected;
+  }
+
+  private OrderView returning(List<OrderItem> items, long kept, OrderView order) {
+    Correction correction =
+        new Correction(
+            new CorrectOrder(
+                items.getFirst().event(), order.reference(), 0, items, List.of(), kept, 0),
+            order);
+    if (!correction.giveBack(items.getFirst())) {
+      throw new InvariantBrokenException("offered tickets are in their orders");
+    }
+    return correction.corrected(state.wallMillis());
+  }
+
+  private static boolean touchesOfferedTickets(CorrectOrder command, OrderView order) {
+    return order.marks().tickets().offered().stream()
+        .anyMatch(
+            ticket ->
+                Stream.concat(
+                        command.returned().stream(), command.taken().stream().map(NewPlace::item))
+                    .anyMatch(item -> item.event() == ticket.event()));
   }
 
   private @Nullable Refused stands(CorrectOrder command, OrderView order) {
@@ -225,7 +263,7 @@ final class CorrectionHandler {
       more.add(taken);
       more.subtract(returned);
       for (OrderLine line :
-          OrderTable.tieredLines(order).isEmpty() ? List.<OrderLine>of() : taken) {
+          order.code().equals(OrderCode.COMPLIMENTARY.code()) ? List.<OrderLine>of() : taken) {
         TicketType type = selectionCheck.event(line.event()).prices().ticketType(line.ticketType());
         int ordered = state.orders().ticketsOrdered(line.event(), line.ticketType());
         if (type != null

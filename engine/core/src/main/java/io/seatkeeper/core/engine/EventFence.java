@@ -31,6 +31,7 @@ import io.seatkeeper.core.command.OrderCommand.OpenOrder;
 import io.seatkeeper.core.command.OrderItem;
 import io.seatkeeper.core.command.RoomCommand;
 import io.seatkeeper.core.command.Selection;
+import io.seatkeeper.core.command.WaitingListCommand;
 import io.seatkeeper.core.outcome.Change.EventFact;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.Refused;
@@ -151,6 +152,7 @@ final class EventFence {
               .distinct()
               .toArray();
       case OrderCommand order -> new int[] {order.event()};
+      case WaitingListCommand list -> new int[] {list.event()};
       case RoomCommand room -> new int[] {room.event()};
       case PlacementCommand placement -> new int[0];
       case GroupCommand group -> new int[0];

@@ -9,6 +9,7 @@ import io.seatkeeper.core.command.Command.SwitchBehaviour;
 import io.seatkeeper.core.command.Command.Tick;
 import io.seatkeeper.core.failure.StateDivergedException;
 import io.seatkeeper.core.failure.UpgradeNeededException;
+import io.seatkeeper.core.hash.RecentStateHashes;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.BehaviourSwitched;
 import io.seatkeeper.core.outcome.Outcome.CheckpointPassed;

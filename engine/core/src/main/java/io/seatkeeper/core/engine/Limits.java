@@ -193,4 +193,13 @@ public final class Limits {
   public static int documents(int version) {
     return VersionedFeature.DOCUMENT_RESERVE.isIn(version) ? DOCUMENTS : PAPERS;
   }
+
+  /** Entries of one waiting list, ended ones included. */
+  public static final int WAITING_LIST_ENTRIES = 1_000_000;
+
+  /** Tickets that one waiting list entry may ask for. */
+  public static final int PARTY_SIZE = 20;
+
+  /** Transfers of the tickets of one order. */
+  public static final int TRANSFERS = 200;
 }

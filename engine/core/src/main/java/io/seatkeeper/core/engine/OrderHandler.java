@@ -2,6 +2,7 @@ package io.seatkeeper.core.engine;
 
 import io.seatkeeper.core.command.OrderCommand;
 import io.seatkeeper.core.command.OrderCommand.CancelOrder;
+import io.seatkeeper.core.command.OrderCommand.ChangeTicket;
 import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
 import io.seatkeeper.core.command.OrderCommand.CorrectOrder;
 import io.seatkeeper.core.command.OrderCommand.ExtendReservation;
@@ -47,13 +48,16 @@ final class OrderHandler implements Handler<OrderCommand> {
   private final CorrectionHandler corrections;
   private final ProlongOrderHandler prolonging;
   private final OrderTransitions transfers;
+  private final TicketHandler tickets;
 
   OrderHandler(
       ShardState state,
       SelectionCheck selectionCheck,
       OpenOrderHandler open,
       CorrectionHandler corrections,
+      TicketHandler tickets,
       OrderTransitions transfers) {
+    this.tickets = tickets;
     this.state = state;
     this.selectionCheck = selectionCheck;
     this.open = open;
@@ -89,6 +93,7 @@ final class OrderHandler implements Handler<OrderCommand> {
       case RecordPayment payment -> payment(payment, order);
       case RecordRefund refund -> refund(refund, order);
       case CorrectOrder correct -> corrections.check(correct, order);
+      case ChangeTicket ticket -> tickets.check(ticket, order);
       case ProlongOrder prolong -> prolonging.check(prolong, order);
       case ExtendReservation extend -> prolonging.check(extend, order);
       case RecordRefundFailure failure -> refundFailure(failure, order);
@@ -100,6 +105,7 @@ final class OrderHandler implements Handler<OrderCommand> {
   private static VersionedFeature needed(OrderCommand command) {
     return switch (command) {
       case ProlongOrder prolong -> VersionedFeature.MARKING;
+      case ChangeTicket _ -> VersionedFeature.RESALE;
       case ExtendReservation extend -> VersionedFeature.RESERVATION_EXTENSIONS;
       case RecordRefundFailure failure -> VersionedFeature.MARKING;
       case CorrectOrder correct -> VersionedFeature.CORRECTING;
@@ -130,6 +136,7 @@ final class OrderHandler implements Handler<OrderCommand> {
       }
       case VoidOrder giveUp -> new OrderVoided(reference, transfers.free(order, OrderState.VOIDED));
       case CorrectOrder correct -> corrections.carryOut(correct, order);
+      case ChangeTicket ticket -> tickets.carryOut(ticket, order);
       case ProlongOrder prolong -> prolonging.carryOut(prolong, order);
       case ExtendReservation extend -> prolonging.carryOut(extend, order);
       case RecordRefundFailure failure -> {
@@ -232,6 +239,7 @@ final class OrderHandler implements Handler<OrderCommand> {
       }
       case CorrectOrder correct -> CorrectionHandler.shape(correct);
       case RecordRefundFailure failure -> text(failure.refund(), false, "refund");
+      case ChangeTicket ticket -> TicketHandler.shape(ticket);
       case ProlongOrder prolong -> null;
       case ExtendReservation extend -> null;
       case RecordRefund refund -> {

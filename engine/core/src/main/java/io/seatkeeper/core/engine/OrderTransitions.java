@@ -1,5 +1,6 @@
 package io.seatkeeper.core.engine;
 
+import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.outcome.Change.Reason;
 import io.seatkeeper.core.outcome.OrderState;
@@ -106,11 +107,15 @@ final class OrderTransitions {
 
   /** Replaces an order, and tells so. */
   void put(OrderView turned) {
+    put(turned, TicketAction.NONE);
+  }
+
+  void put(OrderView turned, TicketAction action) {
     state.orders().put(turned);
     for (int number : turned.events()) {
       EventState event = state.event(number);
       if (event != null) {
-        changes.order(event, turned);
+        changes.order(event, turned, action);
         return;
       }
     }
@@ -135,7 +140,7 @@ final class OrderTransitions {
 
   private int freeBooked(OrderView order) {
     int freed = 0;
-    for (OrderLine line : order.lines()) {
+    for (OrderLine line : order.marks().tickets().withoutOffered(order.lines())) {
       EventState event = state.event(line.event());
       if (event != null && !event.isFenced()) {
         transfers.releaseBooked(event, line.object(), line.quantity(), order.reference());

@@ -23,6 +23,7 @@ import io.seatkeeper.core.state.PlacementGroupStateTransfer;
 import io.seatkeeper.core.state.ShardState;
 import io.seatkeeper.core.state.TokenTable;
 import io.seatkeeper.core.version.VersionedFeature;
+import io.seatkeeper.core.workspace.PlacementGroupNameCheck;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -137,6 +138,9 @@ final class PlacementGroupActivationHandler {
       }
       if (refused == null && read.hasDatedDraws()) {
         refused = SelectionCheck.behaviour(state, VersionedFeature.FAIR_WAITING);
+      }
+      if (refused == null && read.hasResale()) {
+        refused = SelectionCheck.behaviour(state, VersionedFeature.RESALE);
       }
       if (refused == null && read.hasDeletedEvents()) {
         refused = SelectionCheck.behaviour(state, VersionedFeature.KEEPING);

@@ -17,6 +17,7 @@ import io.seatkeeper.core.state.PlacementGroupMoveRecord;
 import io.seatkeeper.core.state.PlacementGroupStateTransfer;
 import io.seatkeeper.core.state.ShardState;
 import io.seatkeeper.core.version.VersionedFeature;
+import io.seatkeeper.core.workspace.PlacementGroupNameCheck;
 import org.jspecify.annotations.Nullable;
 
 /**

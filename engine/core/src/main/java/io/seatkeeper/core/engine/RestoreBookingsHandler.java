@@ -165,7 +165,8 @@ final class RestoreBookingsHandler implements Handler<RestoreBookings> {
       plan.quantities.put(claim, 0);
     }
     for (Claim claim : claims(order)) {
-      plan.quantities.put(claim, order.quantityOf(claim.event, claim.object));
+      int offered = order.marks().tickets().offeredOf(claim.event, claim.object);
+      plan.quantities.put(claim, order.quantityOf(claim.event, claim.object) - offered);
     }
     return null;
   }
@@ -261,10 +262,7 @@ final class RestoreBookingsHandler implements Handler<RestoreBookings> {
   /** The target quantity minus the booked quantity; negative for a release. */
   private int delta(Plan plan, Claim claim) {
     EventState event = selectionCheck.event(claim.event);
-    int booked =
-        event.objects().isArea(claim.object)
-            ? event.areaBookedBy(claim.object, claim.reference)
-            : event.orderOf(claim.object).equals(claim.reference) ? 1 : 0;
+    int booked = event.bookedBy(claim.object, claim.reference);
     return plan.quantities.getOrDefault(claim, 0) - booked;
   }
 

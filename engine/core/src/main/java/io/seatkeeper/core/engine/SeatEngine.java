@@ -34,8 +34,11 @@ import io.seatkeeper.core.command.OrderCommand;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.command.RoomCommand;
+import io.seatkeeper.core.command.WaitingListCommand;
 import io.seatkeeper.core.failure.StateDivergedException;
 import io.seatkeeper.core.failure.UpgradeNeededException;
+import io.seatkeeper.core.hash.RecentStateHashes;
+import io.seatkeeper.core.idempotency.EvictableRequests;
 import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.Refused;
@@ -98,6 +101,8 @@ public final class SeatEngine {
   private final SaleSettingsHandler.Stop stopSale;
   private final OrderHandler order;
   private final WaitingRoomHandler room;
+  private final WaitingListHandler waitingList;
+  private final ResaleFollowUp followUp;
   private final WorkspaceHandler createWorkspace;
   private final ApiKeyHandler keys;
   private final DocumentHandler papers;
@@ -155,20 +160,22 @@ public final class SeatEngine {
     scheduleSale = sales.new Schedule();
     setSaleState = sales.new Turn();
     stopSale = sales.new Stop();
+    CorrectionHandler corrections =
+        new CorrectionHandler(state, selectionCheck, saleGate, orderTransfers);
+    WaitingListAllocator allocator = new WaitingListAllocator(state, transfers, changes);
+    followUp = new ResaleFollowUp(state, changes, fence, allocator, corrections, orderTransfers);
     order =
         new OrderHandler(
             state,
             selectionCheck,
             new OpenOrderHandler(state, selectionCheck, saleGate, changes),
-            new CorrectionHandler(state, selectionCheck, saleGate, orderTransfers),
+            corrections,
+            new TicketHandler(state, selectionCheck, transfers, orderTransfers, allocator),
             orderTransfers);
-    room =
-        new WaitingRoomHandler(
-            state,
-            changes,
-            selectionCheck,
-            draws,
-            new WaitingRoomAdmissionHandler(state, leaseCheck, saleGate));
+    WaitingRoomAdmissionHandler admissions =
+        new WaitingRoomAdmissionHandler(state, leaseCheck, saleGate);
+    waitingList = new WaitingListHandler(state, changes, selectionCheck, allocator, admissions);
+    room = new WaitingRoomHandler(state, changes, selectionCheck, draws, admissions);
     createWorkspace = new WorkspaceHandler(state.catalogue());
     keys = new ApiKeyHandler(state, selectionCheck);
     papers = new DocumentHandler(state, selectionCheck);
@@ -212,7 +219,8 @@ public final class SeatEngine {
 
   /**
    * Applies one request: first every deadline that has passed, every deleted event whose time is
-   * over and every sale whose time has come, then the request itself.
+   * over and every sale whose time has come, then the request itself. Waiting lists and returns
+   * follow up on both.
    *
    * @param index the log index of the entry it came in; never falls
    * @param logMillis the shard's elapsed time; never falls (an earlier value is taken as the latest
@@ -227,6 +235,7 @@ public final class SeatEngine {
     expiry.run();
     deletions.forgetWhatIsDue();
     sales.openWhatIsDue();
+    followUp.run();
     changes.askedBy(request.by());
     RequestKey key = request.key();
     int known = key == null ? -1 : state.requests().find(key);
@@ -240,8 +249,10 @@ public final class SeatEngine {
     } else {
       outcome = new Refused(Rejection.REQUEST_KEY_REUSED, "");
     }
+    changes.askedBy("");
+    followUp.run();
     pastHashes.remember(state.position(), state.stateHash());
-    return new ApplyResult(outcome, repeated, changes.take());
+    return new ApplyResult(outcome, repeated, changes.take(), followUp.take());
   }
 
   /**
@@ -343,6 +354,7 @@ public final class SeatEngine {
       case ExtendToken extended -> run(extendToken, extended, key);
       case Command.SetTokenDeadline set -> run(setTokenDeadline, set, key);
       case OrderCommand step -> run(order, step, key);
+      case WaitingListCommand about -> run(waitingList, about, key);
       case RoomCommand about -> run(room, about, key);
       case SetPrices priced -> run(setPrices, priced, key);
       case ScheduleSale scheduled -> run(scheduleSale, scheduled, key);

@@ -14,6 +14,7 @@ import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ShardPlacementTable;
 import io.seatkeeper.core.state.ShardPlacementView;
+import io.seatkeeper.core.workspace.PlacementGroupNameCheck;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

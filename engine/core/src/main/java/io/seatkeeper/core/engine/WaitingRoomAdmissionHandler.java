@@ -1,11 +1,12 @@
 package io.seatkeeper.core.engine;
 
+import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Caller;
-import io.seatkeeper.core.command.MerkleProof;
 import io.seatkeeper.core.command.RoomCommand;
 import io.seatkeeper.core.command.RoomCommand.AddTime;
 import io.seatkeeper.core.command.RoomCommand.Enter;
 import io.seatkeeper.core.command.RoomCommand.LetIn;
+import io.seatkeeper.core.command.RoomCommand.MerkleProof;
 import io.seatkeeper.core.command.TokenLease;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.Entered;
@@ -81,7 +82,7 @@ final class WaitingRoomAdmissionHandler {
 
   Outcome carryOut(Enter command, EventState event) {
     WaitingRoomState room = Objects.requireNonNull(event.room());
-    long position = position(command, room);
+    long position = position(command.slip(), command.proof(), room);
     TokenLease lease = command.lease();
     AdmittedVisitor entry =
         new AdmittedVisitor(
@@ -164,7 +165,7 @@ final class WaitingRoomAdmissionHandler {
     if (!room.view().isDrawn()) {
       return notYet;
     }
-    long position = position(command, room);
+    long position = position(command.slip(), command.proof(), room);
     if (position == NOWHERE) {
       return new Refused(Rejection.SLIP_UNKNOWN, event.key());
     }
@@ -187,13 +188,22 @@ final class WaitingRoomAdmissionHandler {
         : refused;
   }
 
-  private long position(Enter command, WaitingRoomState room) {
-    MerkleProof proof = command.proof();
+  /** The position of a visitor who is still in line; negative for anybody else. */
+  long positionInLine(Bytes slip, MerkleProof proof, @Nullable WaitingRoomState room) {
+    return room == null
+            || slip.length() != QueueDrawHasher.BYTES
+            || !room.view().isDrawn()
+            || room.entryOf(slip) != null
+        ? NOWHERE
+        : position(slip, proof, room);
+  }
+
+  private long position(Bytes entry, MerkleProof proof, WaitingRoomState room) {
     if (proof.batch() < 0 || proof.batch() >= room.batches().size()) {
       return NOWHERE;
     }
     var batch = room.batches().get(proof.batch());
-    byte[] slip = command.slip().toArray();
+    byte[] slip = entry.toArray();
     byte[] root = hashes.root(slip, proof.leaf(), batch.people(), proof.path().toArray());
     if (root == null || !Arrays.equals(root, batch.root().toArray())) {
       return NOWHERE;

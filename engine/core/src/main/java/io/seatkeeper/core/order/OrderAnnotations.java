@@ -16,6 +16,7 @@ import java.util.List;
  * @param failedRefunds the providers' references of refunds that came back
  * @param note what the shop said of it
  * @param extendedUntilWallMillis the payment deadline of an extended reservation; otherwise 0
+ * @param tickets its returned and transferred tickets
  */
 public record OrderAnnotations(
     String code,
@@ -26,10 +27,11 @@ public record OrderAnnotations(
     int receiptSeries,
     List<String> failedRefunds,
     ShopNote note,
-    long extendedUntilWallMillis) {
+    long extendedUntilWallMillis,
+    TicketHistory tickets) {
   /** Nothing of that kind. */
   public static final OrderAnnotations NONE =
-      new OrderAnnotations("", 0, 0, false, 0, 0, List.of(), ShopNote.NONE, 0);
+      new OrderAnnotations("", 0, 0, false, 0, 0, List.of(), ShopNote.NONE, 0, TicketHistory.NONE);
 
   public OrderAnnotations {
     failedRefunds = List.copyOf(failedRefunds);
@@ -37,7 +39,8 @@ public record OrderAnnotations(
 
   /** Of an order that was opened with a code. */
   public static OrderAnnotations ofCode(String code, int event, long saved) {
-    return new OrderAnnotations(code, event, saved, false, 0, 0, List.of(), ShopNote.NONE, 0);
+    return new OrderAnnotations(
+        code, event, saved, false, 0, 0, List.of(), ShopNote.NONE, 0, TicketHistory.NONE);
   }
 
   public boolean isNone() {
@@ -55,7 +58,8 @@ public record OrderAnnotations(
         receiptSeries,
         failedRefunds,
         said,
-        extendedUntilWallMillis);
+        extendedUntilWallMillis,
+        tickets);
   }
 
   public OrderAnnotations withSaved(long now) {
@@ -68,7 +72,8 @@ public record OrderAnnotations(
         receiptSeries,
         failedRefunds,
         note,
-        extendedUntilWallMillis);
+        extendedUntilWallMillis,
+        tickets);
   }
 
   public OrderAnnotations withMoreTime() {
@@ -81,7 +86,8 @@ public record OrderAnnotations(
         receiptSeries,
         failedRefunds,
         note,
-        extendedUntilWallMillis);
+        extendedUntilWallMillis,
+        tickets);
   }
 
   public OrderAnnotations withReceipt(int series, int number) {
@@ -94,7 +100,8 @@ public record OrderAnnotations(
         series,
         failedRefunds,
         note,
-        extendedUntilWallMillis);
+        extendedUntilWallMillis,
+        tickets);
   }
 
   public OrderAnnotations withFailedRefund(String refund) {
@@ -109,11 +116,35 @@ public record OrderAnnotations(
         receiptSeries,
         more,
         note,
-        extendedUntilWallMillis);
+        extendedUntilWallMillis,
+        tickets);
   }
 
   public OrderAnnotations extendedUntil(long wallMillis) {
     return new OrderAnnotations(
-        code, codeEvent, saved, prolonged, receipt, receiptSeries, failedRefunds, note, wallMillis);
+        code,
+        codeEvent,
+        saved,
+        prolonged,
+        receipt,
+        receiptSeries,
+        failedRefunds,
+        note,
+        wallMillis,
+        tickets);
+  }
+
+  public OrderAnnotations with(TicketHistory history) {
+    return new OrderAnnotations(
+        code,
+        codeEvent,
+        saved,
+        prolonged,
+        receipt,
+        receiptSeries,
+        failedRefunds,
+        note,
+        extendedUntilWallMillis,
+        history);
   }
 }

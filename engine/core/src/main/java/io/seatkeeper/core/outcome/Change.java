@@ -1,5 +1,7 @@
 package io.seatkeeper.core.outcome;
 
+import io.seatkeeper.core.command.OrderCommand.TicketAction;
+
 /** A fact about one event, in log order. */
 public sealed interface Change {
 
@@ -76,7 +78,11 @@ public sealed interface Change {
     /** It was deleted, and is there again with everything in it. */
     BROUGHT_BACK,
     /** It was deleted, and cannot be brought back any more. */
-    FORGOTTEN
+    FORGOTTEN,
+    /** Its waiting list has another mode: the detail is the mode's name. */
+    WAITING_LIST_CHANGED,
+    /** A waiting list entry has a new status: the detail is its id and the status's name. */
+    WAITING_LIST_ENTRY
   }
 
   /**
@@ -159,10 +165,23 @@ public sealed interface Change {
    * An order has a new state; told of the first of its events, after what became of its objects.
    *
    * @param total what it costs, in minor units
+   * @param action what happened to one of its tickets
    */
   record OrderChanged(
-      int event, long eventVersion, String order, OrderState state, long total, String by)
+      int event,
+      long eventVersion,
+      String order,
+      OrderState state,
+      long total,
+      String by,
+      TicketAction action)
       implements Change {
+    /** A change of the order as a whole. */
+    public OrderChanged(
+        int event, long eventVersion, String order, OrderState state, long total, String by) {
+      this(event, eventVersion, order, state, total, by, TicketAction.NONE);
+    }
+
     /** The same that no key asked for. */
     public OrderChanged(int event, long eventVersion, String order, OrderState state, long total) {
       this(event, eventVersion, order, state, total, "");

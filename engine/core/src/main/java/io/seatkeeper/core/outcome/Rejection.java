@@ -378,7 +378,33 @@ public enum Rejection {
   TICKET_TYPE_NOT_ON_SALE(
       155,
       Kind.CONFLICT,
-      "The ticket type %s is not on sale now. Read the prices, and order what is available.");
+      "The ticket type %s is not on sale now. Read the prices, and order what is available."),
+  WAITING_LIST_CLOSED(
+      156,
+      Kind.CONFLICT,
+      "The waiting list of %s is closed. Ask the organiser whether it will open."),
+  PLACES_AVAILABLE(
+      157,
+      Kind.CONFLICT,
+      "Such tickets for %s are on sale now. Buy them instead of joining the waiting list."),
+  OFFER_ENDED(
+      158,
+      Kind.GONE,
+      "This offer for %s has ended. Read the waiting list entry for its current status."),
+  RETURN_PENDING(
+      159, Kind.CONFLICT, "A ticket of order %s is offered for return. Withdraw the return first."),
+  RETURN_RESERVED(
+      160,
+      Kind.CONFLICT,
+      "Somebody is buying %s right now. Try again if that purchase is not completed."),
+  RETURN_NOT_POSSIBLE(
+      161,
+      Kind.CONFLICT,
+      "%s was sold from a channel's allotment. Ask the organiser for a refund instead."),
+  TICKET_TRANSFERRED(
+      162,
+      Kind.CONFLICT,
+      "This ticket of order %s was transferred. Only its recipient can use it.");
 
   private final int number;
   private final Kind kind;

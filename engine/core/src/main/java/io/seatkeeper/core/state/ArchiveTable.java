@@ -1,6 +1,7 @@
 package io.seatkeeper.core.state;
 
 import io.seatkeeper.core.command.ArchiveCommand.ArchiveDocuments;
+import io.seatkeeper.core.hash.StateHash;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -4,9 +4,11 @@ import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.command.EventSettings;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.order.PromoCodeUsage;
+import io.seatkeeper.core.order.ReturnIndex;
 import io.seatkeeper.core.order.TicketCounts;
 import io.seatkeeper.core.state.EventView.AllotmentView;
 import io.seatkeeper.core.state.EventView.AreaShareView;
+import io.seatkeeper.core.waitinglist.WaitingListView;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -110,6 +112,16 @@ final class ArchivedEventView implements EventView {
   @Override
   public Prices prices() {
     return content().prices();
+  }
+
+  @Override
+  public WaitingListView waitingList() {
+    return content().waitingList();
+  }
+
+  @Override
+  public List<ReturnIndex.Offer> returns() {
+    return List.of();
   }
 
   @Override

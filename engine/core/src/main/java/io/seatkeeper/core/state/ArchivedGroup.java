@@ -1,6 +1,7 @@
 package io.seatkeeper.core.state;
 
 import io.seatkeeper.core.command.ArchiveCommand;
+import io.seatkeeper.core.hash.StateHash;
 import java.util.List;
 
 /**

@@ -1,5 +1,6 @@
 package io.seatkeeper.core.state;
 
+import io.seatkeeper.core.hash.StateHash;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.collections.Long2ObjectHashMap;

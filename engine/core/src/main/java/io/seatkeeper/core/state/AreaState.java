@@ -1,5 +1,6 @@
 package io.seatkeeper.core.state;
 
+import io.seatkeeper.core.hash.StateHash;
 import io.seatkeeper.core.state.AreaShares.Share;
 import io.seatkeeper.core.state.EventView.AllotmentView;
 import io.seatkeeper.core.state.EventView.AreaShareView;
@@ -116,6 +117,16 @@ public final class AreaState {
   /** People the order with a number has booked here. */
   int bookedBy(int order) {
     return bookings.quantity(order);
+  }
+
+  /** Whether an order has booked people in the general allotment. */
+  public boolean hasGeneralBooking(String order) {
+    return bookings.of(orders.numberOf(order)).stream().anyMatch(share -> share.channel == GENERAL);
+  }
+
+  /** The capacity of the general allotment that is available or held. */
+  public int generalUnbooked() {
+    return capacities[0] - booked[0];
   }
 
   void hold(int place, long token, int quantity) {

@@ -83,7 +83,8 @@ final class CanonicalEvent {
         image.extraData(),
         image.areas().stream().map(this::area).toList(),
         image.room(),
-        image.deletion());
+        image.deletion(),
+        image.waitingList());
   }
 
   private long[] cells() {

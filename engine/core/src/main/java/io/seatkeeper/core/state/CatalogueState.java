@@ -1,6 +1,7 @@
 package io.seatkeeper.core.state;
 
 import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.hash.StateHash;
 import io.seatkeeper.core.workspace.WorkspaceView;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.seatkeeper.core.state;
 
+import io.seatkeeper.core.hash.StateHash;
 import io.seatkeeper.core.log.ChangeJournal;
 import io.seatkeeper.core.state.ShardView.DocumentKey;
 import java.util.ArrayList;

@@ -2,6 +2,7 @@ package io.seatkeeper.core.state;
 
 import io.seatkeeper.core.chart.ObjectKind;
 import io.seatkeeper.core.chart.Venue;
+import io.seatkeeper.core.hash.StateHash;
 import java.util.Arrays;
 
 /**

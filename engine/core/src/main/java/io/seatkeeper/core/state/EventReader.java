@@ -4,6 +4,8 @@ import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.command.EventSettings;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.order.PromoCodeUsage;
+import io.seatkeeper.core.order.ReturnIndex;
+import io.seatkeeper.core.waitinglist.WaitingListView;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -70,6 +72,16 @@ final class EventReader implements EventView {
   @Override
   public Prices prices() {
     return event.prices();
+  }
+
+  @Override
+  public WaitingListView waitingList() {
+    return event.waitingList();
+  }
+
+  @Override
+  public List<ReturnIndex.Offer> returns() {
+    return orders.returns().of(event.number());
   }
 
   @Override

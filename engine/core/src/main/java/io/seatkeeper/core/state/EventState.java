@@ -3,6 +3,8 @@ package io.seatkeeper.core.state;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.command.EventSettings;
 import io.seatkeeper.core.command.Prices;
+import io.seatkeeper.core.hash.StateHash;
+import io.seatkeeper.core.waitinglist.WaitingList;
 import java.util.Arrays;
 import java.util.List;
 import org.agrona.collections.Int2ObjectHashMap;
@@ -45,6 +47,7 @@ public final class EventState {
   private EventSale sale = EventSale.OPEN;
   private Prices prices = Prices.FREE;
   private @Nullable WaitingRoomState room;
+  private final WaitingList waitingList;
   private long version;
   private boolean fenced;
   private boolean frozen;
@@ -62,6 +65,7 @@ public final class EventState {
     this.hash = hash;
     this.view = new EventReader(this, allOrders);
     this.salt = StateHashTerms.eventSalt(number);
+    this.waitingList = new WaitingList(hash, salt);
     this.number = number;
     this.origin = origin;
     this.group = origin.group();
@@ -187,6 +191,10 @@ public final class EventState {
         : room.view().drawClosesAtWallMillis(sale.opensAtWallMillis());
   }
 
+  public WaitingList waitingList() {
+    return waitingList;
+  }
+
   public long version() {
     return version;
   }
@@ -256,6 +264,13 @@ public final class EventState {
   public int areaBookedBy(int object, String order) {
     int number = orders.numberOf(order);
     return number < 0 ? 0 : area(object).bookedBy(number);
+  }
+
+  /** The same for any object: 1 or 0 unless it is an area. */
+  public int bookedBy(int object, String order) {
+    return objects.isArea(object)
+        ? areaBookedBy(object, order)
+        : orderOf(object).equals(order) ? 1 : 0;
   }
 
   /** Whether an order has booked anything. */
@@ -446,7 +461,7 @@ public final class EventState {
         (object, reason) -> texts[0] += StateHashTerms.blockReason(salt, object, reason));
     extraData.forEachInt(
         (object, text) -> texts[0] += StateHashTerms.extraData(salt, object, text));
-    return sum + texts[0] + (room == null ? 0 : room.terms());
+    return sum + texts[0] + waitingList.terms() + (room == null ? 0 : room.terms());
   }
 
   private long ownTerms() {

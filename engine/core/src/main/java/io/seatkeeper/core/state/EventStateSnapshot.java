@@ -3,6 +3,8 @@ package io.seatkeeper.core.state;
 import io.seatkeeper.core.chart.VenueObject;
 import io.seatkeeper.core.command.EventSettings;
 import io.seatkeeper.core.command.Prices;
+import io.seatkeeper.core.hash.StateHash;
+import io.seatkeeper.core.waitinglist.WaitingListSnapshot;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -48,7 +50,8 @@ public record EventStateSnapshot(
     Texts extraData,
     List<StandingAreaSnapshot> areas,
     WaitingRoomSnapshot room,
-    Deletion deletion) {
+    Deletion deletion,
+    WaitingListSnapshot waitingList) {
   /** Where an object's properties say its kind. */
   static final int KIND_SHIFT = 24;
 
@@ -109,7 +112,8 @@ public record EventStateSnapshot(
         Texts.of(event.extraData()),
         areas,
         room == null ? WaitingRoomSnapshot.NONE : room.image(),
-        event.deletion());
+        event.deletion(),
+        event.waitingList().snapshot());
   }
 
   /** The same event with so much more time: for those who were let in to it, or to come back. */
@@ -142,7 +146,8 @@ public record EventStateSnapshot(
         extraData,
         areas,
         otherRoom,
-        otherDeletion);
+        otherDeletion,
+        waitingList);
   }
 
   /** A view of the event on its own, without orders. */
@@ -177,6 +182,7 @@ public record EventStateSnapshot(
     }
     event.setSale(sale);
     event.setPrices(prices);
+    event.waitingList().restore(waitingList);
     if (!room.equals(WaitingRoomSnapshot.NONE)) {
       event.openRoom().restore(room);
     }

@@ -4,6 +4,8 @@ import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.command.EventSettings;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.order.PromoCodeUsage;
+import io.seatkeeper.core.order.ReturnIndex;
+import io.seatkeeper.core.waitinglist.WaitingListView;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +50,12 @@ public interface EventView {
 
   /** Its waiting room; null when it has none, and nothing is left of an earlier one. */
   @Nullable WaitingRoomView room();
+
+  /** Its waiting list, which is closed and empty unless it was ever opened. */
+  WaitingListView waitingList();
+
+  /** The tickets that are offered for return, by object; none while it is archived. */
+  List<ReturnIndex.Offer> returns();
 
   /** Raised by one with every change. */
   long version();

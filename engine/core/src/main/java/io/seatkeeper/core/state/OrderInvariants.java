@@ -114,11 +114,10 @@ public final class OrderInvariants {
               : event.tokenOf(object) == order.token();
       require(held, "an open order's places are held by its token");
     } else if (order.state().isBooked()) {
-      boolean booked =
-          area
-              ? event.areaBookedBy(object, order.reference()) >= quantity
-              : event.orderOf(object).equals(order.reference());
-      require(booked, "a paid order's places are booked under it");
+      int offered = order.marks().tickets().offeredOf(event.number(), object);
+      require(
+          event.bookedBy(object, order.reference()) + offered >= quantity,
+          "a paid order's places are booked under it");
     }
   }
 

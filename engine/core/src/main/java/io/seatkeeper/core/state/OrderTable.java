@@ -2,9 +2,11 @@ package io.seatkeeper.core.state;
 
 import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.command.OrderCode;
+import io.seatkeeper.core.hash.StateHash;
 import io.seatkeeper.core.log.ChangeJournal;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.order.PromoCodeUsage;
+import io.seatkeeper.core.order.ReturnIndex;
 import io.seatkeeper.core.order.TicketCounts;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.ShardView.OrderKey;
@@ -40,6 +42,7 @@ public final class OrderTable {
   private final Int2ObjectHashMap<EventRevenueView> money = new Int2ObjectHashMap<>();
   private final PromoCodeUsageTable codes = new PromoCodeUsageTable();
   private final TicketCounts tickets = new TicketCounts();
+  private final ReturnIndex returns = new ReturnIndex();
   private final Receipts receipts = new Receipts();
   private final TreeMap<String, TreeSet<OrderView>> baskets = new TreeMap<>();
   private final ChangeJournal<OrderKey> journal = new ChangeJournal<>();
@@ -154,12 +157,16 @@ public final class OrderTable {
     return tickets.of(event, ticketType);
   }
 
-  /** The lines that count towards their tiers. */
+  /** The lines that count towards their tiers. A ticket offered for return can be sold again. */
   public static List<OrderLine> tieredLines(OrderView order) {
     boolean active = order.state() == OrderState.OPEN || order.state().isBooked();
     return active && !order.code().equals(OrderCode.COMPLIMENTARY.code())
-        ? order.lines()
+        ? order.marks().tickets().withoutOffered(order.lines())
         : List.of();
+  }
+
+  public ReturnIndex returns() {
+    return returns;
   }
 
   public Receipts receipts() {
@@ -287,6 +294,9 @@ public final class OrderTable {
     }
     codes.enter(order);
     tickets.add(tieredLines(order));
+    if (order.state().isBooked()) {
+      returns.add(order.reference(), order.marks().tickets());
+    }
     receipts.enter(order);
     if (order.refundDue() > 0) {
       refundsDue.add(order);
@@ -311,6 +321,9 @@ public final class OrderTable {
     }
     codes.leave(order);
     tickets.subtract(tieredLines(order));
+    if (order.state().isBooked()) {
+      returns.remove(order.reference(), order.marks().tickets());
+    }
     refundsDue.remove(order);
     close(order);
   }

@@ -476,7 +476,7 @@ public record OrderView(
         marks);
   }
 
-  private OrderView with(OrderAnnotations newMarks) {
+  public OrderView with(OrderAnnotations newMarks) {
     return new OrderView(
         workspace,
         group,

@@ -1,6 +1,7 @@
 package io.seatkeeper.core.state;
 
 import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.core.hash.StateHash;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.Entered;
 import io.seatkeeper.core.outcome.Outcome.ObjectsHeld;

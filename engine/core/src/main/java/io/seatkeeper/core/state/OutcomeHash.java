@@ -2,6 +2,7 @@ package io.seatkeeper.core.state;
 
 import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.command.Selection;
+import io.seatkeeper.core.hash.StateHash;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.BehaviourSwitched;

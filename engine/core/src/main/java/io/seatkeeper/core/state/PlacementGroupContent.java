@@ -1,6 +1,7 @@
 package io.seatkeeper.core.state;
 
 import io.seatkeeper.core.command.Prices;
+import io.seatkeeper.core.waitinglist.WaitingListSnapshot;
 import java.util.List;
 
 /**
@@ -61,6 +62,12 @@ public record PlacementGroupContent(
   /** Whether a waiting room has a beacon, several draws, or knows when one closed. */
   public boolean hasDatedDraws() {
     return events.stream().anyMatch(event -> !event.room().isPlain());
+  }
+
+  /** Whether it has a waiting list, or a ticket that was offered for return or transferred. */
+  public boolean hasResale() {
+    return events.stream().anyMatch(event -> !event.waitingList().equals(WaitingListSnapshot.NONE))
+        || orders.stream().anyMatch(order -> !order.marks().tickets().changes().isEmpty());
   }
 
   /** Whether there are deleted events among them. */

@@ -1,5 +1,6 @@
 package io.seatkeeper.core.state;
 
+import io.seatkeeper.core.hash.StateHash;
 import java.util.Arrays;
 import org.agrona.collections.IntArrayList;
 import org.agrona.collections.Object2IntHashMap;

@@ -1,5 +1,6 @@
 package io.seatkeeper.core.state;
 
+import io.seatkeeper.core.hash.StateHash;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;

@@ -2,6 +2,7 @@ package io.seatkeeper.core.state;
 
 import io.seatkeeper.core.command.EventSettings;
 import io.seatkeeper.core.command.WaitingRoomSettings;
+import io.seatkeeper.core.hash.StateHash;
 import io.seatkeeper.core.log.ChangeJournal;
 import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.core.waitingroom.QueueDraw;

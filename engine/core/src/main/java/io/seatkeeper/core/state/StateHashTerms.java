@@ -11,6 +11,7 @@ import io.seatkeeper.core.command.Prices.TicketType;
 import io.seatkeeper.core.command.Prices.Tier;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.command.SaleSchedule.PresaleWindow;
+import io.seatkeeper.core.hash.StateHash;
 import io.seatkeeper.core.order.OrderAnnotations;
 import io.seatkeeper.core.order.OrderCorrectionHistory;
 import io.seatkeeper.core.order.OrderLedger;
@@ -324,7 +325,7 @@ final class StateHashTerms {
       term = StateHash.fold(term, StateHash.of(note.metadata()));
       term = StateHash.fold(term, StateHash.of(note.basket()));
     }
-    return term;
+    return marks.tickets().fold(term);
   }
 
   private static long ledger(long before, OrderLedger ledger) {

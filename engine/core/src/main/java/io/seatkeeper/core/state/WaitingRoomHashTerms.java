@@ -2,6 +2,7 @@ package io.seatkeeper.core.state;
 
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.WaitingRoomSettings;
+import io.seatkeeper.core.hash.StateHash;
 import io.seatkeeper.core.waitingroom.AdmittedVisitor;
 import io.seatkeeper.core.waitingroom.JoinBatch;
 import io.seatkeeper.core.waitingroom.QueueDraw;

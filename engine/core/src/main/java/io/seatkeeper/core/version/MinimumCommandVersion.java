@@ -72,6 +72,7 @@ import io.seatkeeper.core.command.RoomCommand.RecordSeed;
 import io.seatkeeper.core.command.RoomCommand.SetDoor;
 import io.seatkeeper.core.command.RoomCommand.SetRoom;
 import io.seatkeeper.core.command.SettingsChange;
+import io.seatkeeper.core.command.WaitingListCommand;
 import io.seatkeeper.core.command.WaitingRoomSettings;
 import java.util.List;
 
@@ -98,6 +99,7 @@ public final class MinimumCommandVersion {
   private static final int NINETEENTH = 19;
   private static final int TWENTIETH = 20;
   private static final int TWENTY_FIRST = 21;
+  private static final int TWENTY_SECOND = 22;
 
   private MinimumCommandVersion() {}
 
@@ -109,6 +111,7 @@ public final class MinimumCommandVersion {
       case Command.SaleCommand sale -> ofSale(sale);
       case OrderCommand order -> ofOrder(order);
       case RoomCommand room -> ofRoom(room);
+      case WaitingListCommand list -> ofWaitingList(list);
       case Command.ShardCommand shard -> ofShard(shard);
       case Command.PlacementCommand placement -> ofPlacement(placement);
       case Command.GroupCommand group -> ofGroup(group);
@@ -192,6 +195,7 @@ public final class MinimumCommandVersion {
       case OpenOrder(_, _, _, _, _, _, _, OrderCode code, boolean withoutFees, ShopNote note) ->
           withoutFees || !note.isNone() ? THIRTEENTH : code.isNone() ? THIRD : TENTH;
       case ProlongOrder(_, _, _) -> TENTH;
+      case OrderCommand.ChangeTicket(_, _, _, _, _, _, _, _) -> TWENTY_SECOND;
       case ExtendReservation(_, _, _, _) -> TWENTY_FIRST;
       case RecordRefundFailure(_, _, _) -> TENTH;
       case ConfirmOrder(_, _, _) -> THIRD;
@@ -218,6 +222,16 @@ public final class MinimumCommandVersion {
       case LetIn(_, _) -> SEVENTH;
       case AddTime(_, _) -> FOURTEENTH;
       case CallMore(_, _) -> FOURTEENTH;
+    };
+  }
+
+  private static int ofWaitingList(WaitingListCommand command) {
+    return switch (command) {
+      case WaitingListCommand.SetWaitingList(_, _) -> TWENTY_SECOND;
+      case WaitingListCommand.JoinWaitingList(_, _, WaitingListCommand.Demand(_, _, _), _, _) ->
+          TWENTY_SECOND;
+      case WaitingListCommand.LeaveWaitingList(_, _) -> TWENTY_SECOND;
+      case WaitingListCommand.StartOffer(_, _, _, _) -> TWENTY_SECOND;
     };
   }
 

@@ -131,7 +131,10 @@ public enum VersionedFeature {
    * Check-in accepts the barcodes of imported tickets, which older nodes would not send to
    * scanners.
    */
-  IMPORTED_BARCODES(21);
+  IMPORTED_BARCODES(21),
+
+  /** Waiting lists, returns at face value and ticket transfers. */
+  RESALE(22);
 
   private final int since;
 

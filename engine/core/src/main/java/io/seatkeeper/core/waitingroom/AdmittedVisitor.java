@@ -1,7 +1,7 @@
 package io.seatkeeper.core.waitingroom;
 
 import io.seatkeeper.core.command.Bytes;
-import io.seatkeeper.core.command.MerkleProof;
+import io.seatkeeper.core.command.RoomCommand.MerkleProof;
 
 /**
  * A visitor who was admitted from the waiting room.

@@ -10,6 +10,7 @@ import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.OrderCode;
 import io.seatkeeper.core.command.OrderCommand;
 import io.seatkeeper.core.command.OrderCommand.ShopNote;
+import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.command.OrderItem;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.command.SaleSchedule;
@@ -77,6 +78,18 @@ final class OrderSamples {
                 random.nextBoolean(),
                 random.nextBoolean() ? 0 : random.nextLong()));
     kinds.put(OrderCommand.CorrectOrder.class, OrderSamples::correct);
+    kinds.put(
+        OrderCommand.ChangeTicket.class,
+        random ->
+            new OrderCommand.ChangeTicket(
+                number(random),
+                text(random),
+                Samples.pick(random, TicketAction.values()),
+                number(random),
+                number(random),
+                text(random),
+                number(random),
+                random.nextLong()));
     kinds.put(
         OrderCommand.ProlongOrder.class,
         random -> new OrderCommand.ProlongOrder(number(random), text(random), random.nextLong()));

@@ -8,8 +8,9 @@ import static io.seatkeeper.core.codec.Samples.token;
 import io.seatkeeper.core.command.AdmissionPolicy;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command;
-import io.seatkeeper.core.command.MerkleProof;
 import io.seatkeeper.core.command.RoomCommand;
+import io.seatkeeper.core.command.RoomCommand.MerkleProof;
+import io.seatkeeper.core.command.WaitingListCommand;
 import io.seatkeeper.core.command.WaitingRoomSettings;
 import io.seatkeeper.core.outcome.Outcome;
 import java.util.LinkedHashMap;
@@ -17,7 +18,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.function.Function;
 
-/** Random commands and outcomes about waiting rooms. */
+/** Random commands and outcomes about waiting rooms and waiting lists. */
 final class RoomSamples {
   private RoomSamples() {}
 
@@ -25,6 +26,29 @@ final class RoomSamples {
     Map<Class<?>, Function<Random, Command>> kinds = new LinkedHashMap<>();
     kinds.put(
         RoomCommand.SetRoom.class, random -> new RoomCommand.SetRoom(number(random), plan(random)));
+    kinds.put(
+        WaitingListCommand.SetWaitingList.class,
+        random ->
+            new WaitingListCommand.SetWaitingList(
+                number(random), Samples.pick(random, WaitingListCommand.Mode.values())));
+    kinds.put(
+        WaitingListCommand.JoinWaitingList.class,
+        random ->
+            new WaitingListCommand.JoinWaitingList(
+                number(random),
+                random.nextLong(),
+                new WaitingListCommand.Demand(
+                    number(random), Samples.list(random, Samples::text), random.nextBoolean()),
+                bytes(random),
+                new MerkleProof(number(random), number(random), bytes(random))));
+    kinds.put(
+        WaitingListCommand.LeaveWaitingList.class,
+        random -> new WaitingListCommand.LeaveWaitingList(number(random), random.nextLong()));
+    kinds.put(
+        WaitingListCommand.StartOffer.class,
+        random ->
+            new WaitingListCommand.StartOffer(
+                number(random), random.nextLong(), random.nextLong(), random.nextLong()));
     kinds.put(
         RoomCommand.SetDoor.class,
         random ->

@@ -9,6 +9,7 @@ import io.seatkeeper.core.command.KeyRole;
 import io.seatkeeper.core.command.ObjectStatusStep;
 import io.seatkeeper.core.command.ObjectUpdate;
 import io.seatkeeper.core.command.ObjectUpdate.ChannelCapacity;
+import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.command.Selection;
@@ -355,7 +356,8 @@ final class Samples {
                 text(random),
                 pick(random, OrderState.values()),
                 random.nextLong(),
-                text(random)));
+                text(random),
+                pick(random, TicketAction.values())));
     return kinds;
   }
 

@@ -52,7 +52,7 @@ class OrderHashTest {
     assertThat(looked).isGreaterThan(80);
   }
 
-  private static long hashOf(ShardStateSnapshot image) {
+  static long hashOf(ShardStateSnapshot image) {
     try {
       return image.restore().computeStateHash();
     } catch (InvariantBrokenException noSuchState) {

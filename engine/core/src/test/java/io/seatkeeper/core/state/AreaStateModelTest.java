@@ -3,6 +3,7 @@ package io.seatkeeper.core.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.seatkeeper.core.hash.StateHash;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -2,6 +2,7 @@ package io.seatkeeper.core.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.core.hash.StateHash;
 import org.junit.jupiter.api.Test;
 
 /** An area whose sums were spoilt must not count as sound: the engine would go on selling it. */

@@ -4,9 +4,12 @@ import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.command.KeyRole;
+import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.command.Selection;
+import io.seatkeeper.core.command.WaitingListCommand;
 import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.waitinglist.WaitingListEntry.Status;
 import java.lang.reflect.Array;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
@@ -136,6 +139,13 @@ public final class ImageVariants {
       case SaleState state -> state == SaleState.DRAFT ? SaleState.CLOSED : SaleState.DRAFT;
       case OrderState state -> state == OrderState.FAILED ? OrderState.EXPIRED : OrderState.FAILED;
       case GroupState state -> state == GroupState.MOVED ? GroupState.ACTIVE : GroupState.MOVED;
+      case WaitingListCommand.Mode mode ->
+          mode == WaitingListCommand.Mode.OPEN
+              ? WaitingListCommand.Mode.PAUSED
+              : WaitingListCommand.Mode.OPEN;
+      case Status status -> status == Status.LEFT ? Status.EXPIRED : Status.LEFT;
+      case TicketAction action ->
+          action == TicketAction.RESELL ? TicketAction.TRANSFER : TicketAction.RESELL;
       case Bytes bytes -> {
         byte[] changed = Arrays.copyOf(bytes.toArray(), Math.max(1, bytes.length()));
         changed[changed.length - 1]++;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.command.Selection;
+import io.seatkeeper.core.hash.StateHash;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.ObjectsHeld;

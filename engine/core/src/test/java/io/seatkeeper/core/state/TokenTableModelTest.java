@@ -2,6 +2,7 @@ package io.seatkeeper.core.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.core.hash.StateHash;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

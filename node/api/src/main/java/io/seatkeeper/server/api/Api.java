@@ -20,6 +20,7 @@ import io.seatkeeper.server.api.orders.OrdersFeature;
 import io.seatkeeper.server.api.payments.PaymentsFeature;
 import io.seatkeeper.server.api.prices.PricesFeature;
 import io.seatkeeper.server.api.receipts.ReceiptsFeature;
+import io.seatkeeper.server.api.resale.ResaleFeature;
 import io.seatkeeper.server.api.restore.Quarantine;
 import io.seatkeeper.server.api.restore.RestoreFeature;
 import io.seatkeeper.server.api.salesrules.SalesRulesFeature;
@@ -92,11 +93,14 @@ public final class Api implements AutoCloseable {
     MailsFeature mails =
         with(new MailsFeature(context, shows, texts, orders, receipts, money, tickets, handover));
     with(new MessagesFeature(context, mails));
+    with(new ResaleFeature(context, shows, texts, orders, money, tickets, mails));
     with(new BuyersFeature(context, orders, receipts, tickets, mails, checkout));
     with(new ListImportsFeature(context, terms, houses, shows, orders, tickets, mails));
     SeatsioConfigFeature seatsio = with(new SeatsioConfigFeature(context));
     EventsFeature events =
-        with(new EventsFeature(context, terms, shows, orders, receipts, List.copyOf(parts)));
+        with(
+            new EventsFeature(
+                context, terms, shows, orders, receipts, tickets.resale, List.copyOf(parts)));
     with(new ArchiveFeature(context, shows, List.copyOf(parts)));
     with(new AnalyticsFeature(context, shows, money, tickets));
     with(new SeatsioFeature(context, houses, seatsio, events));

@@ -24,6 +24,7 @@ import io.seatkeeper.server.api.payments.PaymentMethodRequests;
 import io.seatkeeper.server.api.payments.PaymentWebhookEndpoint;
 import io.seatkeeper.server.api.payments.TillRequests;
 import io.seatkeeper.server.api.receipts.SellerRequests;
+import io.seatkeeper.server.api.resale.ResaleBodies;
 import io.seatkeeper.server.api.restore.RestoreBodies;
 import io.seatkeeper.server.api.salesrules.CheckoutBodies;
 import io.seatkeeper.server.api.salesrules.PriceBodies;
@@ -40,6 +41,7 @@ import io.seatkeeper.server.api.shows.EventDetailsBodies;
 import io.seatkeeper.server.api.staff.StaffBodies;
 import io.seatkeeper.server.api.texts.TextRequests;
 import io.seatkeeper.server.api.tickets.CheckInBodies;
+import io.seatkeeper.server.api.tickets.ResalePolicy;
 import io.seatkeeper.server.api.waitingroom.QueueBodies;
 import io.seatkeeper.server.api.waitingroom.QueueDrawEndpoints;
 import io.seatkeeper.server.api.waitingroom.QueueEndpoints;
@@ -75,6 +77,7 @@ final class OpenApiDocument {
           "room",
           "prices",
           "orders",
+          "resale",
           "events",
           "houses",
           "shows",
@@ -147,6 +150,8 @@ final class OpenApiDocument {
             TierBodies.class,
             PublicShowBodies.class,
             MessageBodies.class,
+            ResaleBodies.class,
+            ResalePolicy.class,
             StaffBodies.class,
             RestoreBodies.class,
             ReceiptBodies.class,

@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  * All routes of the API, matched segment by segment; a literal takes precedence over a parameter.
  */
 public final class RouteTable {
-  private static final int MAX_SEGMENTS = 8;
 
   private final List<Route> routes;
   private final Place root = new Place();
@@ -94,7 +93,7 @@ public final class RouteTable {
     Place place = root;
     List<String> values = new ArrayList<>(2);
     int start = 1;
-    for (int segments = 0; segments < MAX_SEGMENTS; segments++) {
+    while (true) {
       int end = path.indexOf('/', start);
       String segment = path.substring(start, end < 0 ? path.length() : end);
       Place next = place.literals.get(segment);
@@ -111,7 +110,6 @@ public final class RouteTable {
       }
       start = end + 1;
     }
-    return Match.NONE;
   }
 
   /**

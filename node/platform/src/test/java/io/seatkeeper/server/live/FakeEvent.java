@@ -9,12 +9,14 @@ import io.seatkeeper.core.chart.VenueObject;
 import io.seatkeeper.core.command.EventSettings;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.order.PromoCodeUsage;
+import io.seatkeeper.core.order.ReturnIndex;
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.Change.EventFact;
 import io.seatkeeper.core.outcome.Change.Reason;
 import io.seatkeeper.core.state.EventSale;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.WaitingRoomView;
+import io.seatkeeper.core.waitinglist.WaitingListView;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -178,6 +180,16 @@ final class FakeEvent implements EventView {
   @Override
   public Prices prices() {
     return Prices.FREE;
+  }
+
+  @Override
+  public WaitingListView waitingList() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public List<ReturnIndex.Offer> returns() {
+    return List.of();
   }
 
   @Override

@@ -76,6 +76,10 @@ final class Ledger {
     final String token;
     final List<Seat> seats;
     final Set<Event> events = new LinkedHashSet<>();
+
+    /** The seats whose tickets other people have accepted. */
+    final List<Seat> transferred = new ArrayList<>();
+
     final boolean free;
     final long fee;
     Stage stage = Stage.OPEN;

@@ -20,7 +20,8 @@ final class MailChecks {
   /** A mail as its buyer reads it. */
   record Mail(String subject, String text) {
     boolean isCancellation() {
-      return subject.matches("(Order cancelled|Event cancelled|Reservation expired).*");
+      return subject.matches(
+          "(Order cancelled|Event cancelled|Reservation expired|Your tickets were resold).*");
     }
   }
 

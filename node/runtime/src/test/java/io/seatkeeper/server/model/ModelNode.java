@@ -115,10 +115,18 @@ final class ModelNode implements AutoCloseable {
         JsonObject.of(
             "name", "Hall",
             "categories",
-                JsonObject.of("list", List.of(JsonObject.of("key", 1, "label", "Stalls"))),
+                JsonObject.of(
+                    "list",
+                    List.of(
+                        JsonObject.of("key", 1, "label", "Stalls"),
+                        JsonObject.of("key", 2, "label", "Box"))),
             "subChart",
                 JsonObject.of(
-                    "rows", List.of(row("A", Ledger.SEATS, 0), row("B", SPARE_SEATS, 40))));
+                    "rows",
+                    List.of(
+                        row("A", Ledger.SEATS, 0, 1),
+                        row("B", SPARE_SEATS, 40, 1),
+                        row("C", 1, 80, 2))));
     create("/v1/charts/hall", chart, owner);
   }
 
@@ -127,13 +135,15 @@ final class ModelNode implements AutoCloseable {
         name, owner, key(owner, "box-office"), key(owner, "reader"), key(owner, "door"), browser);
   }
 
-  private static JsonObject row(String label, int seats, int y) {
+  private static JsonObject row(String label, int seats, int y, int category) {
     return JsonObject.of(
         "label",
         label,
         "seats",
         IntStream.rangeClosed(1, seats)
-            .mapToObj(at -> JsonObject.of("label", "" + at, "x", 20 * at, "y", y, "categoryKey", 1))
+            .mapToObj(
+                at ->
+                    JsonObject.of("label", "" + at, "x", 20 * at, "y", y, "categoryKey", category))
             .toList());
   }
 

@@ -8,6 +8,7 @@ import io.seatkeeper.server.model.Ledger.Stage;
 import io.seatkeeper.server.ticketing.ticket.TicketCode;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -84,6 +85,8 @@ final class OrderChecks {
 
   /** The door's list has exactly the valid tickets, each seat once. */
   static void door(Run run) {
+    // Longer than a check-in list is cached.
+    run.node.server().advance(Duration.ofSeconds(3));
     for (Event event : run.ledger.events) {
       String pass = doorPass(run, event);
       JsonObject places =
@@ -91,6 +94,9 @@ final class OrderChecks {
               event.workspace.door(),
               "POST /v1/door/places",
               JsonObject.of("pass", pass, "event", event.key));
+      // Neither request stores anything, so a replay shows the current state.
+      run.history.removeLast();
+      run.history.removeLast();
       JsonArray labels = places.getJsonObject("house").getJsonArray("labels");
       List<String> admitted = new ArrayList<>();
       for (JsonObject part : objects(places, "parts")) {

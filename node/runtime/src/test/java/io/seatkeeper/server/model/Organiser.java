@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** What organisers do to their events before, during and after a sale. */
 final class Organiser {
@@ -103,7 +104,12 @@ final class Organiser {
                         ? JsonObject.of("quantity", Audience.TIER_QUANTITY)
                         : new JsonObject())),
             "prices",
-            List.of(JsonObject.of("category", "1", "ticketType", "adult", "amount", event.price))));
+            Stream.of("1", "2")
+                .map(
+                    category ->
+                        JsonObject.of(
+                            "category", category, "ticketType", "adult", "amount", event.price))
+                .toList()));
   }
 
   private static void tax(Run run, Event event, String percent) {

@@ -61,7 +61,7 @@ final class Sales {
     run.ledger.baskets.add(new Basket(basket.getString("basket"), orders));
   }
 
-  private static String hold(Run run, String key, List<Seat> seats) {
+  static String hold(Run run, String key, List<Seat> seats) {
     String token = token(run, key);
     for (Seat seat : seats) {
       run.change(key, "POST " + EVENT + "/holds", held(token, seat.label()), seat.event().key);
@@ -69,7 +69,7 @@ final class Sales {
     return token;
   }
 
-  private static String token(Run run, String key) {
+  static String token(Run run, String key) {
     String token = run.change(key, "POST /v1/hold-tokens", new JsonObject()).getString("holdToken");
     // A hold token is not stored, so there is no effect that a replay could repeat.
     run.history.removeLast();
@@ -80,7 +80,7 @@ final class Sales {
     return JsonObject.of("holdToken", token, "objects", List.of(label));
   }
 
-  private static Order opened(Run run, JsonObject shown, String token, List<Seat> seats) {
+  static Order opened(Run run, JsonObject shown, String token, List<Seat> seats) {
     List<Seat> sorted = new ArrayList<>(seats);
     sorted.sort(Comparator.comparing(seat -> !seat.event().key.equals(shown.getString("event"))));
     Order order = new Order(shown.getString("order"), shown.getString("key"), token, sorted);

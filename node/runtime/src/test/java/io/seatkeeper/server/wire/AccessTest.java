@@ -41,7 +41,7 @@ class AccessTest {
     server = post.connectedServerIn(directory);
     description = ApiDescription.of(server);
     Map<String, List<Skeleton>> requests = new LinkedHashMap<>();
-    for (Skeleton sound : Skeletons.in(server)) {
+    for (Skeleton sound : Skeletons.in(server, post)) {
       requests.computeIfAbsent(sound.toString(), _ -> new ArrayList<>()).add(sound);
     }
     Callers callers = new Callers(server);

@@ -63,7 +63,7 @@ class HostileRequestsTest {
     try (TestPost post = TestPost.open();
         TestServer server = post.connectedServerIn(directory)) {
       int number = 0;
-      for (Skeleton skeleton : Skeletons.in(server)) {
+      for (Skeleton skeleton : Skeletons.in(server, post)) {
         Draft draft = new Draft(skeleton, "sound-" + number++);
         try (Connection connection = new Connection(server.port())) {
           connection.send(draft.bytes());
@@ -78,7 +78,7 @@ class HostileRequestsTest {
   void shouldRefuseEveryWrongRequestInWordsAndChangeNothing() throws IOException {
     try (TestPost post = TestPost.open();
         TestServer server = post.connectedServerIn(directory)) {
-      List<Skeleton> skeletons = Skeletons.in(server);
+      List<Skeleton> skeletons = Skeletons.in(server, post);
       Map<Mutation, Integer> uses = new HashMap<>();
       Set<Route> routes = new HashSet<>();
       ApiDescription description = ApiDescription.of(server);

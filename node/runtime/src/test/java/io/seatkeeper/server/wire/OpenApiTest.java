@@ -52,7 +52,7 @@ class OpenApiTest {
     post = TestPost.open();
     server = post.connectedServerIn(directory);
     description = ApiDescription.of(server);
-    sound = Skeletons.in(server);
+    sound = Skeletons.in(server, post);
   }
 
   @AfterAll

@@ -16,6 +16,7 @@ import io.seatkeeper.server.api.shows.EventDetailsBodies;
 import io.seatkeeper.server.api.texts.TextRequests;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.exchange.RouteAccess;
+import io.seatkeeper.server.http.TestPost;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestStaff;
 import io.seatkeeper.server.http.TestVenue;
@@ -62,7 +63,7 @@ final class Skeletons {
         """);
   }
 
-  static List<Skeleton> in(TestServer server) {
+  static List<Skeleton> in(TestServer server, TestPost post) {
     Skeletons skeletons = new Skeletons(server);
     skeletons.reads();
     skeletons.catalogue();
@@ -76,6 +77,8 @@ final class Skeletons {
     new DoorSkeletons(server).each(skeletons::change);
     AudienceSkeletons.buyers(server, skeletons::change);
     AudienceSkeletons.staff(server, skeletons::change);
+    ResaleSkeletons.waitingList(server, skeletons::change);
+    ResaleSkeletons.tickets(server, post, skeletons::change);
     skeletons.ends();
     SetupSkeletons.each(skeletons::change);
     return List.copyOf(skeletons.all);

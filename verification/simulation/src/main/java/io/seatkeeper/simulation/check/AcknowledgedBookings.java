@@ -13,6 +13,7 @@ import io.seatkeeper.core.command.OrderCommand;
 import io.seatkeeper.core.command.OrderCommand.CancelOrder;
 import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
 import io.seatkeeper.core.command.OrderCommand.CorrectOrder;
+import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.command.OrderCommand.VoidOrder;
 import io.seatkeeper.core.command.OrderItem;
 import io.seatkeeper.core.command.Request;
@@ -57,6 +58,14 @@ final class AcknowledgedBookings {
         case ConfirmOrder confirm -> {
           if (IdempotencyInvariant.orderChanged(applied)) {
             noteOrder(confirm, 1, view);
+          }
+        }
+        case OrderCommand.ChangeTicket ticket -> {
+          if (applied.outcome() instanceof Outcome.OrderConfirmed done && done.objects() > 0) {
+            add(
+                new HeldObjectRef(ticket.event(), ticket.object()),
+                ticket.order(),
+                ticket.action() == TicketAction.OFFER_RETURN ? -1 : 1);
           }
         }
         case CancelOrder cancel -> noteEnd(cancel, applied, view);
@@ -136,7 +145,7 @@ final class AcknowledgedBookings {
           add(place, order.reference(), -has(place, order.reference()));
         }
       }
-      for (OrderLine line : order.lines()) {
+      for (OrderLine line : order.marks().tickets().withoutOffered(order.lines())) {
         if (order.state().isBooked() && view.event(line.event()) != null) {
           add(new HeldObjectRef(line.event(), line.object()), order.reference(), line.quantity());
         }

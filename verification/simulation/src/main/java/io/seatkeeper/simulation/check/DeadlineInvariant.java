@@ -8,7 +8,9 @@ import io.seatkeeper.core.command.OrderCommand.OpenOrder;
 import io.seatkeeper.core.command.OrderCommand.ProlongOrder;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.TokenLease;
+import io.seatkeeper.core.command.WaitingListCommand;
 import io.seatkeeper.core.outcome.ApplyResult;
+import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.Change.ObjectChanged;
 import io.seatkeeper.core.outcome.Change.OrderChanged;
 import io.seatkeeper.core.outcome.Change.Reason;
@@ -63,6 +65,11 @@ final class DeadlineInvariant {
     return applied.changes().stream()
         .anyMatch(
             change -> change instanceof OrderChanged order && order.state() == OrderState.OPEN);
+  }
+
+  private static boolean isOfEntry(Change change) {
+    return change instanceof Change.EventChanged event
+        && event.fact() == Change.EventFact.WAITING_LIST_ENTRY;
   }
 
   /** What time ends, it may end. */
@@ -126,6 +133,11 @@ final class DeadlineInvariant {
         && applied.outcome() instanceof TokenExtended) {
       tokens.put(lease.token(), lease.deadlineLogMillis());
       first = Math.min(first, lease.deadlineLogMillis());
+    } else if (request.command()
+            instanceof WaitingListCommand.StartOffer(_, _, long token, long deadline)
+        && applied.changes().stream().anyMatch(DeadlineInvariant::isOfEntry)) {
+      tokens.put(token, deadline);
+      first = Math.min(first, deadline);
     } else if (applied.outcome() instanceof TokenExtended extended) {
       postpone(extended.token(), extended.deadlineLogMillis());
     }

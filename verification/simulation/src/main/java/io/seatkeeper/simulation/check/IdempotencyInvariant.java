@@ -10,7 +10,7 @@ import io.seatkeeper.core.outcome.Outcome.ObjectsBooked;
 import io.seatkeeper.core.outcome.Outcome.TokenExtended;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.version.VersionedFeature;
-import io.seatkeeper.simulation.model.CacheEvictionRules;
+import io.seatkeeper.simulation.rule.CacheEvictionRules;
 import io.seatkeeper.simulation.workload.TimeShift;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -10,6 +10,7 @@ import io.seatkeeper.core.command.OrderCommand;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RoomCommand;
 import io.seatkeeper.core.command.Selection;
+import io.seatkeeper.core.command.WaitingListCommand;
 import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.Change.EventChanged;
@@ -22,8 +23,6 @@ import io.seatkeeper.core.outcome.Outcome.ObjectsBooked;
 import io.seatkeeper.core.outcome.Outcome.ObjectsHeld;
 import io.seatkeeper.core.state.EventOrigin;
 import io.seatkeeper.core.state.EventView;
-import io.seatkeeper.core.state.EventView.AllotmentView;
-import io.seatkeeper.core.state.EventView.AreaShareView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.TokenView;
 import io.seatkeeper.core.state.WaitingRoomView;
@@ -70,7 +69,8 @@ public final class InvariantChecker {
    *
    * @return what does not hold, a sentence each; empty when all does
    */
-  public List<String> check(Request request, ApplyResult applied, ShardView view) {
+  public List<String> check(Request request, ApplyResult all, ShardView view) {
+    ApplyResult applied = withoutFollowUps(all);
     faults = new ArrayList<>();
     position++;
     expect(view.position() == position, "the position is ", view.position());
@@ -86,12 +86,20 @@ public final class InvariantChecker {
     String group = groupOf(request.command(), view);
     int own = firstOwn(applied);
     followTime(applied.changes().subList(0, own), view, areas, tokens);
+    int next = own;
+    while (next < all.changes().size() && all.followUps().contains(all.changes().get(next))) {
+      followUp(all.changes().get(next++), view, areas, tokens);
+    }
     if (!applied.repeated()) {
       frozenGroupTracker.before(applied, view, faults);
     }
     purchases.before(request, applied);
-    for (Change change : applied.changes().subList(own, applied.changes().size())) {
-      follow(change, view, areas, tokens);
+    for (Change change : all.changes().subList(next, all.changes().size())) {
+      if (all.followUps().contains(change)) {
+        followUp(change, view, areas, tokens);
+      } else {
+        follow(change, view, areas, tokens);
+      }
     }
     if (!applied.repeated()) {
       deadlineInvariant.note(request, applied, group == null ? "" : group, logMillis, faults);
@@ -111,7 +119,8 @@ public final class InvariantChecker {
     acknowledgedBookings.compareTouched(view, faults);
     answers.note(request, applied, group, view, faults);
     purchases.check(request, applied, view, faults);
-    money.check(request, applied, view, faults);
+    money.check(request, all, view, faults);
+    ResaleInvariant.check(all, view, faults);
     return faults;
   }
 
@@ -133,7 +142,7 @@ public final class InvariantChecker {
       if (event != null) {
         here.add(event);
         for (int area = 0; area < event.venue().areaCount(); area++) {
-          checkArea(event, event.venue().objectOfArea(area));
+          ShadowEventState.checkArea(event, event.venue().objectOfArea(area), faults);
           shadowEventState.compareOwners(event, event.venue().objectOfArea(area), faults);
         }
         for (int object = 0; object < event.venue().objectCount(); object++) {
@@ -187,6 +196,25 @@ public final class InvariantChecker {
     answers.give(checkerState.answers, logMillis);
     purchases.give(checkerState.purchases);
     money.give(checkerState.money);
+  }
+
+  private static ApplyResult withoutFollowUps(ApplyResult all) {
+    return all.followUps().isEmpty()
+        ? all
+        : new ApplyResult(
+            all.outcome(),
+            all.repeated(),
+            all.changes().stream().filter(change -> !all.followUps().contains(change)).toList());
+  }
+
+  /** A waiting list issues its own tokens, so no response has announced them. */
+  private void followUp(Change change, ShardView view, Set<HeldObjectRef> areas, Set<Long> tokens) {
+    if (change instanceof ObjectChanged held && held.reason() == Reason.HELD) {
+      TokenView token = Objects.requireNonNull(view.token(held.token()));
+      deadlineInvariant.learn(token);
+      purchases.learn(token.token(), token.buyer());
+    }
+    follow(change, view, areas, tokens);
   }
 
   private void followRoom(Request request, ApplyResult applied, ShardView view) {
@@ -269,7 +297,7 @@ public final class InvariantChecker {
       ShadowEventState shadowEventState = events.get(place.event());
       EventView event = view.event(place.event());
       if (shadowEventState != null && event != null) {
-        checkArea(event, place.object());
+        ShadowEventState.checkArea(event, place.object(), faults);
         shadowEventState.compareOwners(event, place.object(), faults);
       }
     }
@@ -435,6 +463,7 @@ public final class InvariantChecker {
       case Command.ChangeChart change -> ofEvent(change.event());
       case OrderCommand order -> ofEvent(order.event());
       case RoomCommand room -> ofEvent(room.event());
+      case WaitingListCommand list -> ofEvent(list.event());
       default -> "";
     };
   }
@@ -446,39 +475,6 @@ public final class InvariantChecker {
   private String ofEvent(int number) {
     ShadowEventState shadowEventState = events.get(number);
     return shadowEventState == null ? "" : shadowEventState.group;
-  }
-
-  /** I2: no area is sold beyond its capacity, in total or for a channel. */
-  private void checkArea(EventView event, int area) {
-    HeldObjectRef place = new HeldObjectRef(event.event(), area);
-    Map<String, Integer> held = new TreeMap<>();
-    Map<String, Integer> booked = new TreeMap<>();
-    for (AreaShareView share : event.areaShares(area)) {
-      boolean hold = share.token() != 0;
-      if (hold != share.order().isEmpty() || share.quantity() < 1) {
-        faults.add("I1: " + place + " has a share of nobody, of two, or of none: " + share);
-      }
-      (hold ? held : booked).merge(share.channel(), share.quantity(), Integer::sum);
-    }
-    int capacity = 0;
-    for (AllotmentView allotment : event.allotments(area)) {
-      capacity += allotment.capacity();
-      if (allotment.held() != held.getOrDefault(allotment.channel(), 0)
-          || allotment.booked() != booked.getOrDefault(allotment.channel(), 0)) {
-        faults.add("I2: the shares of " + place + " do not add up to " + allotment);
-      }
-      if (allotment.held() + allotment.booked() > allotment.capacity()) {
-        faults.add("I2: " + place + " is over an allotment: " + allotment);
-      }
-    }
-    int heldTotal = held.values().stream().mapToInt(Integer::intValue).sum();
-    int bookedTotal = booked.values().stream().mapToInt(Integer::intValue).sum();
-    if (heldTotal != event.areaHeld(area) || bookedTotal != event.areaBooked(area)) {
-      faults.add("I2: the shares of " + place + " do not add up");
-    }
-    if (capacity != event.venue().object(area).capacity() || heldTotal + bookedTotal > capacity) {
-      faults.add("I2: " + place + " is over its capacity");
-    }
   }
 
   static long tokenOf(Command command) {

@@ -7,6 +7,7 @@ import io.seatkeeper.core.command.Command.RestoredOrder;
 import io.seatkeeper.core.command.OrderCommand;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
 import io.seatkeeper.core.command.OrderCommand.RecordRefund;
+import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.order.OrderCorrectionHistory;
 import io.seatkeeper.core.order.OrderLedger;
@@ -54,9 +55,16 @@ final class PaymentInvariant {
     if (request.command() instanceof OrderCommand command
         && applied.outcome() instanceof Outcome.Done done
         && !applied.repeated()) {
-      note(command, done, IdempotencyInvariant.orderChanged(applied));
+      boolean changed =
+          applied.changes().stream()
+              .anyMatch(
+                  change ->
+                      change instanceof OrderChanged order
+                          && order.state() != OrderState.EXPIRED
+                          && order.action() == TicketAction.NONE);
+      note(command, done, changed);
       OrderView order = view.order(command.event(), command.order());
-      if (order != null && IdempotencyInvariant.orderChanged(applied)) {
+      if (order != null && changed) {
         noteNewPrice(command, done, order);
       }
       Reference reference = new Reference(command.event(), command.order());
@@ -291,12 +299,13 @@ final class PaymentInvariant {
     if (!open && !order.state().isBooked()) {
       return true;
     }
+    int has = order.marks().tickets().offeredOf(event.event(), object);
     if (event.venue().object(object).kind() != ObjectKind.AREA) {
       return open
           ? event.token(object) == order.token()
-          : event.order(object).equals(order.reference());
+          : has > 0 || event.order(object).equals(order.reference());
     }
-    int has = 0;
+
     for (AreaShareView share : event.areaShares(object)) {
       boolean own = open ? share.token() == order.token() : share.order().equals(order.reference());
       has += own ? share.quantity() : 0;

@@ -9,6 +9,7 @@ import io.seatkeeper.core.command.Command.HoldBestAvailable;
 import io.seatkeeper.core.command.Command.HoldObjects;
 import io.seatkeeper.core.command.Command.RestoreBookings;
 import io.seatkeeper.core.command.Command.RestoredOrder;
+import io.seatkeeper.core.command.OrderCommand;
 import io.seatkeeper.core.command.OrderCommand.CorrectOrder;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.Selection;
@@ -88,6 +89,8 @@ final class PurchaseLimitInvariant {
           case BookObjects book -> book.buyer();
           case CorrectOrder correct ->
               buyerOfOrder.getOrDefault(new OrderIn(correct.event(), correct.order()), "");
+          case OrderCommand.ChangeTicket ticket ->
+              buyerOfOrder.getOrDefault(new OrderIn(ticket.event(), ticket.order()), "");
           default -> "";
         };
   }

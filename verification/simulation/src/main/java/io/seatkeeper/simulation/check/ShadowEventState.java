@@ -3,6 +3,7 @@ package io.seatkeeper.simulation.check;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.outcome.Change.ObjectChanged;
 import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.EventView.AllotmentView;
 import io.seatkeeper.core.state.EventView.AreaShareView;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -245,5 +246,38 @@ final class ShadowEventState {
   private String difference(int object) {
     return "I1: event %d object %d is not what its changes said (%s, token %d, order '%s', %s)"
         .formatted(event, object, status[object], token[object], order[object], owners.get(object));
+  }
+
+  /** I2: no area is sold beyond its capacity, in total or for a channel. */
+  static void checkArea(EventView event, int area, List<String> faults) {
+    HeldObjectRef place = new HeldObjectRef(event.event(), area);
+    Map<String, Integer> held = new TreeMap<>();
+    Map<String, Integer> booked = new TreeMap<>();
+    for (AreaShareView share : event.areaShares(area)) {
+      boolean hold = share.token() != 0;
+      if (hold != share.order().isEmpty() || share.quantity() < 1) {
+        faults.add("I1: " + place + " has a share of nobody, of two, or of none: " + share);
+      }
+      (hold ? held : booked).merge(share.channel(), share.quantity(), Integer::sum);
+    }
+    int capacity = 0;
+    for (AllotmentView allotment : event.allotments(area)) {
+      capacity += allotment.capacity();
+      if (allotment.held() != held.getOrDefault(allotment.channel(), 0)
+          || allotment.booked() != booked.getOrDefault(allotment.channel(), 0)) {
+        faults.add("I2: the shares of " + place + " do not add up to " + allotment);
+      }
+      if (allotment.held() + allotment.booked() > allotment.capacity()) {
+        faults.add("I2: " + place + " is over an allotment: " + allotment);
+      }
+    }
+    int heldTotal = held.values().stream().mapToInt(Integer::intValue).sum();
+    int bookedTotal = booked.values().stream().mapToInt(Integer::intValue).sum();
+    if (heldTotal != event.areaHeld(area) || bookedTotal != event.areaBooked(area)) {
+      faults.add("I2: the shares of " + place + " do not add up");
+    }
+    if (capacity != event.venue().object(area).capacity() || heldTotal + bookedTotal > capacity) {
+      faults.add("I2: " + place + " is over its capacity");
+    }
   }
 }

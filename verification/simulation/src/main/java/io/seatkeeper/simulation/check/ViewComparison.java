@@ -16,6 +16,9 @@ import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.core.state.WaitingRoomView;
+import io.seatkeeper.core.waitinglist.WaitingListEntry;
+import io.seatkeeper.core.waitinglist.WaitingListSnapshot;
+import io.seatkeeper.core.waitinglist.WaitingListView;
 import io.seatkeeper.core.workspace.WorkspaceView;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -23,6 +26,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Compares everything that can be read from two shards, except their state hashes. */
@@ -270,6 +274,8 @@ public final class ViewComparison {
           found.ticketsOrdered(type.key()));
     }
     same("event", event, "waiting room", room(wanted), room(found));
+    same("event", event, "waiting list", waitingList(wanted), waitingList(found));
+    same("event", event, "returns", wanted.returns(), found.returns());
     same("event", event, "choosing", expected.choosing(event), actual.choosing(event));
     same("event", event, "version", wanted.version(), found.version());
     same("event", event, "deletion", wanted.deletion(), found.deletion());
@@ -283,6 +289,19 @@ public final class ViewComparison {
     for (int object = 0; object < wanted.venue().objectCount(); object++) {
       compareObject(wanted, found, object);
     }
+  }
+
+  private static List<Object> waitingList(EventView event) {
+    WaitingListView list = event.waitingList();
+    WaitingListSnapshot snapshot = list.snapshot();
+    return List.of(
+        snapshot,
+        list.offers(),
+        Stream.of(WaitingListEntry.Status.values()).map(list::count).toList(),
+        snapshot.entries().stream()
+            .filter(entry -> entry.status() == WaitingListEntry.Status.WAITING)
+            .map(list::position)
+            .toList());
   }
 
   /** All there is to be read of an event's waiting room, as one value. */

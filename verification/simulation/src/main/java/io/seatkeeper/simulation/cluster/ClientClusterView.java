@@ -22,6 +22,7 @@ import io.seatkeeper.core.command.RoomCommand.Enter;
 import io.seatkeeper.core.command.RoomCommand.LetIn;
 import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.command.TokenLease;
+import io.seatkeeper.core.command.WaitingListCommand;
 import io.seatkeeper.core.state.ChartView;
 import io.seatkeeper.core.state.EventOrigin;
 import io.seatkeeper.core.state.EventView;
@@ -229,6 +230,7 @@ final class ClientClusterView implements GeneratorContext, GeneratorClock {
           case Command.RestoreBookings restore -> groupOf(restore.event());
           case OrderCommand order -> groupOf(order.event());
           case RoomCommand room -> groupOf(room.event());
+          case WaitingListCommand list -> groupOf(list.event());
           case Command.UpdateEvent update -> groupOf(update.event());
           case Command.SetPrices prices -> groupOf(prices.event());
           case Command.ScheduleSale schedule -> groupOf(schedule.event());

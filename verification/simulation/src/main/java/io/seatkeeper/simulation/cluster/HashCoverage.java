@@ -174,7 +174,8 @@ final class HashCoverage {
             event.extraData(),
             event.areas(),
             called ? calledOneMore(event.room()) : event.room(),
-            event.deletion()));
+            event.deletion(),
+            event.waitingList()));
     return new Altered(
         called ? "who was called from a waiting room" : "an event's name",
         with(image, image.workspaces(), events, image.orders()));

@@ -13,6 +13,7 @@ import io.seatkeeper.core.order.OrderCorrectionHistory;
 import io.seatkeeper.core.order.OrderCorrectionHistory.Adjustment;
 import io.seatkeeper.core.order.OrderLedger;
 import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.order.TicketChange;
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Rejection;
@@ -21,6 +22,7 @@ import io.seatkeeper.simulation.model.SelectionRules.Pick;
 import io.seatkeeper.simulation.rule.ModelRejection;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /** Model rules for correcting paid orders: partial returns, exchanges and price reductions. */
 final class CorrectionRules {
@@ -66,6 +68,12 @@ final class CorrectionRules {
   /** Checks a correction, and says what it would make of the order. */
   Corrected correct(CorrectOrder command, OrderView order) {
     checkStands(command, order);
+    for (TicketChange ticket : order.marks().tickets().offered()) {
+      boolean touched =
+          command.returned().stream().anyMatch(item -> item.event() == ticket.event())
+              || command.taken().stream().anyMatch(place -> place.item().event() == ticket.event());
+      ModelRejection.when(touched, Rejection.RETURN_PENDING, order.reference());
+    }
     command.returned().forEach(item -> selectionRules.event(item.event()));
     for (int at = 0; at < command.taken().size(); at++) {
       checkPlace(command, at, order);
@@ -97,6 +105,17 @@ final class CorrectionRules {
     ModelRejection.when(
         order.payment().isEmpty() && corrected.total() > 0, Rejection.ORDER_WAS_FREE, reference);
     return new Corrected(corrected, returned, taken);
+  }
+
+  /** An order without a resold ticket. */
+  OrderView without(TicketChange ticket, OrderView order) {
+    List<OrderLine> left = new ArrayList<>(order.lines());
+    List<OrderLine> back = new ArrayList<>();
+    giveBack(new OrderItem(ticket.event(), ticket.object(), 1, ticket.ticketType()), left, back);
+    long kept =
+        left.isEmpty() ? 0 : Math.max(0, cost(back.getFirst()) - order.amountIn(ticket.event()));
+    CorrectOrder command = new CorrectOrder(ticket.event(), "", 0, List.of(), List.of(), kept, 0);
+    return left.isEmpty() ? ended(command, order) : changed(command, order, left, back, List.of());
   }
 
   private static boolean isUnpaid(OrderView order) {
@@ -272,7 +291,7 @@ final class CorrectionRules {
 
   /** How much more a line's tickets cost now. */
   private long cheaper(OrderLine line) {
-    NaiveEvent event = selectionRules.event(line.event());
+    NaiveEvent event = Objects.requireNonNull(shard.events.get(line.event()));
     int category = event.objects.get(line.object()).drawn.category();
     Prices.Price price =
         event.prices.price(event.venue.categories().get(category).key(), line.ticketType());

@@ -112,20 +112,22 @@ final class HoldRules {
     if (!shard.tokens.contains(token)) {
       shard.tokens.add(token);
     }
-    for (Pick pick : picks) {
-      NaiveObject object = pick.object();
-      if (object.isArea()) {
-        AreaRules.take(object, access, pick.quantity(), token.token, "", token.buyer);
-      } else {
-        object.status = HELD;
-        object.token = token.token;
-        object.buyer = token.buyer;
-      }
-      if (!token.held.contains(object)) {
-        token.held.add(object);
-      }
-      shard.changed(object, Change.Reason.HELD, FREE, pick.quantity(), token.token, "");
+    picks.forEach(pick -> take(shard, token, pick.object(), pick.quantity(), access));
+  }
+
+  static void take(
+      NaiveShard shard, NaiveToken token, NaiveObject object, int quantity, ChannelAccess access) {
+    if (object.isArea()) {
+      AreaRules.take(object, access, quantity, token.token, "", token.buyer);
+    } else {
+      object.status = HELD;
+      object.token = token.token;
+      object.buyer = token.buyer;
     }
+    if (!token.held.contains(object)) {
+      token.held.add(object);
+    }
+    shard.changed(object, Change.Reason.HELD, FREE, quantity, token.token, "");
   }
 
   /** What best available chose, in the order of the venue. */

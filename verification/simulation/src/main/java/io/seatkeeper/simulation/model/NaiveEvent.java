@@ -4,16 +4,21 @@ import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.command.EventSettings;
 import io.seatkeeper.core.command.ObjectUpdate.ChannelCapacity;
+import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.order.PromoCodeUsage;
+import io.seatkeeper.core.order.ReturnIndex;
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.state.Deletion;
 import io.seatkeeper.core.state.EventSale;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.WaitingRoomView;
+import io.seatkeeper.core.waitinglist.WaitingListView;
 import io.seatkeeper.simulation.model.NaiveObject.Share;
 import io.seatkeeper.simulation.model.SaleRules.NaiveSale;
+import io.seatkeeper.simulation.queue.NaiveWaitingList;
+import io.seatkeeper.simulation.queue.NaiveWaitingRoom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -34,6 +39,7 @@ public final class NaiveEvent implements EventView {
   EventSale sale = EventSale.OPEN;
   Prices prices = Prices.FREE;
   @Nullable NaiveWaitingRoom room;
+  final NaiveWaitingList waitingList = new NaiveWaitingList();
   long version;
   Deletion deletion = Deletion.NONE;
 
@@ -166,9 +172,13 @@ public final class NaiveEvent implements EventView {
 
   /** Raises the version and states what became of an order. */
   Change orderChanged(OrderView order) {
+    return orderChanged(order, TicketAction.NONE);
+  }
+
+  Change orderChanged(OrderView order, TicketAction action) {
     version++;
     return new Change.OrderChanged(
-        number, version, order.reference(), order.state(), order.total(), shard.by);
+        number, version, order.reference(), order.state(), order.total(), shard.by, action);
   }
 
   /** What a caller may take now. */
@@ -179,6 +189,16 @@ public final class NaiveEvent implements EventView {
   @Override
   public int event() {
     return number;
+  }
+
+  @Override
+  public WaitingListView waitingList() {
+    return waitingList;
+  }
+
+  @Override
+  public List<ReturnIndex.Offer> returns() {
+    return archived() ? List.of() : TicketRules.offers(shard, number);
   }
 
   @Override

@@ -29,9 +29,11 @@ import io.seatkeeper.core.command.Command.Tick;
 import io.seatkeeper.core.command.Command.UpdateEvent;
 import io.seatkeeper.core.command.Command.UpdateObjects;
 import io.seatkeeper.core.command.OrderCommand;
+import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.command.RoomCommand;
+import io.seatkeeper.core.command.WaitingListCommand;
 import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.Outcome;
@@ -40,9 +42,11 @@ import io.seatkeeper.core.state.ChartView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardPlacementView;
 import io.seatkeeper.simulation.rule.ArchiveOracle;
+import io.seatkeeper.simulation.rule.CacheEvictionRules;
 import io.seatkeeper.simulation.rule.ModelRejection;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,9 +56,10 @@ import org.jspecify.annotations.Nullable;
  * <p>The rules are grouped by topic: {@link CatalogueRules} with {@link ApiKeyRules}, {@link
  * EventRules}, {@link DeletionRules}, {@link HoldRules} with {@link NaiveBestAvailable}, {@link
  * BookingRules}, {@link ReleaseRules}, {@link StatusRules}, {@link SaleRules}, {@link
- * WaitingRoomRules} with {@link QueueDrawRules}, {@link OrderRules}, {@link TokenRules}, {@link
- * ShardPlacementRules}, {@link ArchiveRules} and {@link CacheEvictionRules}. A rule first validates
- * everything, in the order of the engine's rejections, and changes state only below the blank line.
+ * WaitingRoomRules} with {@link QueueDrawRules}, {@link OrderRules}, {@link TicketRules}, {@link
+ * WaitingListRules}, {@link TokenRules}, {@link ShardPlacementRules}, {@link ArchiveRules} and
+ * {@link CacheEvictionRules}. A rule first validates everything, in the order of the engine's
+ * rejections, and changes state only below the blank line.
  */
 public final class NaiveShard extends NaiveView {
   static final String ALONE = "the model is one shard, and no group ever leaves it";
@@ -68,6 +73,9 @@ public final class NaiveShard extends NaiveView {
   private final BookingRules bookingRules = new BookingRules(this, saleRules);
   private final ReleaseRules releaseRules = new ReleaseRules(this);
   private final OrderRules orderRules = new OrderRules(this, releaseRules, saleRules);
+  private final WaitingListRules listRules = new WaitingListRules(this, releaseRules);
+  final TicketRules ticketRules =
+      new TicketRules(this, releaseRules, listRules, orderRules.correctionRules);
   private final WaitingRoomRules waitingRoomRules = new WaitingRoomRules(this, saleRules);
   private final ShardPlacementRules placementRules = new ShardPlacementRules(this);
   final ArchiveRules archiveRules = new ArchiveRules(this);
@@ -79,6 +87,8 @@ public final class NaiveShard extends NaiveView {
 
   /** What the current request made true so far. */
   private List<Change> changes = new ArrayList<>();
+
+  private List<Change> followUps = new ArrayList<>();
 
   /** Whether the current request came with a key, and whether it changes anything. */
   private boolean keyed;
@@ -100,10 +110,13 @@ public final class NaiveShard extends NaiveView {
     wallMillis = behaviourVersion >= 3 ? Math.max(wallMillis, atWallMillis) : atWallMillis;
     position++;
     changes = new ArrayList<>();
+    followUps = new ArrayList<>();
     by = "";
     endWhatIsPastItsDeadline();
     deletionRules.forgetWhatIsDue();
     saleRules.openWhatIsDue();
+    followUp(0);
+    int own = changes.size();
     requestLog.removeIf(old -> now - old.logMillis() >= requestWindowMillis);
 
     RequestKey key = request.key();
@@ -113,8 +126,9 @@ public final class NaiveShard extends NaiveView {
           earlier.key().digestHigh() == key.digestHigh()
               && earlier.key().digestLow() == key.digestLow();
       return sameBody
-          ? new ApplyResult(earlier.outcome(), true, changes)
-          : new ApplyResult(new Outcome.Refused(Rejection.REQUEST_KEY_REUSED, ""), false, changes);
+          ? new ApplyResult(earlier.outcome(), true, changes, followUps)
+          : new ApplyResult(
+              new Outcome.Refused(Rejection.REQUEST_KEY_REUSED, ""), false, changes, followUps);
     }
 
     keyed = key != null;
@@ -124,16 +138,29 @@ public final class NaiveShard extends NaiveView {
     try {
       outcome = carryOut(request.command());
     } catch (ModelRejection modelRejection) {
-      return new ApplyResult(modelRejection.refused(), false, changes);
+      return new ApplyResult(modelRejection.refused(), false, changes, followUps);
     }
     if (key != null && changing) {
       boolean light =
           behaviourVersion >= CacheEvictionRules.BEHAVIOUR
               && CacheEvictionRules.isLight(request.command());
-      CacheEvictionRules.makeRoom(requestLog, requestCapacity);
+      CacheEvictionRules.makeRoom(requestLog, Remembered::light, requestCapacity);
       requestLog.add(new Remembered(key, outcome, now, light));
     }
-    return new ApplyResult(outcome, false, changes);
+    by = "";
+    followUp(own);
+    return new ApplyResult(outcome, false, changes, followUps);
+  }
+
+  /** Lets returns and waiting lists respond to the changes from an index on. */
+  private void followUp(int from) {
+    List<Change> causes = List.copyOf(changes.subList(from, changes.size()));
+    for (NaiveEvent event : causes.isEmpty() ? List.<NaiveEvent>of() : events.values()) {
+      List<Change> its = causes.stream().filter(change -> change.event() == event.number).toList();
+      ticketRules.followUp(event, its);
+      listRules.followUp(event, its);
+    }
+    followUps.addAll(changes.subList(from + causes.size(), changes.size()));
   }
 
   private Outcome carryOut(Command command) {
@@ -162,6 +189,7 @@ public final class NaiveShard extends NaiveView {
       case SetSaleState state -> saleRules.setState(state);
       case StopSale stop -> saleRules.stop(stop);
       case OrderCommand order -> orderRules.apply(order);
+      case WaitingListCommand list -> listRules.apply(list);
       case RoomCommand room -> waitingRoomRules.apply(room);
       case Tick tick -> new Outcome.Ticked();
       case Checkpoint checkpoint -> new Outcome.CheckpointPassed(checkpoint.position());
@@ -272,6 +300,24 @@ public final class NaiveShard extends NaiveView {
       }
     }
     return false;
+  }
+
+  OrderView orderToChange(OrderCommand command) {
+    OrderView order = order(toChange(command.event()).number, command.order());
+    if (order == null) {
+      throw ModelRejection.of(Rejection.ORDER_UNKNOWN, command.order());
+    }
+    return order;
+  }
+
+  /** Replaces an order, and publishes that in the first of its events that is left. */
+  void replace(OrderView order, OrderView turned, TicketAction action) {
+    orders.set(orders.indexOf(order), turned);
+    turned.events().stream()
+        .map(number -> events.get(number))
+        .filter(Objects::nonNull)
+        .findFirst()
+        .ifPresent(event -> changed(event.orderChanged(turned, action)));
   }
 
   void changed(Change change) {

@@ -8,6 +8,7 @@ import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.order.OrderAnnotations;
 import io.seatkeeper.core.order.OrderLedger;
 import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.order.TicketHistory;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Rejection;
@@ -97,7 +98,16 @@ final class OpenOrderRules {
           OrderAnnotationRules.marked(
               order,
               new OrderAnnotations(
-                  code, command.event(), saved, false, 0, 0, List.of(), ShopNote.NONE, 0));
+                  code,
+                  command.event(),
+                  saved,
+                  false,
+                  0,
+                  0,
+                  List.of(),
+                  ShopNote.NONE,
+                  0,
+                  TicketHistory.NONE));
     }
     order = OrderAnnotationRules.marked(order, order.marks().withNote(command.note()));
     int orders = token.use.orders() + (shard.openOrders(token.token).isEmpty() ? 1 : 0);

@@ -130,7 +130,8 @@ final class OrderAnnotationRules {
             0,
             List.of(),
             marks.note(),
-            0));
+            0,
+            marks.tickets()));
   }
 
   /** A token lives a minute longer than its open order. */
@@ -184,7 +185,8 @@ final class OrderAnnotationRules {
             shard.receiptSeries,
             marks.failedRefunds(),
             marks.note(),
-            marks.extendedUntilWallMillis()));
+            marks.extendedUntilWallMillis(),
+            marks.tickets()));
   }
 
   /** An order after a refund came back; the same one when that is known. */
@@ -213,7 +215,8 @@ final class OrderAnnotationRules {
                 marks.receiptSeries(),
                 all,
                 marks.note(),
-                marks.extendedUntilWallMillis()));
+                marks.extendedUntilWallMillis(),
+                marks.tickets()));
 
     OrderView open =
         marked

@@ -14,6 +14,7 @@ import io.seatkeeper.core.command.OrderCommand.ProlongOrder;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
 import io.seatkeeper.core.command.OrderCommand.RecordRefund;
 import io.seatkeeper.core.command.OrderCommand.RecordRefundFailure;
+import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.command.OrderCommand.VoidOrder;
 import io.seatkeeper.core.order.OrderCorrectionHistory.FurtherPayment;
 import io.seatkeeper.core.order.OrderLedger;
@@ -40,7 +41,7 @@ final class OrderRules {
   private final NaiveShard shard;
   private final ReleaseRules releaseRules;
   private final OpenOrderRules openRules;
-  private final CorrectionRules correctionRules;
+  final CorrectionRules correctionRules;
   private final OrderAnnotationRules orderMarkRules;
 
   OrderRules(NaiveShard shard, ReleaseRules releaseRules, SaleRules saleRules) {
@@ -55,6 +56,7 @@ final class OrderRules {
     int needed =
         switch (command) {
           case ProlongOrder prolong -> 10;
+          case OrderCommand.ChangeTicket _ -> 22;
           case ExtendReservation extend -> 21;
           case RecordRefundFailure failure -> 10;
           case OpenOrder open -> OpenOrderRules.version(open);
@@ -74,6 +76,7 @@ final class OrderRules {
       case RecordRefund refund -> refund(refund);
       case CorrectOrder correct -> correct(correct);
       case ProlongOrder prolong -> prolong(prolong);
+      case OrderCommand.ChangeTicket ticket -> shard.ticketRules.change(ticket);
       case ExtendReservation extend ->
           new Outcome.OrderConfirmed(update(extend, orderMarkRules::extended).reference(), 0);
       case RecordRefundFailure failure -> refundFailure(failure);
@@ -402,7 +405,7 @@ final class OrderRules {
 
   private int free(OrderView order, Change.Reason reason) {
     int freed = 0;
-    for (OrderLine line : order.lines()) {
+    for (OrderLine line : order.marks().tickets().withoutOffered(order.lines())) {
       if (shard.events.get(line.event()) != null) {
         free(line, order, reason);
         freed++;
@@ -445,14 +448,7 @@ final class OrderRules {
   }
 
   private void replace(OrderView order, OrderView turned) {
-    shard.orders.set(shard.orders.indexOf(order), turned);
-    for (int number : turned.events()) {
-      NaiveEvent event = shard.events.get(number);
-      if (event != null) {
-        shard.changed(event.orderChanged(turned));
-        return;
-      }
-    }
+    shard.replace(order, turned, TicketAction.NONE);
   }
 
   private void forgetWhatIsNotHeld(OrderView order) {
@@ -471,11 +467,7 @@ final class OrderRules {
   }
 
   private OrderView order(OrderCommand command) {
-    OrderView order = shard.order(shard.toChange(command.event()).number, command.order());
-    if (order == null) {
-      throw ModelRejection.of(Rejection.ORDER_UNKNOWN, command.order());
-    }
-    return order;
+    return shard.orderToChange(command);
   }
 
   private static void checkText(String text, int least, String what) {

@@ -9,6 +9,7 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.waitingroom.JoinBatch;
 import io.seatkeeper.core.waitingroom.QueueDraw;
 import io.seatkeeper.core.waitingroom.QueueDrawHasher;
+import io.seatkeeper.simulation.queue.NaiveWaitingRoom;
 import io.seatkeeper.simulation.rule.ModelRejection;
 
 /** Model rules for opening, closing and seeding the draws of a waiting room. */

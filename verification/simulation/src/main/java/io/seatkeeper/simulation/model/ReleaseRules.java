@@ -45,18 +45,18 @@ final class ReleaseRules {
   }
 
   void carryOutRelease(ReleaseObjects command, Pick pick) {
-    NaiveObject object = pick.object();
+    release(pick.object(), pick.quantity(), command.token(), command.order());
+  }
+
+  /** Takes an object from a token or, if that is 0, from an order. */
+  void release(NaiveObject object, int quantity, long token, String order) {
     if (object.isArea()) {
       AreaRules.leave(
           object,
-          pick.quantity(),
-          share ->
-              command.token() != 0
-                  ? share.isHold() && share.token == command.token()
-                  : share.order.equals(command.order()));
-      forgetWhatIsNotHeld(command.token());
-      shard.changed(
-          object, Change.Reason.RELEASED, FREE, pick.quantity(), command.token(), command.order());
+          quantity,
+          share -> token != 0 ? share.isHold() && share.token == token : share.order.equals(order));
+      forgetWhatIsNotHeld(token);
+      shard.changed(object, Change.Reason.RELEASED, FREE, quantity, token, order);
     } else {
       setStatus(object, FREE, Change.Reason.RELEASED);
     }

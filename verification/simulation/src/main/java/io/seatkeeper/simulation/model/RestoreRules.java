@@ -107,7 +107,13 @@ final class RestoreRules {
     if (before != null) {
       claims(before).forEach(claim -> wanted.put(claim, 0));
     }
-    claims(order).forEach(claim -> wanted.put(claim, order.quantityOf(claim.event, claim.object)));
+    claims(order)
+        .forEach(
+            claim ->
+                wanted.put(
+                    claim,
+                    order.quantityOf(claim.event, claim.object)
+                        - order.marks().tickets().offeredOf(claim.event, claim.object)));
   }
 
   private boolean keepsReceipts(@Nullable OrderView before, OrderView order) {

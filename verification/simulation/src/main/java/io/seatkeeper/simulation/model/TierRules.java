@@ -32,7 +32,7 @@ final class TierRules {
           List.of(OrderState.OPEN, OrderState.CONFIRMED, OrderState.CAPTURED)
               .contains(order.state());
       if (active && !order.code().equals(COMPLIMENTARY)) {
-        tickets += inLines(order.lines(), event, type);
+        tickets += inLines(order.marks().tickets().withoutOffered(order.lines()), event, type);
       }
     }
     return tickets;

@@ -8,6 +8,7 @@ import io.seatkeeper.core.command.RoomCommand.CallMore;
 import io.seatkeeper.core.command.RoomCommand.Enter;
 import io.seatkeeper.core.command.RoomCommand.LetIn;
 import io.seatkeeper.core.command.RoomCommand.LogSlips;
+import io.seatkeeper.core.command.RoomCommand.MerkleProof;
 import io.seatkeeper.core.command.RoomCommand.MoveDoor;
 import io.seatkeeper.core.command.RoomCommand.RecordSeed;
 import io.seatkeeper.core.command.RoomCommand.SetDoor;
@@ -22,6 +23,7 @@ import io.seatkeeper.core.waitingroom.AdmittedVisitor;
 import io.seatkeeper.core.waitingroom.JoinBatch;
 import io.seatkeeper.core.waitingroom.QueueDraw;
 import io.seatkeeper.core.waitingroom.QueueDrawHasher;
+import io.seatkeeper.simulation.queue.NaiveWaitingRoom;
 import io.seatkeeper.simulation.rule.ModelRejection;
 import java.math.BigInteger;
 import java.security.MessageDigest;
@@ -249,7 +251,7 @@ final class WaitingRoomRules {
         event.key);
     saleRules.checkOpen(event, new Caller.Buyer(""));
     ModelRejection.when(!isDrawn(room), Rejection.NOT_YOUR_TURN, room.called);
-    Long position = position(room, command);
+    Long position = position(room, command.slip(), command.proof());
     if (position == null) {
       throw ModelRejection.of(Rejection.SLIP_UNKNOWN, event.key);
     }
@@ -308,16 +310,16 @@ final class WaitingRoomRules {
   }
 
   /** A slip's place in line; null when it is not in line. */
-  private static @Nullable Long position(NaiveWaitingRoom room, Enter command) {
-    int number = command.proof().batch();
+  private static @Nullable Long position(NaiveWaitingRoom room, Bytes entry, MerkleProof proof) {
+    int number = proof.batch();
     if (number < 0 || number >= room.batches()) {
       return null;
     }
     JoinBatch batch = room.batch(number);
     QueueDrawHasher hashes = new QueueDrawHasher();
-    byte[] slip = command.slip().toArray();
-    byte[] path = command.proof().path().toArray();
-    byte[] root = hashes.root(slip, command.proof().leaf(), batch.people(), path);
+    byte[] slip = entry.toArray();
+    byte[] path = proof.path().toArray();
+    byte[] root = hashes.root(slip, proof.leaf(), batch.people(), path);
     if (root == null || !Bytes.copyOf(root).equals(batch.root())) {
       return null;
     }
@@ -328,7 +330,18 @@ final class WaitingRoomRules {
         return room.peopleBefore(draw.firstBatch()) + position(seed, slip, draw.people());
       }
     }
-    return room.peopleBefore(number) + command.proof().leaf();
+    return room.peopleBefore(number) + proof.leaf();
+  }
+
+  /** The position of a visitor who has not been admitted; null for anybody else. */
+  static @Nullable Long positionInLine(
+      @Nullable NaiveWaitingRoom room, Bytes slip, MerkleProof proof) {
+    boolean waits =
+        room != null
+            && slip.length() == HASH
+            && room.isDrawn()
+            && room.entries.stream().noneMatch(entry -> entry.slip().equals(slip));
+    return room != null && waits ? position(room, slip, proof) : null;
   }
 
   private static byte[] sha256(byte[] bytes) {

@@ -10,6 +10,7 @@ import io.seatkeeper.core.command.OrderCommand.ProlongOrder;
 import io.seatkeeper.core.command.RoomCommand.Enter;
 import io.seatkeeper.core.command.RoomCommand.LetIn;
 import io.seatkeeper.core.command.TokenLease;
+import io.seatkeeper.core.command.WaitingListCommand;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.Entered;
 import io.seatkeeper.core.outcome.Outcome.ObjectsHeld;
@@ -52,6 +53,8 @@ public final class TimeShift {
               open.note());
       case ProlongOrder prolong ->
           new ProlongOrder(prolong.event(), prolong.order(), prolong.payByLogMillis() + millis);
+      case WaitingListCommand.StartOffer(int event, long entry, long token, long deadline) ->
+          new WaitingListCommand.StartOffer(event, entry, token, deadline + millis);
       default -> command;
     };
   }

@@ -3,11 +3,11 @@ package io.seatkeeper.simulation.workload;
 import io.seatkeeper.core.command.AdmissionPolicy;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command;
-import io.seatkeeper.core.command.MerkleProof;
 import io.seatkeeper.core.command.RoomCommand;
 import io.seatkeeper.core.command.RoomCommand.Enter;
 import io.seatkeeper.core.command.RoomCommand.LetIn;
 import io.seatkeeper.core.command.RoomCommand.LogSlips;
+import io.seatkeeper.core.command.RoomCommand.MerkleProof;
 import io.seatkeeper.core.command.RoomCommand.MoveDoor;
 import io.seatkeeper.core.command.RoomCommand.RecordSeed;
 import io.seatkeeper.core.command.RoomCommand.SetDoor;
@@ -151,7 +151,14 @@ final class WaitingRoomCommandGenerator {
         number, draw.line(), Bytes.copyOf(Objects.requireNonNull(milestones)), Bytes.copyOf(value));
   }
 
-  private Command enter(EventView event, int number, TokenLease lease) {
+  /** A queue entry with its proof, mostly of this event; null if nobody has joined any room. */
+  @Nullable Enter visitor(EventView event) {
+    return batches.isEmpty() || event.room() == null
+        ? null
+        : enter(event, event.event(), buyers.lease(event));
+  }
+
+  private Enter enter(EventView event, int number, TokenLease lease) {
     List<Batch> ofEvent = batches.stream().filter(batch -> batch.event() == event.event()).toList();
     Batch batch =
         ofEvent.isEmpty() || random.chance(3) ? random.oneOf(batches) : random.oneOf(ofEvent);

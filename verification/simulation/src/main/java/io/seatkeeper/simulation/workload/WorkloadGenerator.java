@@ -9,6 +9,7 @@ import io.seatkeeper.core.command.Command.SwitchBehaviour;
 import io.seatkeeper.core.command.Command.Tick;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.engine.SeatEngine;
+import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.simulation.model.NaiveShard;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -34,6 +35,7 @@ public final class WorkloadGenerator {
   private final ShardPlacementCommandGenerator placements;
   private final RestoreCommandGenerator restores;
   private final ArchiveCommandGenerator archives;
+  private final @Nullable ResaleCommandGenerator resales;
   private final Deque<Command> waiting = new ArrayDeque<>();
   private final @Nullable SimulatedLogClock clock;
   private boolean archiving = true;
@@ -68,6 +70,7 @@ public final class WorkloadGenerator {
     this.placements = new ShardPlacementCommandGenerator(random, context);
     this.restores = new RestoreCommandGenerator(random, context);
     this.archives = new ArchiveCommandGenerator(random, context);
+    this.resales = resales(objects, clock);
   }
 
   /**
@@ -89,6 +92,7 @@ public final class WorkloadGenerator {
     this.placements = new ShardPlacementCommandGenerator(random, context);
     this.restores = new RestoreCommandGenerator(random, context);
     this.archives = new ArchiveCommandGenerator(random, context);
+    this.resales = resales(objects, time);
   }
 
   /**
@@ -124,6 +128,13 @@ public final class WorkloadGenerator {
     if (!waiting.isEmpty() && (opening || random.chance(60))) {
       Command command = waiting.removeFirst();
       return opening ? Request.unkeyed(command) : generator.fresh(command);
+    }
+    if (resales != null
+        && !opening
+        && context.behaviourVersion() >= VersionedFeature.RESALE.since()
+        && random.chance(50)) {
+      waiting.addAll(resales.next());
+      return generator.fresh(waiting.removeFirst());
     }
     int kind = random.between(1, 1000);
     if (kind <= 12) {
@@ -168,6 +179,13 @@ public final class WorkloadGenerator {
       return random.chance(70) ? generator.misused(command) : generator.nearlySame(command);
     }
     return generator.fresh(command);
+  }
+
+  /** One world in three is about what happens after an event has sold out. */
+  private @Nullable ResaleCommandGenerator resales(int objects, GeneratorClock time) {
+    return objects % 3 == 0
+        ? new ResaleCommandGenerator(random, context, time, waitingRoomCommandGenerator)
+        : null;
   }
 
   private Command shardCommand(int kind) {

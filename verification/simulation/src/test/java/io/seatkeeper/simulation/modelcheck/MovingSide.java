@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** One of two shards between which a group moves: an engine with a clock of its own. */
 final class MovingSide {
   /** Longer than any token lives and any answer is remembered. */
-  private static final long LONG_TIME = 300_000_000;
+  private static final long LONG_TIME = 3_000_000_000L;
 
   final String name;
   final SeatEngine engine;

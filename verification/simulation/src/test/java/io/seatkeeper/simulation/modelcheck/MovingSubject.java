@@ -101,7 +101,10 @@ class MovingSubject implements SystemUnderTest {
     }
     Outcome outcome = Objects.requireNonNull(owner.inTimeOfTheWorld(applied.outcome()));
     return new ApplyResult(
-        outcome, applied.repeated(), applied.changes().stream().map(this::told).toList());
+        outcome,
+        applied.repeated(),
+        applied.changes().stream().map(this::told).toList(),
+        applied.followUps().stream().map(this::told).toList());
   }
 
   /** For tests of the tests: what is sent instead. */
@@ -191,7 +194,14 @@ class MovingSubject implements SystemUnderTest {
       case EventChanged event ->
           new EventChanged(event.event(), version, event.fact(), event.detail());
       case OrderChanged order ->
-          new OrderChanged(order.event(), version, order.order(), order.state(), order.total());
+          new OrderChanged(
+              order.event(),
+              version,
+              order.order(),
+              order.state(),
+              order.total(),
+              "",
+              order.action());
       case ObjectChanged object ->
           new ObjectChanged(
               object.event(),

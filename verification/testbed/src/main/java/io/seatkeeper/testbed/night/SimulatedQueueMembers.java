@@ -1,8 +1,8 @@
 package io.seatkeeper.testbed.night;
 
 import io.seatkeeper.core.command.Bytes;
-import io.seatkeeper.core.command.MerkleProof;
 import io.seatkeeper.core.command.RoomCommand.LogSlips;
+import io.seatkeeper.core.command.RoomCommand.MerkleProof;
 import io.seatkeeper.core.waitingroom.DrawSeedChain;
 import io.seatkeeper.core.waitingroom.MerkleTree;
 import io.seatkeeper.core.waitingroom.QueueDraw;

@@ -39,11 +39,29 @@ public final class ChangeBodies {
       @ApiDoc("The name of the secret key that made the request.") @Nullable String by,
       @ApiDoc("The order that changed, or that owns the seat.") @Nullable String order,
       @ApiDoc("Your own reference for the order.") @Nullable String reference,
-      @ApiDoc("The state of the order, or of the event's sale, after the change.")
+      @ApiDoc(
+              "The state of the order, the event's sale, its waiting list or the entry after the"
+                  + " change.")
           @Nullable String state,
       @ApiDoc("The order total after the change, in minor units.") @Nullable Long total,
       @Nullable ChangedPlace place,
-      @ApiDoc("The entrance where the ticket was scanned.") @Nullable String entrance) {}
+      @ApiDoc("The entrance where the ticket was scanned.") @Nullable String entrance,
+      @ApiDoc("True if the order changed because one of its tickets was resold; otherwise absent.")
+          @Nullable Boolean resold,
+      @ApiDoc("The id of the waiting list entry that changed.") @Nullable String entry) {
+    ChangeData(
+        String event,
+        @Nullable Long version,
+        @Nullable String by,
+        @Nullable String order,
+        @Nullable String reference,
+        @Nullable String state,
+        @Nullable Long total,
+        @Nullable ChangedPlace place,
+        @Nullable String entrance) {
+      this(event, version, by, order, reference, state, total, place, entrance, null, null);
+    }
+  }
 
   /** A place after a change. */
   @Json

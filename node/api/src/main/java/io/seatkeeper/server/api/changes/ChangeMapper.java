@@ -3,6 +3,7 @@ package io.seatkeeper.server.api.changes;
 import io.seatkeeper.core.chart.ObjectKind;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.chart.VenueObject;
+import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.Change.EventChanged;
 import io.seatkeeper.core.outcome.Change.ObjectChanged;
@@ -85,8 +86,25 @@ final class ChangeMapper {
                   OrderMapper.state(order.state()),
                   order.total(),
                   null,
+                  null,
+                  order.action() == TicketAction.RESELL ? true : null,
                   null);
           case ObjectChanged object -> place(shard, event, object);
+          case EventChanged fact when fact.fact() == Change.EventFact.WAITING_LIST_ENTRY -> {
+            String[] idAndStatus = fact.detail().toLowerCase(Locale.ROOT).split(" ", 2);
+            yield new ChangeData(
+                event.key(),
+                version,
+                by,
+                null,
+                null,
+                idAndStatus[1],
+                null,
+                null,
+                null,
+                null,
+                idAndStatus[0]);
+          }
           case EventChanged fact ->
               new ChangeData(event.key(), version, by, null, null, sale(fact), null, null, null);
         };
@@ -109,7 +127,13 @@ final class ChangeMapper {
   private String type(Shard shard, Change change) {
     return switch (change) {
       case OrderChanged order ->
-          "order." + (isRepeat(shard, order) ? "changed" : step(order.state()));
+          switch (order.action()) {
+            case OFFER_RETURN -> "order.return-offered";
+            case WITHDRAW_RETURN -> "order.return-withdrawn";
+            case TRANSFER -> "order.ticket-transferred";
+            case NONE, RESELL ->
+                "order." + (isRepeat(shard, order) ? "changed" : step(order.state()));
+          };
       case ObjectChanged object ->
           switch (object.reason()) {
             case HELD -> "hold.begun";
@@ -127,6 +151,8 @@ final class ChangeMapper {
             case SALE_CHANGED, SALE_OPENED -> "event.sale-changed";
             case CHART_CHANGED -> "event.chart-changed";
             case DELETED -> "event.deleted";
+            case WAITING_LIST_CHANGED -> "waiting-list.changed";
+            case WAITING_LIST_ENTRY -> "waiting-list.entry-changed";
             case BROUGHT_BACK -> "event.brought-back";
             case FENCED, MOVED_AWAY, MOVED_HERE, ROOM_CHANGED, DRAW_CLOSED, FORGOTTEN -> "";
           };
@@ -145,7 +171,8 @@ final class ChangeMapper {
   private static @Nullable String sale(EventChanged change) {
     return switch (change.fact()) {
       case SALE_OPENED -> "on-sale";
-      case SALE_CHANGED -> change.detail().toLowerCase(Locale.ROOT).replace('_', '-');
+      case SALE_CHANGED, WAITING_LIST_CHANGED ->
+          change.detail().toLowerCase(Locale.ROOT).replace('_', '-');
       default -> null;
     };
   }

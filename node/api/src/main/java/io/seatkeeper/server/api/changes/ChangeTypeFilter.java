@@ -24,6 +24,9 @@ record ChangeTypeFilter(Set<String> wanted) {
           "order.voided",
           "order.refund-due",
           "order.refunded",
+          "order.return-offered",
+          "order.return-withdrawn",
+          "order.ticket-transferred",
           "place.booked",
           "place.released",
           "place.status-changed",
@@ -40,13 +43,16 @@ record ChangeTypeFilter(Set<String> wanted) {
           "event.called-off",
           "event.deleted",
           "event.brought-back",
+          "waiting-list.changed",
+          "waiting-list.entry-changed",
           "scan.in",
           "scan.out",
           "scan.undone");
 
   /**
    * The types that words stand for, such as {@code order.paid}, or {@code order} for all of orders.
-   * No words stand for all but holds, of which a big sale has thousands a second.
+   * No words stand for all but holds and waiting lists, which can change thousands of times a
+   * second.
    *
    * @param refusal makes the problem of a sentence about a word that stands for none
    */

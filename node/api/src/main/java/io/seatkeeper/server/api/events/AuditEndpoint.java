@@ -5,6 +5,7 @@ import static io.seatkeeper.core.command.KeyRole.READER;
 
 import io.seatkeeper.core.chart.ObjectKind;
 import io.seatkeeper.core.chart.VenueObject;
+import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.outcome.Change.EventChanged;
 import io.seatkeeper.core.outcome.Change.ObjectChanged;
 import io.seatkeeper.core.outcome.Change.OrderChanged;
@@ -232,7 +233,9 @@ public final class AuditEndpoint {
               null,
               null,
               change.order(),
-              null,
+              change.action() == TicketAction.NONE
+                  ? null
+                  : change.action().name().toLowerCase(Locale.ROOT),
               key);
     };
   }

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.events;
 
+import io.seatkeeper.core.command.WaitingListCommand;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.context.DocumentEndpoint;
@@ -23,6 +24,7 @@ import io.seatkeeper.server.api.shows.OffsetTimeZone;
 import io.seatkeeper.server.api.shows.OrganiserProfileStore;
 import io.seatkeeper.server.api.shows.PictureStore;
 import io.seatkeeper.server.api.shows.ShowTimeParser;
+import io.seatkeeper.server.api.tickets.ResalePolicy;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
@@ -45,6 +47,7 @@ public final class EventDetailsEndpoints {
   private static final JsonBody<Copies> COPIES = JsonBody.of(Copies.class);
 
   private final TimeSource time;
+  private final ResalePolicy resale;
   private final EventDirectory events;
   private final EventDetailsStore book;
   private final EventCancellationStore calledOff;
@@ -61,7 +64,9 @@ public final class EventDetailsEndpoints {
       SalesRulesFeature terms,
       SellerEndpoints sellers,
       EventCopier copier,
+      ResalePolicy resale,
       TimeSource time) {
+    this.resale = resale;
     this.terms = terms;
     this.sellers = sellers;
     this.time = time;
@@ -153,7 +158,8 @@ public final class EventDetailsEndpoints {
             others.isEmpty() ? null : others,
             seller.equals(Seller.NONE) ? null : seller,
             ticketList ? Boolean.TRUE : null,
-            terms.onlineSale.isClosed(metadata) ? Boolean.TRUE : null));
+            terms.onlineSale.isClosed(metadata) ? Boolean.TRUE : null,
+            resale.of(metadata).mode() == WaitingListCommand.Mode.CLOSED ? null : Boolean.TRUE));
   }
 
   /** The organiser's word to buyers where the show was called off; null where it takes place. */

@@ -12,6 +12,7 @@ import io.seatkeeper.server.api.orders.OrdersFeature;
 import io.seatkeeper.server.api.receipts.ReceiptsFeature;
 import io.seatkeeper.server.api.salesrules.SalesRulesFeature;
 import io.seatkeeper.server.api.shows.EventDetailsFeature;
+import io.seatkeeper.server.api.tickets.ResalePolicy;
 import java.util.List;
 
 /** The routes for events as a whole, including the data that other features attach to them. */
@@ -28,6 +29,7 @@ public final class EventsFeature extends ApiFeature {
       EventDetailsFeature shows,
       OrdersFeature feature,
       ReceiptsFeature receipts,
+      ResalePolicy resale,
       List<ApiFeature> others) {
     ShardRouter shards = context.shards();
     EventDirectory events = context.events();
@@ -65,7 +67,8 @@ public final class EventsFeature extends ApiFeature {
             terms.codes,
             papers);
     addRoutes(
-        new EventDetailsEndpoints(events, shows, terms, receipts.sellers, copier, context.time())
+        new EventDetailsEndpoints(
+                events, shows, terms, receipts.sellers, copier, resale, context.time())
             .routes());
     addRoutes(
         new RebookingOptions(shards, feature.orders, shows.book, shows.calledOff, context.time())

@@ -33,5 +33,7 @@ public final class PublicShowBodies {
       @ApiDoc("True if the page lists ticket types instead of showing the map; otherwise absent.")
           @Nullable Boolean ticketList,
       @ApiDoc("True if the event is over or no payment method is left; otherwise absent.")
-          @Nullable Boolean bookingClosed) {}
+          @Nullable Boolean bookingClosed,
+      @ApiDoc("True if fans can join the waiting list; otherwise absent.")
+          @Nullable Boolean waitingList) {}
 }

@@ -9,6 +9,7 @@ import io.seatkeeper.server.api.context.DocumentStore;
 import io.seatkeeper.server.api.context.EventAttachedData;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.orders.OrderService.Found;
+import io.seatkeeper.server.api.tickets.OrderEventDetails;
 import io.seatkeeper.server.mail.EmailBody;
 import io.seatkeeper.server.mail.GreetingName;
 import io.seatkeeper.server.ticketing.page.EmailTexts;
@@ -90,6 +91,28 @@ public final class EventMessages implements EventAttachedData {
       }
     }
     return null;
+  }
+
+  /** A message's email to the recipient of a transferred ticket; null if the message is gone. */
+  public ContactMails.@Nullable Draft draft(
+      String workspace,
+      OrderEventDetails.Evening event,
+      String kind,
+      String to,
+      String link,
+      EmailTexts words) {
+    return store.of(workspace, event.event()).record().messages().stream()
+        .filter(message -> message.kind().equals(kind))
+        .findFirst()
+        .map(
+            message ->
+                new ContactMails.Draft(
+                    to,
+                    words,
+                    message.subject,
+                    body(event.name(), message.text, "", link, words),
+                    false))
+        .orElse(null);
   }
 
   /** An order can have several events, and the message be about any of them. */

@@ -22,6 +22,7 @@ public final class MailsFeature extends ApiFeature {
   public final AbandonedMails abandoned;
   public final OrderLinkRecovery lost;
   public final EventMessages messages;
+  public final ContactMails contacts = new ContactMails();
 
   /**
    * The part that sends mails.
@@ -41,7 +42,9 @@ public final class MailsFeature extends ApiFeature {
     PersonalDataStore people = context.personalData();
     MailOutbox book = new MailOutbox(people, context.time());
     abandoned = new AbandonedMails(context.restores(), people, book);
-    desk = new NotificationService(orders, people, book, feature.times, context.mail(), abandoned);
+    desk =
+        new NotificationService(
+            orders, people, book, feature.times, context.mail(), abandoned, contacts);
     DocumentStore<Reminder> hours =
         context.documentStore("reminder/", Reminder.class, new Reminder(0));
     attach(hours);
@@ -69,6 +72,7 @@ public final class MailsFeature extends ApiFeature {
                     new OrderLinksEmail(lost, shows.book, texts.texts.pages(), settings),
                     branding,
                     messages,
+                    contacts,
                     context.restores()));
     OutboxSender outboxSender =
         new OutboxSender(

@@ -32,10 +32,10 @@ public final class NotificationService {
   static final String TICKETS = "tickets";
   static final String RESERVATION = "reservation";
   static final String PAYMENT_REMINDER = "payment-reminder";
-  static final String UPDATED = "updated";
+  public static final String UPDATED = "updated";
   static final String CANCELLED = "cancelled";
-  static final String CHANGED = "changed";
-  static final String REMINDER = "reminder";
+  public static final String CHANGED = "changed";
+  public static final String REMINDER = "reminder";
   static final String CONFIRMATION = "confirmation";
   static final String ORDERS = "orders";
 
@@ -48,6 +48,7 @@ public final class NotificationService {
   private final BuyerRetentionPolicy policy;
   private final ActiveMailServer server;
   private final AbandonedMails abandoned;
+  private final ContactMails contacts;
 
   /**
    * @param server the mail server; without one nothing waits for it
@@ -58,7 +59,9 @@ public final class NotificationService {
       MailOutbox mail,
       BuyerRetentionPolicy policy,
       ActiveMailServer server,
-      AbandonedMails abandoned) {
+      AbandonedMails abandoned,
+      ContactMails contacts) {
+    this.contacts = contacts;
     this.abandoned = abandoned;
     this.orders = orders;
     this.people = people;
@@ -171,6 +174,7 @@ public final class NotificationService {
    */
   int writeToAll(EventMetadata metadata, String kind, long number, Predicate<Buyer> wanted)
       throws InterruptedException {
+    contacts.announce(metadata, kind, number);
     int told = 0;
     List<Found> found = new ArrayList<>();
     List<Kept> batch = new ArrayList<>();
@@ -227,6 +231,7 @@ public final class NotificationService {
   /** Queues an email to buyers. A batch in which one has changed is left for the next call. */
   public void queue(EventMetadata event, List<Kept> buyers, String kind)
       throws InterruptedException {
+    contacts.announce(event, kind, 1);
     for (List<Kept> batch : buyers.stream().gather(Gatherers.windowFixed(BATCH)).toList()) {
       var _ =
           mail.queue(

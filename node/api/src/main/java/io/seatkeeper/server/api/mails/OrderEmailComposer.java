@@ -39,6 +39,7 @@ public final class OrderEmailComposer {
   private final EmailBranding branding;
   private final EventMessages messages;
   private final Restores restores;
+  private final ContactMails contacts;
 
   public OrderEmailComposer(
       OrderService orders,
@@ -51,7 +52,9 @@ public final class OrderEmailComposer {
       OrderLinksEmail ofLostOrders,
       EmailBranding branding,
       EventMessages messages,
+      ContactMails contacts,
       Restores restores) {
+    this.contacts = contacts;
     this.restores = restores;
     this.branding = branding;
     this.messages = messages;
@@ -66,7 +69,8 @@ public final class OrderEmailComposer {
 
   /** The mail; null when nobody needs it any more. */
   @Nullable EmailMessage write(Waiting waiting) {
-    EmailMessage email = worded(waiting);
+    EmailMessage email =
+        ContactMails.isToContact(waiting) ? contacts.write(waiting, settings) : worded(waiting);
     if (email != null) {
       branding.apply(email.text(), waiting.workspace(), new EmailTexts(texts, email.language()));
     }

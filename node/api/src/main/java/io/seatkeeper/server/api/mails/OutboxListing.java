@@ -23,7 +23,10 @@ final class OutboxListing {
       Set.of(NotificationService.CONFIRMATION, NotificationService.ORDERS);
 
   private static final Comparator<Waiting> SENDING_ORDER =
-      Comparator.<Waiting, Boolean>comparing(each -> !URGENT.contains(each.mail().kind()))
+      Comparator.<Waiting, Boolean>comparing(
+              each ->
+                  !URGENT.contains(each.mail().kind())
+                      && !each.mail().kind().endsWith(ContactMails.URGENT))
           .thenComparing(
               each ->
                   each.mail().kind().equals(NotificationService.REMINDER)

@@ -171,7 +171,9 @@ public final class OutboxSender implements AutoCloseable {
 
   private void recorded(Result result) {
     if (result.state().equals(BuyerMail.SENT)) {
-      settled.add(result.waiting());
+      if (!ContactMails.isToContact(result.waiting())) {
+        settled.add(result.waiting());
+      }
       sent.incrementAndGet();
     } else if (result.state().equals(BuyerMail.REFUSED)) {
       refused.incrementAndGet();

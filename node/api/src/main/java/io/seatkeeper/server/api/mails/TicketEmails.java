@@ -54,7 +54,9 @@ final class TicketEmails {
       QueuedEmail email, OrderService.Found found, Buyer buyer, EmailTexts words) {
     Tickets its = tickets.of(found.event(), found.order().reference(), settings.pages());
     String page = its.url();
-    if (!its.state().equals("valid") || its.tickets().isEmpty() || page == null) {
+    if (!its.state().equals("valid")
+        || (its.tickets().isEmpty() && its.transferred() == null)
+        || page == null) {
       return null;
     }
     List<Integer> events = found.order().lines().stream().map(OrderLine::event).toList();
@@ -195,6 +197,7 @@ final class TicketEmails {
         return new EmailDraft(words.refundedSubject(its.eventName()), body, null, now);
       }
       tellCancelledDates(body, orderEventDetails, found, words);
+      body.paragraph(OrderService.wasResoldLast(order) ? words.resold(its.order()) : "");
       body.paragraph(words.updated(its.order()));
       shows.forEach(show -> body.panel(facts(show, words.ofTickets()) + "\n" + places(show)));
       body.paragraph(money)
@@ -251,7 +254,7 @@ final class TicketEmails {
     }
 
     private @Nullable Buffer paper() {
-      return its.tickets().size() > MAX_ATTACHED
+      return its.tickets().isEmpty() || its.tickets().size() > MAX_ATTACHED
           ? null
           : Buffer.buffer(
               new TicketPdf(words.ofTickets(), tickets.letterhead(found.event()))

@@ -5,6 +5,7 @@ import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.api.orders.OrderBodies.Line;
 import io.seatkeeper.server.api.orders.OrderBodies.Order;
+import io.seatkeeper.server.api.orders.OrderService;
 import io.seatkeeper.server.api.orders.OrderService.Found;
 import io.seatkeeper.server.api.payments.PaymentMethodRequests.Instructions;
 import io.seatkeeper.server.api.payments.PaymentMethods;
@@ -137,6 +138,9 @@ final class UnticketedEmails {
     if (!said.isEmpty()) {
       subject = texts.calledOffSubject(name);
       body.paragraph(texts.calledOff(order.reference()));
+    } else if (OrderService.wasResoldLast(order)) {
+      subject = texts.resoldSubject(name);
+      body.paragraph(texts.resold(order.reference()));
     } else if (unpaid != null && order.changedWallMillis() >= unpaid.deadlineMillis(order)) {
       subject = texts.expiredSubject(name);
       body.paragraph(texts.expired(order.reference()));

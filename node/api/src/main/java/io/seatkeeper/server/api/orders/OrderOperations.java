@@ -9,6 +9,7 @@ import io.seatkeeper.core.command.OrderCommand.FailOrder;
 import io.seatkeeper.core.command.OrderCommand.NewPlace;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
 import io.seatkeeper.core.command.OrderCommand.RecordRefund;
+import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.command.OrderCommand.VoidOrder;
 import io.seatkeeper.core.command.OrderItem;
 import io.seatkeeper.core.command.RequestKey;
@@ -29,6 +30,7 @@ import io.seatkeeper.server.payment.PaymentProcessor;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.ticketing.ticket.TicketPlace;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
@@ -159,6 +161,29 @@ public final class OrderOperations {
     for (String payment : order.order().paymentsDue()) {
       refund(order, refunds.apply(payment), payment, 0, keys.apply(payment));
     }
+  }
+
+  /**
+   * Offers a ticket for return, withdraws that offer, or transfers the ticket.
+   *
+   * @param transfer identifies a transfer; otherwise 0
+   */
+  public Reply changeTicket(Found order, TicketAction action, TicketPlace ticket, long transfer)
+      throws InterruptedException {
+    int corrections = order.order().corrections().count();
+    return take(
+        order,
+        null,
+        (_, reference) ->
+            new OrderCommand.ChangeTicket(
+                ticket.event(),
+                reference,
+                action,
+                ticket.object(),
+                ticket.ordinal(),
+                ticket.ticketType(),
+                corrections,
+                transfer));
   }
 
   /** Whether the engine has applied a command with this key. */

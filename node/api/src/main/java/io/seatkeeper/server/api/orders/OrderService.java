@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.orders;
 
 import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.command.OrderCommand;
+import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.outcome.OrderState;
@@ -381,5 +382,21 @@ public final class OrderService implements PaymentOrderAccess {
     return dispatcher.ask(
         () -> event(WorkspaceScope.of(event), event.key(), reference),
         known -> new Request(step.apply(known), key));
+  }
+
+  /**
+   * Whether an order's latest correction is the resale of a ticket, and ended it if it has ended.
+   */
+  public static boolean wasResoldLast(OrderView order) {
+    return order.marks().tickets().of(TicketAction.RESELL).stream()
+        .anyMatch(
+            resale ->
+                resale.corrections() == order.corrections().count() - 1
+                    && (order.state().isBooked()
+                        || order.lines().stream()
+                            .allMatch(
+                                line ->
+                                    line.event() == resale.event()
+                                        && line.object() == resale.object())));
   }
 }

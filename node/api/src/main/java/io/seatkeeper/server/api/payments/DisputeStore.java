@@ -33,6 +33,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -100,6 +102,18 @@ public final class DisputeStore implements DisputeDesk {
         PriceBodies.digits(kept.currency()),
         kept.openedAt(),
         kept.answerBy());
+  }
+
+  /** The references of a placement group's orders with a dispute that the organiser has not won. */
+  public Set<String> disputedOrders(String workspace, String group) {
+    return documents.all(workspace).values().stream()
+        .map(DocumentStore.Kept::record)
+        .filter(
+            kept ->
+                !kept.state().equals(word(Dispute.State.WON))
+                    && EventDirectory.groupOf(kept.event()).equals(group))
+        .map(KeptDispute::order)
+        .collect(Collectors.toSet());
   }
 
   /** A dispute whose money is the buyer's. */

@@ -11,11 +11,9 @@ import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
-import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
-import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.context.DocumentStore.Kept;
 import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.WorkspaceScope;
@@ -23,19 +21,12 @@ import io.seatkeeper.server.api.orders.OrderOperations;
 import io.seatkeeper.server.api.shows.EventCancellationBodies.CalledOff;
 import io.seatkeeper.server.api.shows.EventCancellationStore;
 import io.seatkeeper.server.payment.OrderName;
-import io.seatkeeper.server.payment.PaymentProcessor;
-import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.scheduling.PeriodicTask;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Cancels and refunds the orders of cancelled events. Runs on each shard's leader until nothing is
@@ -43,42 +34,24 @@ import org.slf4j.LoggerFactory;
  * any time.
  */
 public final class EventCancellationTask {
-  private static final Logger LOG = LoggerFactory.getLogger(EventCancellationTask.class);
 
   private static final long EVERY_MILLIS = 1000;
 
   /** Orders cancelled in one go: those who still buy elsewhere are not to wait for them. */
   private static final int BATCH = 500;
 
-  private static final int MAX_REFUNDS = 64;
-
-  /** A refund that did not come about is tried again after this time. */
-  private static final Duration PAUSE = Duration.ofMinutes(1);
-
-  /** The same where the node's provider has not taken the money: a person returns it. */
-  private static final Duration LONG_PAUSE = Duration.ofHours(1);
-
-  private final TimeSource time;
   private final ShardRouter shards;
   private final EventCancellationStore store;
-  private final PaymentProcessor payments;
-  private final Semaphore slots = new Semaphore(MAX_REFUNDS);
-
-  /** Until when nobody asks for a refund again, by this process' monotonic clock. */
-  private final Map<OrderName, Long> resting = new ConcurrentHashMap<>();
+  private final AutomaticRefunds refunds;
 
   /** By event: the archive in which nothing was left to do, which need not be read again. */
   private final Map<String, Archive> finished = new HashMap<>();
 
-  public EventCancellationTask(
-      ShardRouter shards,
-      EventCancellationStore store,
-      PaymentProcessor payments,
-      TimeSource time) {
-    this.time = time;
+  EventCancellationTask(
+      ShardRouter shards, EventCancellationStore store, AutomaticRefunds refunds) {
     this.shards = shards;
     this.store = store;
-    this.payments = payments;
+    this.refunds = refunds;
   }
 
   public ScheduledTask start(Scheduler scheduler) {
@@ -117,7 +90,7 @@ public final class EventCancellationTask {
     }
     if (show.returnMoney()) {
       for (String order : work.due) {
-        refund(new OrderName(event, order));
+        refunds.issue(new OrderName(event, order));
       }
     }
   }
@@ -145,48 +118,7 @@ public final class EventCancellationTask {
               .filter(Objects::nonNull)
               .limit(BATCH)
               .toList(),
-          its.stream()
-              .filter(EventCancellationTask::isReturnable)
-              .map(OrderView::reference)
-              .toList());
+          its.stream().filter(AutomaticRefunds::isReturnable).map(OrderView::reference).toList());
     }
-  }
-
-  /** A refund that came back would do so again: a person returns that money by other means. */
-  private static boolean isReturnable(OrderView order) {
-    return order.refundDue() > 0 && !PaymentMetrics.hasFailed(order);
-  }
-
-  private void refund(OrderName order) throws InterruptedException {
-    Long until = resting.get(order);
-    if (until != null && until - time.nanos() > 0) {
-      return;
-    }
-    slots.acquire();
-    rest(order, PAUSE);
-    Thread.ofVirtual()
-        .name("call-off-refund")
-        .start(
-            () -> {
-              try {
-                payments.refund(order);
-                resting.remove(order);
-              } catch (InterruptedException _) {
-                Thread.currentThread().interrupt();
-              } catch (ProblemException e) {
-                if (e.problem().status() < 500) {
-                  rest(order, LONG_PAUSE);
-                }
-                LOG.debug("Could not refund {}; the refund remains due: {}", order, e.getMessage());
-              } catch (ShardException e) {
-                LOG.debug("Could not refund {}; will retry: {}", order, e.getMessage());
-              } finally {
-                slots.release();
-              }
-            });
-  }
-
-  private void rest(OrderName order, Duration pause) {
-    resting.put(order, time.nanos() + pause.toNanos());
   }
 }

@@ -20,6 +20,7 @@ import java.time.Duration;
 public final class PaymentsFeature extends ApiFeature {
   public final PaymentMethods ways;
   public final TillStore tills;
+  public final DisputeStore disputes;
 
   public PaymentsFeature(
       ApiContext context,
@@ -45,7 +46,7 @@ public final class PaymentsFeature extends ApiFeature {
         new PaymentEndpoints(
                 orders, feature.operations, payments, money.providers(), ways, checkout.guard)
             .routes());
-    DisputeStore disputes =
+    disputes =
         new DisputeStore(
             context.shards(),
             context.events(),
@@ -84,9 +85,9 @@ public final class PaymentsFeature extends ApiFeature {
     onStart(unpaid::start);
     onClose(unpaid::close);
     schedule(new LostDisputeBackfill(context.catalogue(), disputes, handler)::start);
-    schedule(
-        new EventCancellationTask(context.shards(), shows.calledOff, payments, context.time())
-            ::start);
+    AutomaticRefunds refunds = new AutomaticRefunds(context.shards(), payments, context.time());
+    schedule(refunds::start);
+    schedule(new EventCancellationTask(context.shards(), shows.calledOff, refunds)::start);
     PaymentMetrics.watch(context.metrics(), payments, paymentReconciler);
     PaymentMetrics.watch(context.metrics(), context.shards(), disputes);
   }

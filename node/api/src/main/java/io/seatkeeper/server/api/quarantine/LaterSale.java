@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.core.codec.OrderCodec;
 import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.engine.Limits;
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.Change.EventChanged;
@@ -94,7 +95,8 @@ public record LaterSale(
   /**
    * An audit record, as far as receipts and tickets need it.
    *
-   * @param kind an {@link OrderState}, {@code BOOKED} or {@code RELEASED}
+   * @param kind an {@link OrderState} with its {@link TicketAction} if any, {@code BOOKED} or
+   *     {@code RELEASED}
    * @param object -1 for a change of the order itself
    * @param amount the order's total, or the quantity of the object
    */
@@ -105,7 +107,13 @@ public record LaterSale(
       long at = record.wallMillis();
       return switch (record.change()) {
         case OrderChanged order ->
-            new LaterStep(at, event, -1, order.state().name(), order.total());
+            new LaterStep(
+                at,
+                event,
+                -1,
+                order.state().name()
+                    + (order.action() == TicketAction.NONE ? "" : " " + order.action()),
+                order.total());
         case ObjectChanged place ->
             new LaterStep(at, event, place.object(), place.reason().name(), place.quantity());
         case EventChanged _ -> null;
@@ -113,9 +121,17 @@ public record LaterSale(
     }
 
     AuditRecord toRecord(String order) {
+      String[] stateAndAction = (kind + " " + TicketAction.NONE).split(" ", -1);
       Change change =
           object < 0
-              ? new OrderChanged(event, 0, order, OrderState.valueOf(kind), amount)
+              ? new OrderChanged(
+                  event,
+                  0,
+                  order,
+                  OrderState.valueOf(stateAndAction[0]),
+                  amount,
+                  "",
+                  TicketAction.valueOf(stateAndAction[1]))
               : new ObjectChanged(
                   event,
                   0,

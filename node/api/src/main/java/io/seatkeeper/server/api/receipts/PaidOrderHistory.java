@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.receipts;
 
+import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.outcome.Change.ObjectChanged;
 import io.seatkeeper.core.outcome.Change.OrderChanged;
 import io.seatkeeper.core.outcome.Change.Reason;
@@ -142,7 +143,10 @@ public record PaidOrderHistory(EventAuditLog trail, LaterSales laterSales, Set<O
         // A reservation that lost all that cost something counts from when it became free.
         boolean unpaid = turned.state() == OrderState.CONFIRMED && turned.total() > 0;
         boolean has = booked.contains(turned.state()) && !unpaid;
-        if (has || !turns.isEmpty()) {
+        if (turned.action() == TicketAction.RESELL) {
+          // Its place was released when the ticket was offered.
+          turns.add(new OrderRevision(record.wallMillis(), has, turned.total(), 1, List.of()));
+        } else if (turned.action() == TicketAction.NONE && (has || !turns.isEmpty())) {
           turns.add(new OrderRevision(record.wallMillis(), has, turned.total(), returned, taken));
         }
         returned = 0;

@@ -12,6 +12,7 @@ import io.seatkeeper.core.order.OrderAnnotations;
 import io.seatkeeper.core.order.OrderCorrectionHistory;
 import io.seatkeeper.core.order.OrderCorrectionHistory.Adjustment;
 import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.order.TicketHistory;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.state.ArchivedDocuments;
 import io.seatkeeper.core.state.ChartView;
@@ -198,7 +199,11 @@ final class LaterEvents {
             marks.receiptSeries(),
             marks.failedRefunds(),
             marks.note(),
-            marks.extendedUntilWallMillis()));
+            marks.extendedUntilWallMillis(),
+            new TicketHistory(
+                marks.tickets().changes().stream()
+                    .map(change -> change.in(numberOf(change.event())))
+                    .toList())));
   }
 
   private OrderCorrectionHistory renumbered(OrderCorrectionHistory corrections) {

@@ -6,6 +6,7 @@ import io.seatkeeper.core.command.Command.ReleaseObjects;
 import io.seatkeeper.core.command.Command.RestoreBookings;
 import io.seatkeeper.core.command.Command.RestoredBooking;
 import io.seatkeeper.core.command.Selection;
+import io.seatkeeper.core.command.WaitingListCommand;
 import io.seatkeeper.core.outcome.Change.EventChanged;
 import io.seatkeeper.core.outcome.Change.ObjectChanged;
 import io.seatkeeper.core.outcome.Change.OrderChanged;
@@ -99,6 +100,17 @@ final class LaterSalePlan {
   }
 
   void store(List<SaleDifference> differences) throws IOException {
+    // Offers may have been bought since. The lists reopen once the cluster is promoted.
+    for (Located each : restored.all()) {
+      EventView event = each.event();
+      if (!event.archived() && event.waitingList().header().joins() > 0) {
+        var _ =
+            cluster.attempt(
+                each.log(),
+                new WaitingListCommand.SetWaitingList(
+                    event.event(), WaitingListCommand.Mode.CLOSED));
+      }
+    }
     for (WorkspaceView each : cluster.catalogue().workspaces()) {
       String workspace = each.workspace();
       List<LaterSale> sales =

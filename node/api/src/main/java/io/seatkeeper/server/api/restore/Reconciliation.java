@@ -89,7 +89,12 @@ final class Reconciliation {
         left.add(sale);
       }
     }
-    // Those that need nobody's seats go first.
+    // Those that need nobody's seats go first. A seller precedes the buyer of a returned ticket,
+    // whose
+    // booking would otherwise make a refund due that has been made.
+    left.sort(
+        Comparator.comparing(
+            sale -> sale.places().stream().anyMatch(place -> place.after() > place.before())));
     left.sort(Comparator.comparing(sale -> !needs(sale).isEmpty()));
     for (int before = 0; !left.isEmpty() && left.size() != before; ) {
       before = left.size();

@@ -109,6 +109,7 @@ record SaleDifference(
   private static int booked(@Nullable OrderView order, OrderLine line) {
     return order != null && order.state().isBooked()
         ? order.quantityOf(line.event(), line.object())
+            - order.marks().tickets().offeredOf(line.event(), line.object())
         : 0;
   }
 

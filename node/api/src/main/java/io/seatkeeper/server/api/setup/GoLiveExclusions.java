@@ -75,6 +75,10 @@ final class GoLiveExclusions {
           "purchase",
           Reason.SALES,
           "consent",
+          Reason.SALES,
+          "waiting",
+          Reason.SALES,
+          "transfer",
           Reason.SALES);
 
   static boolean isCopied(StoredDocument document) {

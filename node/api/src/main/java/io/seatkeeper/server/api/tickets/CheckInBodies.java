@@ -173,7 +173,9 @@ public final class CheckInBodies {
       @ApiDoc(
               "A ticket with the same identity issued since this Unix time is for the new place; 0"
                   + " for none.")
-          long reusedSeconds) {}
+          long reusedSeconds,
+      @ApiDoc("True if the ticket was transferred to another person; otherwise absent.")
+          @Nullable Boolean transferred) {}
 
   /** What people call an event's places. */
   @Json

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.core.command.Prices.TicketType;
 import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.order.TicketHistory;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.EventView.AreaShareView;
 import io.seatkeeper.core.state.OrderView;
@@ -204,7 +205,9 @@ record CheckInList(
       long number = TicketCode.orderNumber(order.reference());
       for (TicketPlaces.Former former : its.former()) {
         if (former.ticket().event() == seen.event) {
-          parts.get((int) (number % PARTS)).add(number, former, seen.event);
+          parts
+              .get((int) (number % PARTS))
+              .add(number, former, seen.event, order.marks().tickets());
           if (former.now().event() == seen.event) {
             moved.putIfAbsent(ticket(number, former.ticket()), ticket(number, former.now()));
           }
@@ -289,7 +292,7 @@ record CheckInList(
       digest.update(name.getBytes(UTF_8));
     }
 
-    void add(long order, TicketPlaces.Former ticket, int event) {
+    void add(long order, TicketPlaces.Former ticket, int event, TicketHistory history) {
       boolean here = ticket.now().event() == event;
       FormerTicket added =
           new FormerTicket(
@@ -298,7 +301,8 @@ record CheckInList(
               ticket.ticket().ordinal(),
               here ? ticket.now().object() : null,
               here ? ticket.now().ordinal() : null,
-              ticket.reusedWallMillis() / 1000);
+              ticket.reusedWallMillis() / 1000,
+              ticket.isTransferred(history) ? true : null);
       former.add(added);
       digest.update(added.toString().getBytes(UTF_8));
     }

@@ -24,7 +24,9 @@ import io.seatkeeper.server.ticketing.ticket.ScanChunk;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -221,5 +223,13 @@ public final class ScanStore implements EventAttachedData {
   /** Events have no capital letters in their keys: none begins as another one's papers do. */
   private static String folder(String event) {
     return SCANS + event + PHONE;
+  }
+
+  /** The tickets of an event that any phone has scanned, without the scans that were undone. */
+  public Set<PhoneScans.Ticket> scanned(String workspace, String event) {
+    return of(workspace, event).stream()
+        .flatMap(phone -> phone.standing().stream())
+        .map(PhoneScans.Ticket::of)
+        .collect(Collectors.toSet());
   }
 }

@@ -3,6 +3,7 @@ package io.seatkeeper.server.api.tickets;
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
 
+import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
@@ -72,6 +73,9 @@ public final class TicketEndpoints {
                   : "Nothing is booked under %s any more, so there is nothing to print."
                       .formatted(tickets.order()))
           .thrown();
+    }
+    if (tickets.tickets().isEmpty() && tickets.transferred() != null) {
+      throw Problem.of(Rejection.TICKET_TRANSFERRED, tickets.order()).thrown();
     }
     String language = Objects.requireNonNullElse(exchange.query("lang"), "en");
     byte[] paper =

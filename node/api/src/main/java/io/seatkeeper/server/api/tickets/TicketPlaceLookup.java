@@ -35,10 +35,15 @@ public final class TicketPlaceLookup {
   }
 
   /** An order as it was after its last change. */
-  private record Version(String group, String reference, long openedWallMillis, int corrections) {
+  private record Version(
+      String group, String reference, long openedWallMillis, int corrections, int transfers) {
     static Version of(OrderView order) {
       return new Version(
-          order.group(), order.reference(), order.openedWallMillis(), order.corrections().count());
+          order.group(),
+          order.reference(),
+          order.openedWallMillis(),
+          order.corrections().count(),
+          order.marks().tickets().transfers().size());
     }
   }
 
@@ -47,7 +52,7 @@ public final class TicketPlaceLookup {
    *
    * @param home where it is
    */
-  TicketPlaces of(Shard home, OrderView order) {
+  public TicketPlaces of(Shard home, OrderView order) {
     if (!isChanged(order)) {
       return TicketPlaces.of(order.lines());
     }
@@ -77,9 +82,9 @@ public final class TicketPlaceLookup {
     return places;
   }
 
-  /** Whether something was given back or added since an order was booked. */
+  /** Whether a ticket was given back, added or transferred since an order was booked. */
   public static boolean isChanged(OrderView order) {
-    return order.corrections().count() > 0;
+    return order.corrections().count() > 0 || !order.marks().tickets().transfers().isEmpty();
   }
 
   private TicketPlaces keep(Shard home, OrderView order, List<OrderRevision> turns) {
@@ -92,10 +97,10 @@ public final class TicketPlaceLookup {
   }
 
   private TicketPlaces made(Shard home, OrderView order, List<OrderRevision> turns) {
-    if (turns.isEmpty()) {
-      return TicketPlaces.of(order.lines());
-    }
-    OrderRevisions its = OrderRevisions.of(order, turns);
+    OrderRevisions its =
+        turns.isEmpty()
+            ? new OrderRevisions(0, order.lines(), 0, List.of())
+            : OrderRevisions.of(order, turns);
     List<Exchange> exchanges =
         its.corrections().stream()
             .map(each -> new Exchange(each.wallMillis(), each.returned(), each.taken()))
@@ -104,6 +109,9 @@ public final class TicketPlaceLookup {
         (event, object) ->
             Boolean.TRUE.equals(
                 archive.living(home, event, view -> view.venue().areaOf(object) >= 0));
-    return TicketPlaces.of(its.first(), exchanges, order.lines(), areas);
+    // The correction that ends an order is no exchange.
+    int corrections = order.state().isBooked() ? order.corrections().count() : exchanges.size();
+    return TicketPlaces.of(
+        its.first(), exchanges, order.lines(), areas, order.marks().tickets(), corrections);
   }
 }

@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.tickets;
 
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.order.TicketChange;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
@@ -20,6 +21,7 @@ import io.seatkeeper.server.api.salesrules.PriceBodies;
 import io.seatkeeper.server.api.shows.EventDetailsFeature;
 import io.seatkeeper.server.api.shows.EventDetailsStore;
 import io.seatkeeper.server.api.shows.OrganiserProfileStore;
+import io.seatkeeper.server.api.tickets.TicketAccess.Holder;
 import io.seatkeeper.server.api.tickets.TicketEventDetails.Named;
 import io.seatkeeper.server.auth.HoldTokenSigner;
 import io.seatkeeper.server.auth.OrderKeys;
@@ -62,6 +64,7 @@ public final class TicketService {
   private final DirectBookings booked;
   private final TicketPlaceLookup places;
   private final PersonalDataStore people;
+  private final TicketAccess access;
   private final Map<String, SigningKey> keys = new ConcurrentHashMap<>();
   private final TicketSigner signer = new TicketSigner();
 
@@ -71,8 +74,10 @@ public final class TicketService {
       EventDetailsFeature shows,
       EventAuditLog auditLog,
       TicketPlaceLookup places,
+      TicketAccess access,
       PersonalDataStore people,
       TimeSource time) {
+    this.access = access;
     this.people = people;
     this.time = time;
     this.orders = orders;
@@ -102,7 +107,11 @@ public final class TicketService {
       @Nullable OrderView order,
       List<TicketPlace> places) {
     boolean isNamed(TicketPlace place, String ticket) {
-      return place.event() == event.number() && place.name().equals(ticket);
+      return TicketAccess.isNamed(order, place, event.number(), ticket);
+    }
+
+    boolean isTransferred(TicketPlace place) {
+      return TicketAccess.transferOf(order, place) != null;
     }
 
     boolean hasTicket(String ticket) {
@@ -110,13 +119,14 @@ public final class TicketService {
     }
   }
 
+  /** The signer of a workspace's hold tokens. */
+  public static HoldTokenSigner signerOf(Shard shard, String workspace) {
+    return new HoldTokenSigner(workspace, shard.read(view -> secret(view, workspace)));
+  }
+
   /** The key that signs the tickets of a workspace that a shard knows. */
   SigningKey keyOf(Shard shard, String workspace) {
-    return keys.computeIfAbsent(
-        workspace,
-        name ->
-            SigningKey.ofTickets(
-                new HoldTokenSigner(name, shard.read(view -> secret(view, name)))));
+    return keys.computeIfAbsent(workspace, name -> SigningKey.ofTickets(signerOf(shard, name)));
   }
 
   private static byte[] secret(ShardView view, String workspace) {
@@ -138,17 +148,14 @@ public final class TicketService {
     String reference = reference(event, exchange.param("order"));
     String name = exchange.query("ticket");
     String shown = exchange.query("key");
-    OrderKeys orderKeys = orders.keysOf(event);
-    boolean single =
-        name != null
-            && shown != null
-            && orderKeys.isTicketKey(event.group(), reference, placeKey(event.key(), name), shown);
-    if (!single) {
-      orders.permit(event, reference, exchange, shown);
-    }
+    Holder holder = access.permit(exchange, event, reference, name, shown);
     Booking booking = find(event, reference, shown != null);
+    TicketPlace named = name == null ? null : TicketPlace.named(event.number(), name);
+    if (named != null && holder == Holder.ORDER_KEY && booking.isTransferred(named)) {
+      throw unknown(named.name());
+    }
     int after = (int) exchange.query("after", 0, Integer.MAX_VALUE, 0);
-    return document(booking, exchange.buyersOrigin(), name, after, !single, true);
+    return document(booking, exchange.buyersOrigin(), name, after, holder, true);
   }
 
   /**
@@ -158,7 +165,7 @@ public final class TicketService {
    * @throws ProblemException when there is no such order
    */
   public Tickets of(EventMetadata event, String reference, String origin) {
-    return document(find(event, reference, false), origin, null, 0, true, false);
+    return document(find(event, reference, false), origin, null, 0, Holder.ORDER_KEY, false);
   }
 
   /**
@@ -166,7 +173,6 @@ public final class TicketService {
    *
    * @param name the only one that is asked for; null for all
    * @param after how many to leave out
-   * @param whole whether the caller may see the whole order
    * @param paths whether tickets have their QR codes as SVG paths
    */
   private Tickets document(
@@ -174,17 +180,21 @@ public final class TicketService {
       String origin,
       @Nullable String name,
       int after,
-      boolean whole,
+      Holder holder,
       boolean paths) {
     EventMetadata event = booking.event;
-    List<Ticket> tickets = new Maker(booking, origin, paths).tickets(name, after);
+    List<Ticket> tickets = new Maker(booking, origin, holder, paths).tickets(name, after);
     boolean more = name == null && booking.places.size() - MOST > after;
     State state =
         name != null && booking.state == State.VALID && !booking.hasTicket(name)
             ? State.CANCELLED
             : booking.state;
+    int transferred =
+        holder == Holder.TICKET_KEY
+            ? 0
+            : (int) booking.places.stream().filter(booking::isTransferred).count();
     String key =
-        whole
+        holder != Holder.TICKET_KEY
             ? Secret.ORDER_KEY.shown(orders.keysOf(event).key(event.group(), booking.reference))
             : null;
     String link = key == null ? null : OrderMapper.link(event.key(), booking.reference, key);
@@ -200,7 +210,8 @@ public final class TicketService {
         link == null ? null : origin + link,
         more ? Integer.toString(after + MOST) : null,
         house.name().isEmpty() ? null : house.name(),
-        house.logo().isEmpty() ? null : house.logo());
+        house.logo().isEmpty() ? null : house.logo(),
+        transferred == 0 ? null : transferred);
   }
 
   /** Whose an event's tickets are. */
@@ -262,8 +273,11 @@ public final class TicketService {
     return Optional.ofNullable(archive.living(near.shard(), event, TicketEventDetails::of));
   }
 
-  private static String placeKey(String event, String name) {
-    return event + "/" + name;
+  /** The error for a ticket that an order does not have. */
+  public static ProblemException unknown(String name) {
+    return Problem.of(ProblemCode.TICKET_UNKNOWN, "There is no ticket " + name + " in this order.")
+        .about("ticket")
+        .thrown();
   }
 
   /** Makes the tickets of one booking. */
@@ -272,19 +286,19 @@ public final class TicketService {
     private final String origin;
     private final boolean paths;
     private final SigningKey signingKey;
-    private final OrderKeys orderKeys;
+    private final Holder holder;
     private final Map<Integer, Optional<TicketEventDetails>> events = new HashMap<>();
     private final Map<String, TicketShow> told = new HashMap<>();
     private final Map<Integer, Long> bookedAt;
     private final long now = time.millis();
 
-    Maker(Booking booking, String origin, boolean paths) {
+    Maker(Booking booking, String origin, Holder holder, boolean paths) {
       EventMetadata event = booking.event;
       this.booking = booking;
       this.origin = origin;
       this.paths = paths;
       this.signingKey = keyOf(event.shard(), event.workspace());
-      this.orderKeys = orders.keysOf(event);
+      this.holder = holder;
       this.bookedAt =
           booking.order == null ? booked.times(event, booking.reference, booking.places) : Map.of();
     }
@@ -301,7 +315,9 @@ public final class TicketService {
           booking.state == State.VALID ? booking.places : List.<TicketPlace>of()) {
         count++;
         boolean wanted =
-            name == null ? count > after && count - MOST <= after : booking.isNamed(place, name);
+            name == null
+                ? count > after && count - MOST <= after && !booking.isTransferred(place)
+                : booking.isNamed(place, name);
         if (wanted) {
           int number = count;
           event(place).ifPresent(event -> tickets.add(ticket(event, place, number, true)));
@@ -317,10 +333,7 @@ public final class TicketService {
       TicketPlace place = TicketPlace.named(booking.event.number(), name);
       TicketEventDetails event = place == null ? null : event(place).orElse(null);
       if (place == null || event == null || place.object() >= event.venue().objectCount()) {
-        throw Problem.of(
-                ProblemCode.TICKET_UNKNOWN, "There is no ticket " + name + " in this order.")
-            .about("ticket")
-            .thrown();
+        throw unknown(name);
       }
       return ticket(event, place, 0, false);
     }
@@ -335,13 +348,8 @@ public final class TicketService {
       Named named = event.named(place.object());
       OrderLine line = lineOf(place);
       EventMetadata about = booking.event;
-      String key =
-          Secret.TICKET.shown(
-              orderKeys.ticketKey(
-                  about.group(), booking.reference, placeKey(event.key(), place.name())));
-      String link =
-          OrderMapper.keyed(
-              OrderMapper.link(event.key(), booking.reference) + "/" + place.name(), key);
+      OrderView order = booking.order;
+      String link = access.link(about, booking.reference, order, event.key(), place);
       return new Ticket(
           place.name(),
           count == 0 ? booking.reference : booking.reference + "-" + count,
@@ -363,7 +371,10 @@ public final class TicketService {
           code == null || !paths ? null : TicketQrCode.of(code).path(),
           link,
           origin + link,
-          price(line));
+          price(line),
+          valid && order != null
+              ? access.describe(order, event.key(), place, holder)
+              : TicketAccess.describeVoid(order, place));
     }
 
     /** The line that has a ticket; null for a ticket without one. Places follow the lines. */
@@ -394,6 +405,9 @@ public final class TicketService {
       OrderView order = booking.order;
       long since =
           order == null ? bookedAt.getOrDefault(place.object(), now) : order.changedWallMillis();
+      TicketChange transfer = TicketAccess.transferOf(order, place);
+      // An offline scanner admits an unlisted code only if it is newer than its list.
+      since = transfer == null ? since : Math.max(since, transfer.wallMillis());
       return new TicketCode(
           TicketCode.eventNumber(event.key()),
           place.object(),

@@ -13,6 +13,8 @@ public final class TicketsFeature extends ApiFeature {
   public final ScanStore scans;
   public final ImportedBarcodeStore barcodes;
   public final TicketService tickets;
+  public final ResalePolicy resale;
+  public final TicketAccess access;
 
   public TicketsFeature(
       ApiContext context,
@@ -22,6 +24,9 @@ public final class TicketsFeature extends ApiFeature {
     EventAuditLog auditLog = context.auditLog();
     places = new TicketPlaceLookup(context);
     scans = new ScanStore(context.shards(), context.dispatcher());
+    resale = new ResalePolicy(context, shows);
+    attach(resale.store());
+    access = new TicketAccess(orders.orders, resale, context.personalData());
     tickets =
         new TicketService(
             orders.orders,
@@ -29,6 +34,7 @@ public final class TicketsFeature extends ApiFeature {
             shows,
             auditLog,
             places,
+            access,
             context.personalData(),
             context.time());
     attach(scans);

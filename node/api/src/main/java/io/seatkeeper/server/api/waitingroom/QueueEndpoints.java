@@ -3,9 +3,9 @@ package io.seatkeeper.server.api.waitingroom;
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 
 import io.seatkeeper.core.command.Bytes;
-import io.seatkeeper.core.command.MerkleProof;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RoomCommand.Enter;
+import io.seatkeeper.core.command.RoomCommand.MerkleProof;
 import io.seatkeeper.core.outcome.Outcome.Entered;
 import io.seatkeeper.core.waitingroom.QueueDrawHasher;
 import io.seatkeeper.replication.Reply;

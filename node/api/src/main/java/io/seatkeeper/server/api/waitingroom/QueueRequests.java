@@ -27,7 +27,7 @@ public final class QueueRequests {
   private QueueRequests() {}
 
   /** The bytes of a field in base64url. */
-  static byte[] bytes(String text, String at) {
+  public static byte[] bytes(String text, String at) {
     try {
       return Base64.getUrlDecoder().decode(text.getBytes(UTF_8));
     } catch (IllegalArgumentException e) {

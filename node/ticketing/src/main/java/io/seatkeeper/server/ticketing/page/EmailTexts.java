@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 
 /** The texts of buyers' emails in one language. */
 public final class EmailTexts {
+
   private final PageTexts texts;
   private final String language;
 
@@ -18,6 +19,15 @@ public final class EmailTexts {
 
   private String text(String name) {
     return texts.text(language, name);
+  }
+
+  public String resoldSubject(String event) {
+    return text("mail.resoldSubject").replace("{event}", event);
+  }
+
+  /** That tickets offered for return were resold. */
+  public String resold(String order) {
+    return text("mail.resold").replace("{order}", order);
   }
 
   public String language() {
@@ -316,5 +326,68 @@ public final class EmailTexts {
           default -> text("mail.staffSetPassword");
         };
     return text.replace("{organiser}", organiser.isEmpty() ? "Seatkeeper" : organiser);
+  }
+
+  /** The texts of emails to waiting fans and ticket recipients, for one event. */
+  public record Resale(EmailTexts words, String event) {
+    private String text(String name) {
+      return words.text(name).replace("{event}", event);
+    }
+
+    public String offer(String deadline) {
+      return text("mail.offer").replace("{time}", deadline);
+    }
+
+    public String waitingConfirm() {
+      return text("mail.waitingConfirm");
+    }
+
+    public String waitingOpen() {
+      return text("mail.waitingOpen");
+    }
+
+    public String waitingNot() {
+      return text("mail.waitingNot");
+    }
+
+    public String waitingSubject() {
+      return text("mail.waitingSubject");
+    }
+
+    public String offerOpen() {
+      return text("mail.offerOpen");
+    }
+
+    public String offerDecline() {
+      return text("mail.offerDecline");
+    }
+
+    public String offerSubject() {
+      return text("mail.offerSubject");
+    }
+
+    public String transfer() {
+      return text("mail.transfer");
+    }
+
+    public String transferOpen() {
+      return text("mail.transferOpen");
+    }
+
+    public String transferSubject() {
+      return text("mail.transferSubject");
+    }
+
+    public String transferReceived() {
+      return text("mail.transferReceived");
+    }
+
+    public String transferMoved() {
+      return text("mail.transferMoved");
+    }
+
+    public String transferCancelled() {
+      return text("mail.transferCancelled");
+    }
   }
 }

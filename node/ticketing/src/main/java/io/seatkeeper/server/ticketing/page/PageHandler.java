@@ -30,10 +30,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Serves every path outside the API: {@code /} (the listed events, or a pointer to the box office),
  * {@code /e/{event}} (the buyer's page, or the waiting room in front of it or of a shop's own page,
- * {@code ?shop=}), {@code /o/{event}/{order}} (an order, with its ticket and receipt pages below
- * it), {@code /orders} (order lookup for buyers), {@code /admin} (the box office), {@code
- * /admin/cluster} (its section for operators), {@code /door} (check-in), and {@code /page/…},
- * {@code /map/1/…} and {@code /webjars/…} (static files). Anything else gets 404.
+ * {@code ?shop=}), {@code /e/{event}/waiting-list}, {@code /o/{event}/{order}} (an order, with its
+ * ticket and receipt pages below it), {@code /orders} (order lookup for buyers), {@code /admin}
+ * (the box office), {@code /admin/cluster} (its section for operators), {@code /door} (check-in),
+ * and {@code /page/…}, {@code /map/1/…} and {@code /webjars/…} (static files). Anything else gets
+ * 404.
  *
  * <p>All files are read at construction; a request only looks one up. Safe for concurrent use;
  * never blocks, except when serving a developer's edits.
@@ -77,6 +78,8 @@ public final class PageHandler implements Handler<HttpServerRequest> {
       new PageDocument(edited, "shop/order.html", PageTextBundles.ORDER);
   private final PageDocument ticketDocument =
       new PageDocument(edited, "shop/ticket.html", PageTextBundles.TICKET);
+  private final PageDocument waitingListDocument =
+      new PageDocument(edited, "line/waiting-list.html", PageTextBundles.WAITING);
   private final PageDocument receiptDocument =
       new PageDocument(edited, "shop/receipt.html", PageTextBundles.RECEIPT);
   private final PageDocument doorDocument =
@@ -159,6 +162,7 @@ public final class PageHandler implements Handler<HttpServerRequest> {
 
   private void sendDocument(HttpServerRequest request, String path) {
     List<String> event = names(path, EVENT_PATH, 1);
+    List<String> belowEvent = names(path, EVENT_PATH, 2);
     List<String> order = names(path, ORDER_PATH, 2);
     List<String> ticket = names(path, ORDER_PATH, 3);
     if (EventListingHandler.has(path)) {
@@ -184,6 +188,8 @@ public final class PageHandler implements Handler<HttpServerRequest> {
       send(request, doorDocument, Map.of());
     } else if (!event.isEmpty()) {
       keyOf(event.getFirst()).onComplete(key -> sendEvent(request, event.getFirst(), key.result()));
+    } else if (!belowEvent.isEmpty() && belowEvent.getLast().equals("waiting-list")) {
+      send(request, waitingListDocument, Map.of("event", belowEvent.getFirst()));
     } else if (!order.isEmpty()) {
       keyOf(order.getFirst())
           .otherwise("")

@@ -9,11 +9,12 @@ enum PageTextBundles {
   LINE("common line"),
   ORDER("common map order shop ticket"),
   TICKET("common ticket"),
+  WAITING("common waiting"),
   RECEIPT("common order receipt"),
   DOOR("common door"),
   OFFICE(
       "common map about draw plan start words office orders refused sell lists money books setup"
-          + " cluster staff audience");
+          + " cluster staff audience resale");
 
   private final String parts;
 

@@ -101,14 +101,7 @@ public final class MailOutbox {
         QueuedEmail unsent =
             new QueuedEmail(
                 buyer.event(), buyer.order(), mail.kind(), mail.number(), now.toEpochMilli());
-        changes.add(
-            PersonalDataChange.store(
-                addition.workspace,
-                UNSENT,
-                key(mail.kind(), buyer.order(), kept.group()),
-                PersonalDataChange.ANY_REVISION,
-                kept.endsWallMillis(),
-                WRITTEN.toJsonBytes(unsent)));
+        changes.add(queueing(addition.workspace, kept.group(), unsent, kept.endsWallMillis()));
       }
       changes.add(PersonalDataStore.storing(addition.workspace, kept, buyer));
     }
@@ -188,6 +181,23 @@ public final class MailOutbox {
           PersonalDataChange.forget(workspace, UNSENT, key, PersonalDataChange.ANY_REVISION));
     }
     return change(changes);
+  }
+
+  /** The change that queues an email, in place of the one with its kind and subject. */
+  public static PersonalDataChange queueing(
+      String workspace, String group, QueuedEmail mail, long endsWallMillis) {
+    return PersonalDataChange.store(
+        workspace,
+        UNSENT,
+        key(mail.kind(), mail.order(), group),
+        PersonalDataChange.ANY_REVISION,
+        endsWallMillis,
+        WRITTEN.toJsonBytes(mail));
+  }
+
+  /** Whether an email of a kind about a subject has not been sent yet. */
+  public boolean isQueued(String workspace, String group, String kind, String subject) {
+    return people.record(workspace, UNSENT, key(kind, subject, group)) != null;
   }
 
   /** Whether it still waits, and not another of its kind in its place. */

@@ -7,6 +7,7 @@ import io.avaje.jsonb.Json;
  * time, so they are current and nothing remains of a person whose data was erased.
  *
  * @param event the key of the event through which the order was bought
+ * @param order its reference; for an email to somebody else than a buyer, the id of their record
  * @param kind as {@link BuyerMail} has it
  * @param number the same
  * @param since when it began to wait, in wall time

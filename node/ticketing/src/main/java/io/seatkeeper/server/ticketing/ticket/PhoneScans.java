@@ -16,13 +16,13 @@ import java.util.Map;
 public record PhoneScans(String phone, String entrance, List<Scan> scans) {
   /** A ticket of the event. */
   public record Ticket(int object, int ordinal, long order) {
-    static Ticket of(Scan scan) {
+    public static Ticket of(Scan scan) {
       return new Ticket(scan.object(), scan.ordinal(), scan.order());
     }
   }
 
   /** What is left of its scans without its mistakes. */
-  List<Scan> standing() {
+  public List<Scan> standing() {
     Map<Ticket, Deque<Integer>> before = new HashMap<>();
     List<Scan> standing = new ArrayList<>(scans);
     for (int number = 0; number < scans.size(); number++) {

@@ -35,7 +35,9 @@ public final class TicketBodies {
       @ApiDoc("Send this as `after` to get the next page; absent on the last page.")
           @Nullable String next,
       @ApiDoc("The organiser's name; absent if not set.") @Nullable String house,
-      @ApiDoc("The picture name of the organiser's logo.") @Nullable String logo) {}
+      @ApiDoc("The picture name of the organiser's logo.") @Nullable String logo,
+      @ApiDoc("The number of tickets that were transferred, and are not listed; absent for none.")
+          @Nullable Integer transferred) {}
 
   /** One person's ticket. Texts are empty where there is nothing to say. */
   @Json
@@ -70,7 +72,22 @@ public final class TicketBodies {
       @ApiDoc("The path of the ticket's own page. Anyone who has it can use the ticket.")
           String link,
       @ApiDoc("The same link as an absolute URL.") String url,
-      @Nullable TicketPrice price) {}
+      @Nullable TicketPrice price,
+      @Nullable TicketResale resale) {}
+
+  /** The state of a ticket's return or transfer. */
+  @Json
+  @ResponseSchema("Absent if the ticket cannot be returned or transferred, and has not been.")
+  public record TicketResale(
+      @ApiDoc(
+              "`offered` for return, `sent` to a recipient who has not accepted yet, `received` by"
+                  + " a transfer, or void because it was `transferred` or `resold`.")
+          @FieldLimits(words = {"none", "offered", "sent", "received", "transferred", "resold"})
+          String status,
+      @ApiDoc("Whether the event takes returns now, and the caller may offer this ticket.")
+          boolean returnable,
+      @ApiDoc("Whether the event allows transfers, and the caller may send this ticket.")
+          boolean transferable) {}
 
   /** What a ticket cost. */
   @Json

@@ -1,12 +1,16 @@
 package io.seatkeeper.server.ticketing.ticket;
 
+import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.order.TicketChange;
+import io.seatkeeper.core.order.TicketHistory;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +36,12 @@ public record TicketPlaces(List<TicketPlace> places, List<Former> former) {
    * @param reusedWallMillis 0, or since when this name was the new place's: earlier releases named
    *     all tickets of an area anew when one of them was given back
    */
-  public record Former(TicketPlace ticket, TicketPlace now, long reusedWallMillis) {}
+  public record Former(TicketPlace ticket, TicketPlace now, long reusedWallMillis) {
+    /** Whether another person has the ticket now. A change of seats keeps a recipient's ordinal. */
+    public boolean isTransferred(TicketHistory history) {
+      return history.isTransferOrdinal(now.ordinal()) && ticket.ordinal() != now.ordinal();
+    }
+  }
 
   /** Tells areas from places for one person, whose tickets have one name each time. */
   @FunctionalInterface
@@ -54,12 +63,32 @@ public record TicketPlaces(List<TicketPlace> places, List<Former> former) {
    */
   public static TicketPlaces of(
       List<OrderLine> first, List<Exchange> exchanges, List<OrderLine> lines, Areas areas) {
-    Past past = new Past(areas);
+    return of(first, exchanges, lines, areas, TicketHistory.NONE, 0);
+  }
+
+  /**
+   * The same with its resales and transfers.
+   *
+   * @param corrections all of the order's corrections; the exchanges are the last of them
+   */
+  public static TicketPlaces of(
+      List<OrderLine> first,
+      List<Exchange> exchanges,
+      List<OrderLine> lines,
+      Areas areas,
+      TicketHistory history,
+      int corrections) {
+    Past past = new Past(areas, history);
     TicketPlace.of(first).forEach(past::give);
-    exchanges.forEach(past::exchange);
+    int done = corrections - exchanges.size();
+    for (Exchange exchange : exchanges) {
+      past.transferUntil(done);
+      past.exchange(exchange, done++);
+    }
+    past.transferUntil(Integer.MAX_VALUE);
     List<TicketPlace> places = past.inTheOrderOf(lines);
     List<Former> former = new ArrayList<>(past.former(places));
-    if (!exchanges.isEmpty()) {
+    if (!exchanges.isEmpty() && history.changes().size() == history.offered().size()) {
       former.addAll(reused(lines, places, exchanges.getLast().wallMillis()));
     }
     return new TicketPlaces(places, former);
@@ -102,8 +131,37 @@ public record TicketPlaces(List<TicketPlace> places, List<Former> former) {
     /** How many tickets an area has had. */
     private final Map<Long, Integer> named = new HashMap<>();
 
-    Past(Areas areas) {
+    private final TicketHistory history;
+    private final Deque<TicketChange> transfers;
+
+    Past(Areas areas, TicketHistory history) {
       this.areas = areas;
+      this.history = history;
+      this.transfers = new ArrayDeque<>(history.transfers());
+    }
+
+    /** Applies the transfers that were made after at most so many corrections. */
+    void transferUntil(int corrections) {
+      while (!transfers.isEmpty() && transfers.element().corrections() <= corrections) {
+        TicketChange transfer = transfers.remove();
+        holderOf(transfer)
+            .ifPresent(
+                holder ->
+                    holder.moveTo(
+                        holder.place.withOrdinal(history.ordinalAfter(transfer.transfer()))));
+      }
+    }
+
+    private Optional<Holder> holderOf(TicketChange change) {
+      return holders.stream()
+          .filter(
+              holder ->
+                  change.isOf(holder.place.event(), holder.place.object(), holder.place.ordinal()))
+          .findFirst();
+    }
+
+    private boolean isRecipient(Holder holder) {
+      return history.isTransferOrdinal(holder.place.ordinal());
     }
 
     void give(TicketPlace place) {
@@ -111,10 +169,15 @@ public record TicketPlaces(List<TicketPlace> places, List<Former> former) {
       named.merge(objectOf(place.event(), place.object()), 1, Integer::sum);
     }
 
-    void exchange(Exchange exchange) {
+    void exchange(Exchange exchange, int correction) {
+      Optional<Holder> seller =
+          history.of(TicketAction.RESELL).stream()
+              .filter(resale -> resale.corrections() == correction)
+              .findFirst()
+              .flatMap(this::holderOf);
       List<Holder> leaving = new ArrayList<>();
       for (TicketPlace place : TicketPlace.of(exchange.returned())) {
-        Holder last = last(place);
+        Holder last = seller.orElse(last(place));
         if (last != null) {
           holders.remove(last);
           leaving.add(last);
@@ -139,7 +202,7 @@ public record TicketPlaces(List<TicketPlace> places, List<Former> former) {
           give(next);
         } else {
           Holder moved = leaving.removeFirst();
-          moved.moveTo(next);
+          moved.moveTo(isRecipient(moved) ? next.withOrdinal(moved.place.ordinal()) : next);
           holders.add(moved);
           named.merge(objectOf(next.event(), next.object()), 1, Integer::sum);
         }
@@ -152,12 +215,14 @@ public record TicketPlaces(List<TicketPlace> places, List<Former> former) {
           : 0;
     }
 
-    /** The last one who got such a place: the first ones keep theirs longest. */
+    /** The last one who got such a place: the first ones keep theirs longest, and recipients. */
     private @Nullable Holder last(TicketPlace place) {
       Holder found = null;
       for (Holder holder : holders) {
         boolean same = holder.place.ticketType().equals(place.ticketType());
-        found = isAt(holder, place) && same ? holder : found;
+        boolean spared = found != null && isRecipient(holder);
+        boolean replaces = isAt(holder, place) && same && !spared;
+        found = replaces ? holder : found;
       }
       return found;
     }

@@ -66,7 +66,8 @@ class TicketPdfTest {
         "",
         "/o/gala",
         "http://localhost/o/gala",
-        new TicketBodies.TicketPrice(2650, "GBP", 2));
+        new TicketBodies.TicketPrice(2650, "GBP", 2),
+        null);
   }
 
   private static ReadPaper print(String language, Ticket... tickets) throws IOException {

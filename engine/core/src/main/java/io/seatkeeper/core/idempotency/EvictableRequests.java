@@ -1,4 +1,4 @@
-package io.seatkeeper.core.engine;
+package io.seatkeeper.core.idempotency;
 
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.EndToken;
@@ -16,10 +16,10 @@ import io.seatkeeper.core.command.OrderCommand;
  * its states and lives as long as its events, so each step, including opening, detects that it was
  * already taken. Bookings do not qualify: their seats may have been released since.
  */
-final class EvictableRequests {
+public final class EvictableRequests {
   private EvictableRequests() {}
 
-  static boolean isLight(Command command) {
+  public static boolean isLight(Command command) {
     return switch (command) {
       case HoldObjects _,
           HoldBestAvailable _,

@@ -1,4 +1,4 @@
-package io.seatkeeper.simulation.model;
+package io.seatkeeper.simulation.queue;
 
 import io.seatkeeper.core.command.AdmissionPolicy;
 import io.seatkeeper.core.command.WaitingRoomSettings;
@@ -11,17 +11,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A waiting room in the reference model. Every count is recomputed on demand. */
-final class NaiveWaitingRoom implements WaitingRoomView {
-  WaitingRoomSettings plan = WaitingRoomSettings.NONE;
-  AdmissionPolicy rule = AdmissionPolicy.MEASURED;
-  final List<QueueDraw> draws = new ArrayList<>(List.of(QueueDraw.OPEN));
-  long called;
-  long admitted;
-  final List<JoinBatch> batches = new ArrayList<>();
-  final List<AdmittedVisitor> entries = new ArrayList<>();
+public final class NaiveWaitingRoom implements WaitingRoomView {
+  public WaitingRoomSettings plan = WaitingRoomSettings.NONE;
+  public AdmissionPolicy rule = AdmissionPolicy.MEASURED;
+  public final List<QueueDraw> draws = new ArrayList<>(List.of(QueueDraw.OPEN));
+  public long called;
+  public long admitted;
+  public final List<JoinBatch> batches = new ArrayList<>();
+  public final List<AdmittedVisitor> entries = new ArrayList<>();
 
   /** Whether nothing is left of it. */
-  boolean isUnused() {
+  public boolean isUnused() {
     return plan.equals(WaitingRoomSettings.NONE)
         && rule.equals(AdmissionPolicy.MEASURED)
         && draws.equals(List.of(QueueDraw.OPEN))

@@ -1,7 +1,6 @@
-package io.seatkeeper.core.engine;
+package io.seatkeeper.core.state;
 
 import io.seatkeeper.core.chart.Venue;
-import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.EventView.AllotmentView;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.seatkeeper.core.engine;
+package io.seatkeeper.core.workspace;
 
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
@@ -6,17 +6,17 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Validates the names of placement groups and shards; each check returns null on success. */
-final class PlacementGroupNameCheck {
+public final class PlacementGroupNameCheck {
   private static final Pattern GROUP = Pattern.compile("[a-z0-9][a-z0-9_-]{0,63}");
   private static final Pattern SHARD = Pattern.compile("[a-z0-9][a-z0-9-]{0,31}");
 
   private PlacementGroupNameCheck() {}
 
-  static @Nullable Refused group(String group) {
+  public static @Nullable Refused group(String group) {
     return GROUP.matcher(group).matches() ? null : malformed("group");
   }
 
-  static @Nullable Refused shard(String shard) {
+  public static @Nullable Refused shard(String shard) {
     return SHARD.matcher(shard).matches() ? null : malformed("shard");
   }
 

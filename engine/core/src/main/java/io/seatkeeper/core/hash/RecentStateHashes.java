@@ -1,12 +1,12 @@
-package io.seatkeeper.core.engine;
+package io.seatkeeper.core.hash;
 
 /**
  * The state hashes after the latest commands, for checkpoints that refer to one of them. Not part
  * of the state: empty after a restore.
  */
-final class RecentStateHashes {
+public final class RecentStateHashes {
   /** How many commands back a checkpoint may look. */
-  static final int REACH = 1 << 16;
+  public static final int REACH = 1 << 16;
 
   /** Grows with what is remembered, up to the reach: many engines live for a few commands only. */
   private long[] hashes = new long[1 << 8];
@@ -14,7 +14,7 @@ final class RecentStateHashes {
   private long first = Long.MAX_VALUE;
   private long last;
 
-  void remember(long position, long hash) {
+  public void remember(long position, long hash) {
     first = Math.min(first, position);
     last = position;
     if (last - first >= hashes.length && hashes.length < REACH) {
@@ -23,11 +23,11 @@ final class RecentStateHashes {
     hashes[slot(position)] = hash;
   }
 
-  boolean knows(long position) {
+  public boolean knows(long position) {
     return position >= first && position <= last && position > last - REACH;
   }
 
-  long at(long position) {
+  public long at(long position) {
     return hashes[slot(position)];
   }
 

@@ -1,4 +1,4 @@
-package io.seatkeeper.simulation.model;
+package io.seatkeeper.simulation.rule;
 
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.EndToken;
@@ -7,8 +7,8 @@ import io.seatkeeper.core.command.Command.HoldBestAvailable;
 import io.seatkeeper.core.command.Command.HoldObjects;
 import io.seatkeeper.core.command.Command.ReleaseObjects;
 import io.seatkeeper.core.command.OrderCommand;
-import io.seatkeeper.simulation.model.NaiveView.Remembered;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * Model rules for a full idempotency cache: it evicts responses about hold tokens and orders,
@@ -35,9 +35,9 @@ public final class CacheEvictionRules {
   }
 
   /** Forgets what has to go before one more answer can be remembered. */
-  static void makeRoom(List<Remembered> requestLog, int capacity) {
+  public static <T> void makeRoom(List<T> requestLog, Predicate<T> light, int capacity) {
     for (int time = 0; time < AT_ONCE && requestLog.size() >= capacity; time++) {
-      requestLog.stream().filter(Remembered::light).findFirst().ifPresent(requestLog::remove);
+      requestLog.stream().filter(light).findFirst().ifPresent(requestLog::remove);
     }
   }
 }

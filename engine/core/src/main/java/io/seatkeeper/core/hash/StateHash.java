@@ -1,39 +1,39 @@
-package io.seatkeeper.core.state;
+package io.seatkeeper.core.hash;
 
 /**
  * A 64-bit fingerprint of a shard's whole state, updated incrementally.
  *
  * <p>It is the wrapping sum of one well-mixed term per element of the state, so it depends on
- * neither insertion order nor storage location. {@link StateHashTerms} defines the terms; {@link
+ * neither insertion order nor storage location. {@code StateHashTerms} defines the terms; {@code
  * FullStateHash} lists what is covered and recomputes the sum.
  */
-final class StateHash {
+public final class StateHash {
   private long sum;
 
-  long value() {
+  public long value() {
     return sum;
   }
 
-  void set(long value) {
+  public void set(long value) {
     sum = value;
   }
 
-  void add(long term) {
+  public void add(long term) {
     sum += term;
   }
 
-  void remove(long term) {
+  public void remove(long term) {
     sum -= term;
   }
 
-  void replace(long before, long after) {
+  public void replace(long before, long after) {
     sum += after - before;
   }
 
   /**
    * A bijection of 64-bit numbers in which every bit of the input touches every bit of the output.
    */
-  static long mix(long value) {
+  public static long mix(long value) {
     long mixed = value;
     mixed = (mixed ^ (mixed >>> 32)) * 0xD6E8FEB86659FD93L;
     mixed = (mixed ^ (mixed >>> 32)) * 0xD6E8FEB86659FD93L;
@@ -43,13 +43,13 @@ final class StateHash {
   /**
    * Takes one more value into an ordered hash, cheaply: whatever was folded is to be mixed at last.
    */
-  static long fold(long hash, long value) {
+  public static long fold(long hash, long value) {
     long folded = (hash ^ value) * 0x9E3779B97F4A7C15L;
     return folded ^ (folded >>> 32);
   }
 
   /** The hash of a text; the same on every machine. */
-  static long of(String text) {
+  public static long of(String text) {
     long hash = text.length();
     for (int at = 0; at < text.length(); at++) {
       hash = fold(hash, text.charAt(at));

@@ -1,0 +1,253 @@
+package io.seatkeeper.core.engine;
+
+import io.seatkeeper.core.command.OrderCommand.TicketAction;
+import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.order.ReturnIndex;
+import io.seatkeeper.core.order.ReturnIndex.Offer;
+import io.seatkeeper.core.order.TicketChange;
+import io.seatkeeper.core.outcome.Change;
+import io.seatkeeper.core.outcome.Change.EventChanged;
+import io.seatkeeper.core.outcome.Change.EventFact;
+import io.seatkeeper.core.outcome.Change.ObjectChanged;
+import io.seatkeeper.core.outcome.Change.OrderChanged;
+import io.seatkeeper.core.outcome.Change.Reason;
+import io.seatkeeper.core.state.EventState;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardState;
+import io.seatkeeper.core.waitinglist.WaitingListEntry;
+import io.seatkeeper.core.waitinglist.WaitingListEntry.Status;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Keeps returns and waiting lists in step with all other changes, within the same log entry. It
+ * reads the changes that were made, so no command needs to know of either.
+ */
+final class ResaleFollowUp {
+  private static final List<EventFact> REALLOCATING =
+      List.of(
+          EventFact.WAITING_LIST_CHANGED,
+          EventFact.WAITING_LIST_ENTRY,
+          EventFact.SALE_CHANGED,
+          EventFact.SALE_OPENED,
+          EventFact.CHART_CHANGED,
+          EventFact.DELETED,
+          EventFact.BROUGHT_BACK);
+
+  private final ShardState state;
+  private final ChangeLog changes;
+  private final EventFence fence;
+  private final WaitingListAllocator allocator;
+  private final CorrectionHandler corrections;
+  private final OrderTransitions orders;
+  private final TreeMap<Integer, Touched> touched = new TreeMap<>();
+  private final List<Change> made = new ArrayList<>();
+  private int read;
+
+  ResaleFollowUp(
+      ShardState state,
+      ChangeLog changes,
+      EventFence fence,
+      WaitingListAllocator allocator,
+      CorrectionHandler corrections,
+      OrderTransitions orders) {
+    this.state = state;
+    this.changes = changes;
+    this.fence = fence;
+    this.allocator = allocator;
+    this.corrections = corrections;
+    this.orders = orders;
+  }
+
+  /** The unread changes of one event. */
+  private static final class Touched {
+    final List<ObjectChanged> changes = new ArrayList<>();
+    final TreeSet<Integer> objects = new TreeSet<>();
+    final TreeSet<Integer> returned = new TreeSet<>();
+    boolean reallocate;
+  }
+
+  /** Follows up on the changes since the last call. */
+  void run() {
+    List<Change> pending = changes.pending();
+    for (; read < pending.size(); read++) {
+      note(pending.get(read));
+    }
+    if (touched.isEmpty()) {
+      return;
+    }
+    touched.forEach(this::followUp);
+    touched.clear();
+    made.addAll(pending.subList(read, pending.size()));
+    read = pending.size();
+  }
+
+  /** The follow-ups of the request, which is complete now. */
+  List<Change> take() {
+    read = 0;
+    if (made.isEmpty()) {
+      return List.of();
+    }
+    List<Change> taken = List.copyOf(made);
+    made.clear();
+    return taken;
+  }
+
+  private void note(Change change) {
+    EventState event = state.event(change.event());
+    if (event == null) {
+      return;
+    }
+    if (change instanceof OrderChanged changed) {
+      notePayment(event, changed);
+    } else if (event.waitingList().size() > 0 || state.orders().returns().has(event.number())) {
+      Touched its = touched.computeIfAbsent(event.number(), _ -> new Touched());
+      if (change instanceof ObjectChanged object) {
+        its.changes.add(object);
+        its.objects.add(object.object());
+        if (object.reason() != Reason.HELD && object.reason() != Reason.BOOKED) {
+          its.returned.add(object.object());
+          its.reallocate = true;
+        }
+      } else if (change instanceof EventChanged fact) {
+        its.reallocate |= REALLOCATING.contains(fact.fact());
+        for (int object = 0;
+            fact.fact() == EventFact.CHART_CHANGED && object < event.objects().size();
+            object++) {
+          its.objects.add(object);
+          its.returned.add(object);
+        }
+      }
+    }
+  }
+
+  /** A payment changes no object, and is published in only one of the order's events. */
+  private void notePayment(EventState event, OrderChanged change) {
+    ReturnIndex returns = state.orders().returns();
+    OrderView order = returns.isEmpty() ? null : state.orders().find(event.group(), change.order());
+    for (OrderLine line : order == null ? List.<OrderLine>of() : order.lines()) {
+      if (returns.has(line.event())) {
+        touched.computeIfAbsent(line.event(), _ -> new Touched()).objects.add(line.object());
+      }
+    }
+  }
+
+  private void followUp(int number, Touched its) {
+    EventState event = state.event(number);
+    if (event == null || event.isFenced() || event.isFrozen()) {
+      return;
+    }
+    try {
+      for (int object : its.objects) {
+        if (state.orders().returns().of(number, object) != null) {
+          settleReturns(event, object, its.changes);
+        }
+      }
+      its.changes.forEach(change -> endOffer(event, change));
+      if (its.reallocate && event.waitingList().size() > 0) {
+        allocator.allocate(event, its.returned);
+      }
+    } catch (RuntimeException broken) {
+      fence.fence(event, broken);
+    }
+  }
+
+  private void endOffer(EventState event, ObjectChanged change) {
+    WaitingListEntry entry = event.waitingList().offerOf(change.token());
+    if (entry == null) {
+      return;
+    }
+    if (change.reason() == Reason.BOOKED) {
+      allocator.announce(event, entry.in(Status.PURCHASED));
+    } else if (!allocator.holdsAny(event, entry.token())) {
+      // Nobody loses their turn to an offer that they were not told of, or that staff took away.
+      boolean waits =
+          entry.status() == Status.ALLOCATED || change.reason() == Reason.STATUS_CHANGED;
+      allocator.announce(
+          event,
+          entry.in(
+              waits
+                  ? Status.WAITING
+                  : change.reason() == Reason.EXPIRED ? Status.EXPIRED : Status.DECLINED));
+    }
+  }
+
+  /**
+   * Ensures that every offered ticket has a place: an unbooked one, or one that an unpaid order has
+   * booked. The others are resold. In an area, unsold places are therefore sold before returns.
+   */
+  private void settleReturns(EventState event, int object, List<ObjectChanged> objectChanges) {
+    Map<String, Integer> claimed = new TreeMap<>();
+    for (Offer offer : booked(event, object)) {
+      String buyer = offer.ticket().buyerOrder();
+      if (claimed.merge(buyer, 1, Integer::sum) > event.bookedBy(object, buyer)) {
+        claimed.merge(buyer, -1, Integer::sum);
+        assign(event, offer, "");
+      }
+    }
+    for (ObjectChanged change : objectChanges) {
+      if (change.object() == object && change.reason() == Reason.BOOKED) {
+        int most =
+            Math.min(
+                change.quantity(),
+                event.bookedBy(object, change.order()) - claimed.getOrDefault(change.order(), 0));
+        for (Offer offer : withoutPlace(event, object).stream().limit(most).toList()) {
+          claimed.merge(change.order(), 1, Integer::sum);
+          assign(event, offer, change.order());
+        }
+      }
+    }
+    withoutPlace(event, object).forEach(offer -> resell(event, offer));
+    for (Offer offer : booked(event, object)) {
+      OrderView buyer = state.orders().find(event.group(), offer.ticket().buyerOrder());
+      if (buyer == null || !buyer.awaitsPayment()) {
+        resell(event, offer);
+      }
+    }
+  }
+
+  private List<Offer> booked(EventState event, int object) {
+    ReturnIndex.Offers offers = state.orders().returns().of(event.number(), object);
+    return offers == null ? List.of() : List.copyOf(offers.booked());
+  }
+
+  /** The oldest offers, as many as there are more of them than unbooked places. */
+  private List<Offer> withoutPlace(EventState event, int object) {
+    ReturnIndex.Offers offers = state.orders().returns().of(event.number(), object);
+    int status = event.objects().status(object);
+    int places =
+        event.objects().isArea(object)
+            ? event.area(object).generalUnbooked()
+            : !event.objects().isGone(object)
+                    && (status == EventView.FREE || status == EventView.HELD)
+                ? 1
+                : 0;
+    return offers == null
+        ? List.of()
+        : offers.unbooked().stream().limit(Math.max(0, offers.unbooked().size() - places)).toList();
+  }
+
+  private void assign(EventState event, Offer offer, String buyerOrder) {
+    state.orders().put(replace(seller(event, offer), offer, offer.ticket().bookedBy(buyerOrder)));
+  }
+
+  private void resell(EventState event, Offer offer) {
+    OrderView seller = seller(event, offer);
+    TicketChange resold = offer.ticket().resold(seller.corrections().count(), state.wallMillis());
+    orders.put(replace(corrections.without(resold, seller), offer, resold), TicketAction.RESELL);
+  }
+
+  private OrderView seller(EventState event, Offer offer) {
+    return Objects.requireNonNull(state.orders().find(event.group(), offer.order()));
+  }
+
+  private static OrderView replace(OrderView order, Offer offer, TicketChange next) {
+    return order.with(
+        order.marks().with(order.marks().tickets().without(offer.ticket()).with(next)));
+  }
+}

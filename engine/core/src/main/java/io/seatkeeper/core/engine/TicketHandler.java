@@ -1,0 +1,208 @@
+package io.seatkeeper.core.engine;
+
+import io.seatkeeper.core.command.ChannelAccess;
+import io.seatkeeper.core.command.OrderCommand.ChangeTicket;
+import io.seatkeeper.core.command.OrderCommand.TicketAction;
+import io.seatkeeper.core.order.TicketChange;
+import io.seatkeeper.core.order.TicketHistory;
+import io.seatkeeper.core.outcome.Outcome;
+import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.EventState;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardState;
+import io.seatkeeper.core.waitinglist.WaitingList;
+import io.seatkeeper.core.waitinglist.WaitingListEntry;
+import io.seatkeeper.core.waitinglist.WaitingListEntry.Status;
+import java.util.Objects;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Offers tickets for return, withdraws such offers, and transfers tickets.
+ *
+ * <p>An offered ticket stays in its order and remains valid, but its place is released so that it
+ * can be sold like any other. {@link ResaleFollowUp} voids the ticket when that sale is paid.
+ */
+final class TicketHandler {
+  private static final PurchaseScope GENERAL = PurchaseScope.of(ChannelAccess.GENERAL);
+
+  private final ShardState state;
+  private final SelectionCheck selectionCheck;
+  private final OwnershipChanges transfers;
+  private final OrderTransitions orders;
+  private final WaitingListAllocator allocator;
+
+  TicketHandler(
+      ShardState state,
+      SelectionCheck selectionCheck,
+      OwnershipChanges transfers,
+      OrderTransitions orders,
+      WaitingListAllocator allocator) {
+    this.state = state;
+    this.selectionCheck = selectionCheck;
+    this.transfers = transfers;
+    this.orders = orders;
+    this.allocator = allocator;
+  }
+
+  static @Nullable Refused shape(ChangeTicket command) {
+    if (command.action() == TicketAction.NONE || command.action() == TicketAction.RESELL) {
+      return new Refused(Rejection.MALFORMED_COMMAND, "action");
+    }
+    if (command.ordinal() < 0 || command.ordinal() > TicketHistory.HIGHEST_ORDINAL) {
+      return new Refused(Rejection.MALFORMED_COMMAND, "ordinal");
+    }
+    return (command.action() == TicketAction.TRANSFER) == (command.transfer() == 0)
+        ? new Refused(Rejection.MALFORMED_COMMAND, "transfer")
+        : null;
+  }
+
+  @Nullable Outcome check(ChangeTicket command, OrderView order) {
+    Refused refused = selectionCheck.event(command.event(), null);
+    if (refused != null) {
+      return refused;
+    }
+    TicketHistory history = order.marks().tickets();
+    TicketChange offer = history.offerOf(command.event(), command.object(), command.ordinal());
+    Outcome unchanged = new Outcome.OrderConfirmed(order.reference(), 0);
+    if (command.action() == TicketAction.TRANSFER
+        && history.ordinalAfter(command.transfer()) >= 0) {
+      return unchanged;
+    }
+    if (!order.state().isBooked() || order.awaitsPayment()) {
+      return new Refused(Rejection.ORDER_STEP_NOT_POSSIBLE, order.state().name());
+    }
+    if (command.corrections() != order.corrections().count()) {
+      return new Refused(Rejection.ORDER_CORRECTED, order.reference());
+    }
+    EventState event = selectionCheck.event(command.event());
+    if (command.action() == TicketAction.WITHDRAW_RETURN) {
+      return offer == null ? unchanged : canWithdraw(offer, event);
+    }
+    if (offer != null) {
+      return command.action() == TicketAction.OFFER_RETURN
+          ? unchanged
+          : new Refused(Rejection.RETURN_PENDING, order.reference());
+    }
+    refused = isCurrent(command, order);
+    return refused == null ? hasRoom(command, order, event) : refused;
+  }
+
+  /** The caller has worked out the ordinal from the corrections, but may have missed a transfer. */
+  private @Nullable Refused isCurrent(ChangeTicket command, OrderView order) {
+    TicketHistory history = order.marks().tickets();
+    boolean transferred =
+        history.transfers().stream()
+            .anyMatch(
+                each ->
+                    each.corrections() == command.corrections()
+                        && each.isOf(command.event(), command.object(), command.ordinal()));
+    if (transferred
+        || (command.action() == TicketAction.OFFER_RETURN
+            && history.isTransferOrdinal(command.ordinal()))) {
+      return new Refused(Rejection.TICKET_TRANSFERRED, order.reference());
+    }
+    boolean booked =
+        history.withoutOffered(order.lines()).stream()
+            .anyMatch(
+                line ->
+                    line.event() == command.event()
+                        && line.object() == command.object()
+                        && line.ticketType().equals(command.ticketType()));
+    return booked
+        ? null
+        : new Refused(
+            Rejection.NOT_BOOKED_BY_ORDER, selectionCheck.label(command.event(), command.object()));
+  }
+
+  private static @Nullable Refused hasRoom(
+      ChangeTicket command, OrderView order, EventState event) {
+    TicketHistory history = order.marks().tickets();
+    if (command.action() == TicketAction.TRANSFER) {
+      return history.transfers().size() < Limits.TRANSFERS
+          ? null
+          : new Refused(Rejection.TOO_MUCH_STATE, "transfers of an order");
+    }
+    if (event.objects().isArea(command.object())
+        && !event.area(command.object()).hasGeneralBooking(order.reference())) {
+      return new Refused(
+          Rejection.RETURN_NOT_POSSIBLE, SelectionCheck.label(event, command.object()));
+    }
+    // Each resale is a correction with a refund of its own.
+    return order.corrections().count() + history.offered().size() < Limits.LEDGER_ENTRIES
+        ? null
+        : new Refused(Rejection.TOO_MUCH_STATE, "corrections of an order");
+  }
+
+  private @Nullable Refused canWithdraw(TicketChange offer, EventState event) {
+    int object = offer.object();
+    boolean possible =
+        offer.buyerOrder().isEmpty()
+            && (WaitingListAllocator.room(event, object) > 0 || holder(event, object) != 0);
+    return possible
+        ? null
+        : new Refused(Rejection.RETURN_RESERVED, SelectionCheck.label(event, object));
+  }
+
+  /** The token from which a seller can have a place back: the list's, or else the last offer's. */
+  private long holder(EventState event, int object) {
+    WaitingList list = event.waitingList();
+    return LongStream.concat(
+            LongStream.of(list.header().holdToken()),
+            list.offers().reversed().stream().mapToLong(WaitingListEntry::token))
+        .filter(
+            token ->
+                allocator.isRevocable(token)
+                    && WaitingListAllocator.heldBy(event, object, token) > 0)
+        .findFirst()
+        .orElse(0);
+  }
+
+  Outcome carryOut(ChangeTicket command, OrderView order) {
+    EventState event = selectionCheck.event(command.event());
+    TicketHistory history = order.marks().tickets();
+    int objects = 0;
+    if (command.action() == TicketAction.WITHDRAW_RETURN) {
+      objects = makeRoom(event, command.object()) + 1;
+      transfers.bookFree(event, command.object(), 1, GENERAL, order.reference(), order.buyer());
+      history =
+          history.without(
+              Objects.requireNonNull(
+                  history.offerOf(command.event(), command.object(), command.ordinal())));
+    } else {
+      if (command.action() == TicketAction.OFFER_RETURN) {
+        transfers.releaseBooked(event, command.object(), 1, order.reference());
+        objects = 1;
+      }
+      history =
+          history.with(
+              new TicketChange(
+                  command.action(),
+                  command.event(),
+                  command.object(),
+                  command.ordinal(),
+                  command.ticketType(),
+                  command.corrections(),
+                  state.wallMillis(),
+                  command.transfer(),
+                  ""));
+    }
+    orders.put(order.with(order.marks().with(history)), command.action());
+    return new Outcome.OrderConfirmed(order.reference(), objects);
+  }
+
+  /** Returns how many objects were released. A party that loses its offer keeps its position. */
+  private int makeRoom(EventState event, int object) {
+    if (WaitingListAllocator.room(event, object) > 0) {
+      return 0;
+    }
+    long token = holder(event, object);
+    WaitingListEntry entry = event.waitingList().offerOf(token);
+    if (entry != null) {
+      return allocator.end(event, entry, Status.WAITING);
+    }
+    allocator.release(event, object, 1, token);
+    return 1;
+  }
+}

@@ -1,0 +1,62 @@
+package io.seatkeeper.core.order;
+
+import io.seatkeeper.core.command.OrderCommand.TicketAction;
+
+/**
+ * A return or transfer of one ticket.
+ *
+ * @param ordinal the ticket's ordinal before the change
+ * @param corrections the number of the order's corrections before the change
+ * @param transfer identifies a transfer; otherwise 0
+ * @param buyerOrder the unpaid order that has booked the place of an offered ticket; otherwise
+ *     empty
+ */
+public record TicketChange(
+    TicketAction action,
+    int event,
+    int object,
+    int ordinal,
+    String ticketType,
+    int corrections,
+    long wallMillis,
+    long transfer,
+    String buyerOrder) {
+  /** Whether it is about the ticket with this name. */
+  public boolean isOf(int otherEvent, int otherObject, int otherOrdinal) {
+    return event == otherEvent && object == otherObject && ordinal == otherOrdinal;
+  }
+
+  /** An offered ticket whose place another order has booked; none if the reference is empty. */
+  public TicketChange bookedBy(String order) {
+    return new TicketChange(
+        action, event, object, ordinal, ticketType, corrections, wallMillis, transfer, order);
+  }
+
+  /** The same change after a restore has given its event another number. */
+  public TicketChange in(int otherEvent) {
+    return new TicketChange(
+        action,
+        otherEvent,
+        object,
+        ordinal,
+        ticketType,
+        corrections,
+        wallMillis,
+        transfer,
+        buyerOrder);
+  }
+
+  /** An offered ticket once its place is paid for. */
+  public TicketChange resold(int correctionsNow, long nowWallMillis) {
+    return new TicketChange(
+        TicketAction.RESELL,
+        event,
+        object,
+        ordinal,
+        ticketType,
+        correctionsNow,
+        nowWallMillis,
+        0,
+        "");
+  }
+}

@@ -1,0 +1,107 @@
+package io.seatkeeper.core.order;
+
+import io.seatkeeper.core.command.OrderCommand.TicketAction;
+import io.seatkeeper.core.hash.StateHash;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** An order's offered, resold and transferred tickets, oldest first. */
+public record TicketHistory(List<TicketChange> changes) {
+  public static final TicketHistory NONE = new TicketHistory(List.of());
+
+  /** The ordinal that an order's first transfer gives its ticket. Later transfers count down. */
+  public static final int HIGHEST_ORDINAL = 0xFFFF;
+
+  public TicketHistory {
+    changes = List.copyOf(changes);
+  }
+
+  public List<TicketChange> of(TicketAction action) {
+    return changes.isEmpty()
+        ? changes
+        : changes.stream().filter(change -> change.action() == action).toList();
+  }
+
+  /** The tickets offered for return. They count only while the order is booked. */
+  public List<TicketChange> offered() {
+    return of(TicketAction.OFFER_RETURN);
+  }
+
+  /** The offer of a ticket; null if it is not offered. */
+  public @Nullable TicketChange offerOf(int event, int object, int ordinal) {
+    return offered().stream()
+        .filter(each -> each.isOf(event, object, ordinal))
+        .findFirst()
+        .orElse(null);
+  }
+
+  public List<TicketChange> transfers() {
+    return of(TicketAction.TRANSFER);
+  }
+
+  /** The ordinal that a transfer gave its ticket; -1 if there was no such transfer. */
+  public int ordinalAfter(long transfer) {
+    List<TicketChange> transfers = transfers();
+    for (int at = 0; at < transfers.size(); at++) {
+      if (transfers.get(at).transfer() == transfer) {
+        return HIGHEST_ORDINAL - at;
+      }
+    }
+    return -1;
+  }
+
+  /** Whether a transfer has issued this ordinal. */
+  public boolean isTransferOrdinal(int ordinal) {
+    return ordinal > HIGHEST_ORDINAL - transfers().size();
+  }
+
+  /** The lines without the offered tickets, whose places the order no longer occupies. */
+  public List<OrderLine> withoutOffered(List<OrderLine> lines) {
+    List<OrderLine> left = changes.isEmpty() ? lines : new ArrayList<>(lines);
+    for (TicketChange ticket : offered()) {
+      for (int at = 0; at < left.size(); at++) {
+        OrderLine line = left.get(at);
+        if (line.event() == ticket.event()
+            && line.object() == ticket.object()
+            && line.ticketType().equals(ticket.ticketType())) {
+          left.remove(at);
+          if (line.quantity() > 1) {
+            left.add(at, line.of(line.quantity() - 1));
+          }
+          break;
+        }
+      }
+    }
+    return left;
+  }
+
+  /** The number of offered tickets for an object. */
+  public int offeredOf(int event, int object) {
+    return (int)
+        offered().stream().filter(each -> each.event() == event && each.object() == object).count();
+  }
+
+  public TicketHistory with(TicketChange change) {
+    return new TicketHistory(Stream.concat(changes.stream(), Stream.of(change)).toList());
+  }
+
+  public TicketHistory without(TicketChange change) {
+    return new TicketHistory(changes.stream().filter(each -> !each.equals(change)).toList());
+  }
+
+  /** Folds the history into its order's term of the state hash; an empty one changes nothing. */
+  public long fold(long before) {
+    long term = before;
+    for (TicketChange change : changes) {
+      term = StateHash.fold(StateHash.fold(~term, change.action().number()), change.event());
+      term = StateHash.fold(StateHash.fold(term, change.object()), change.ordinal());
+      term = StateHash.fold(StateHash.fold(term, change.corrections()), change.wallMillis());
+      term = StateHash.fold(term, change.transfer());
+      term = StateHash.fold(term, StateHash.of(change.ticketType()));
+      term = StateHash.fold(term, StateHash.of(change.buyerOrder()));
+    }
+    return term;
+  }
+}

@@ -1,0 +1,59 @@
+package io.seatkeeper.core.waitinglist;
+
+import io.seatkeeper.core.command.WaitingListCommand.Mode;
+import io.seatkeeper.core.hash.StateHash;
+import java.util.List;
+
+/**
+ * A copy of a waiting list.
+ *
+ * @param entries by id
+ * @param usedSlips the first 8 bytes of each waiting room entry that was used to join, ascending
+ */
+public record WaitingListSnapshot(
+    Header header, List<WaitingListEntry> entries, List<Long> usedSlips) {
+  /** An event that never had one. */
+  public static final WaitingListSnapshot NONE =
+      new WaitingListSnapshot(Header.NEW, List.of(), List.of());
+
+  public WaitingListSnapshot {
+    entries = List.copyOf(entries);
+    usedSlips = List.copyOf(usedSlips);
+  }
+
+  /**
+   * The list's own state.
+   *
+   * @param holdToken holds the places that are set aside; 0 while there are none
+   * @param joins the number of joins so far
+   * @param tokens the number of hold tokens issued so far
+   * @param roomPeople the size of the waiting room at the first join: later arrivals have no
+   *     priority
+   */
+  public record Header(Mode mode, long holdToken, long joins, long tokens, long roomPeople) {
+    public static final Header NEW = new Header(Mode.CLOSED, 0, 0, 0, 0);
+
+    public Header in(Mode next) {
+      return new Header(next, holdToken, joins, tokens, roomPeople);
+    }
+
+    public Header holdingWith(long token) {
+      return new Header(mode, token, joins, tokens, roomPeople);
+    }
+
+    public Header joined(long roomPeopleNow) {
+      return new Header(
+          mode, holdToken, joins + 1, tokens, joins == 0 ? roomPeopleNow : roomPeople);
+    }
+
+    public Header issuedToken() {
+      return new Header(mode, holdToken, joins, tokens + 1, roomPeople);
+    }
+
+    /** The latest token's number. The time keeps it unique when a restore resets the count. */
+    public long latestToken(int event, long wallMillis) {
+      return StateHash.mix(StateHash.fold(StateHash.fold(StateHash.mix(event), tokens), wallMillis))
+          | 1;
+    }
+  }
+}

@@ -1,0 +1,154 @@
+package io.seatkeeper.server.api.resale;
+
+import io.seatkeeper.core.chart.Category;
+import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.command.KeyRole;
+import io.seatkeeper.core.command.OrderCommand.TicketAction;
+import io.seatkeeper.core.command.SaleState;
+import io.seatkeeper.core.command.Selection;
+import io.seatkeeper.core.command.WaitingListCommand.Mode;
+import io.seatkeeper.core.order.TicketChange;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.TokenView;
+import io.seatkeeper.core.version.VersionedFeature;
+import io.seatkeeper.core.waitinglist.WaitingListEntry.Status;
+import io.seatkeeper.core.waitinglist.WaitingListView;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.context.CommandVersionGuard;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.resale.ResaleBodies.CategoryDemand;
+import io.seatkeeper.server.api.resale.ResaleBodies.ListDemand;
+import io.seatkeeper.server.api.tickets.ResalePolicy;
+import io.seatkeeper.server.api.tickets.ResalePolicy.ResaleSettings;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Endpoint;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
+import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.json.JsonBody;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** The organiser's settings and report for the waiting list, returns and transfers. */
+final class ResaleSettingsEndpoints {
+  private static final String PATH = "/v1/events/{event}/resale";
+  private static final JsonBody<ResaleSettings> SETTINGS = JsonBody.of(ResaleSettings.class);
+
+  private final ApiContext context;
+  private final ResalePolicy policy;
+  private final WaitingListService service;
+
+  ResaleSettingsEndpoints(ApiContext context, ResalePolicy policy, WaitingListService service) {
+    this.context = context;
+    this.policy = policy;
+    this.service = service;
+  }
+
+  List<Route> routes() {
+    return List.of(
+        Route.read(PATH, RouteAccess.SECRET, Endpoint.blocking(this::read))
+            .allowing(KeyRole.READER, KeyRole.BOX_OFFICE),
+        Route.put(PATH, RouteAccess.SECRET, Endpoint.blocking(this::set)),
+        Route.read(
+                "/v1/events/{event}/waiting-list/demand",
+                RouteAccess.SECRET,
+                Endpoint.blocking(this::demand))
+            .allowing(KeyRole.READER, KeyRole.BOX_OFFICE));
+  }
+
+  private ApiResponse read(Exchange exchange) {
+    EventMetadata event = context.events().find(exchange);
+    return ApiResponse.json(
+        200,
+        Json.type(ResaleSettings.class),
+        policy.store().of(event.workspace(), event.key()).record());
+  }
+
+  private ApiResponse set(Exchange exchange) throws InterruptedException {
+    ResaleSettings settings = exchange.body(SETTINGS);
+    EventMetadata event = context.events().find(exchange);
+    CommandVersionGuard.require(context.catalogue(), VersionedFeature.RESALE);
+    Reply reply =
+        policy.store().store(event.workspace(), event.key(), PaperCommand.ANY_REVISION, settings);
+    service.applySettings(event);
+    return CommandDispatcher.stamped(
+        ApiResponse.json(200, Json.type(ResaleSettings.class), settings), reply);
+  }
+
+  private ApiResponse demand(Exchange exchange) {
+    EventMetadata event = context.events().find(exchange);
+    ResalePolicy.Current current = policy.of(event);
+    List<TicketChange> changes =
+        service.read(event, (view, seen) -> view.orders(seen.event())).stream()
+            .flatMap(order -> order.marks().tickets().changes().stream())
+            .filter(change -> change.event() == event.number())
+            .toList();
+    ListDemand demand =
+        service.read(
+            event,
+            (view, seen) -> {
+              WaitingListView list = seen.waitingList();
+              List<CategoryDemand> categories = categories(view, seen);
+              return new ListDemand(
+                  WaitingListEndpoints.state(current),
+                  blockedBy(seen, current, categories),
+                  list.count(Status.WAITING),
+                  list.count(Status.ALLOCATED) + list.count(Status.OFFERED),
+                  list.count(Status.PURCHASED),
+                  list.count(Status.EXPIRED) + list.count(Status.DECLINED),
+                  categories,
+                  seen.returns().size(),
+                  count(changes, TicketAction.RESELL),
+                  count(changes, TicketAction.TRANSFER));
+            });
+    return ApiResponse.json(200, Json.type(ListDemand.class), demand);
+  }
+
+  private static int count(List<TicketChange> changes, TicketAction action) {
+    return (int) changes.stream().filter(change -> change.action() == action).count();
+  }
+
+  private static List<CategoryDemand> categories(ShardView view, EventView event) {
+    List<Category> categories = event.venue().categories();
+    int[] setAside = new int[categories.size()];
+    TokenView token = view.token(event.waitingList().header().holdToken());
+    for (Selection held : token == null ? List.<Selection>of() : token.selections()) {
+      for (int at = 0; held.event() == event.event() && at < held.size(); at++) {
+        setAside[event.venue().object(held.object(at)).category()] += held.quantity(at);
+      }
+    }
+    return IntStream.range(0, categories.size())
+        .mapToObj(
+            at ->
+                new CategoryDemand(
+                    categories.get(at).key(),
+                    categories.get(at).label(),
+                    event.waitingList().ticketsWanted(categories.get(at).key()),
+                    setAside[at]))
+        .toList();
+  }
+
+  private static @Nullable String blockedBy(
+      EventView event, ResalePolicy.Current current, List<CategoryDemand> categories) {
+    WaitingListView list = event.waitingList();
+    if (list.count(Status.ALLOCATED) > 0) {
+      return "mail";
+    }
+    if (list.count(Status.WAITING) == 0) {
+      return null;
+    }
+    if (current.mode() != Mode.OPEN) {
+      return current.mode().name().toLowerCase(Locale.ROOT);
+    }
+    if (event.sale().state() != SaleState.ON_SALE) {
+      return "not-on-sale";
+    }
+    return categories.stream().anyMatch(each -> each.setAside() > 0) ? "no-fit" : "no-places";
+  }
+}

@@ -1,0 +1,216 @@
+package io.seatkeeper.server.api.resale;
+
+import io.seatkeeper.core.command.WaitingListCommand.Mode;
+import io.seatkeeper.core.order.ReturnIndex;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.waitinglist.WaitingListEntry;
+import io.seatkeeper.core.waitinglist.WaitingListEntry.Status;
+import io.seatkeeper.core.waitinglist.WaitingListView;
+import io.seatkeeper.replication.personaldata.PersonalDataChange;
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.context.WorkspaceScope;
+import io.seatkeeper.server.api.orders.BuyerRetentionPolicy;
+import io.seatkeeper.server.api.orders.OrderOperations;
+import io.seatkeeper.server.api.resale.WaitingContacts.Contact;
+import io.seatkeeper.server.api.resale.WaitingContacts.StoredContact;
+import io.seatkeeper.server.scheduling.PeriodicTask;
+import io.seatkeeper.server.ticketing.personaldata.MailOutbox;
+import io.seatkeeper.server.ticketing.personaldata.QueuedEmail;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+
+/**
+ * The background work of waiting lists, returns and transfers, on the leader of the personal data
+ * log. Each step follows from stored state, so another node resumes without gaps or repeats.
+ */
+final class ResaleTask {
+  private static final long EVERY_MILLIS = 1000;
+  private static final long RETENTION_ROUNDS = 60;
+  private static final int BATCH = 200;
+
+  private final ApiContext context;
+  private final WaitingListService lists;
+  private final WaitingContacts contacts;
+  private final ReturnService returns;
+  private final RecipientNotifications recipients;
+  private final BuyerRetentionPolicy retention;
+  private final MailOutbox outbox;
+  private Map<Integer, Long> followedVersions = new HashMap<>();
+  private Map<Integer, Instant> retainedUntil = new HashMap<>();
+  private long rounds;
+
+  ResaleTask(
+      ApiContext context,
+      WaitingListService lists,
+      WaitingContacts contacts,
+      ReturnService returns,
+      RecipientNotifications recipients,
+      BuyerRetentionPolicy retention) {
+    this.context = context;
+    this.lists = lists;
+    this.contacts = contacts;
+    this.returns = returns;
+    this.recipients = recipients;
+    this.retention = retention;
+    this.outbox = new MailOutbox(context.personalData(), context.time());
+  }
+
+  /** The state of an event at the start of a round. */
+  private record Seen(
+      int number,
+      String workspace,
+      String key,
+      String group,
+      long version,
+      boolean hasList,
+      List<WaitingListEntry> allocated,
+      List<ReturnIndex.Offer> returns) {
+    static Seen of(EventView event) {
+      WaitingListView list = event.waitingList();
+      return new Seen(
+          event.event(),
+          event.workspace(),
+          event.key(),
+          event.group(),
+          event.version(),
+          list.header().joins() > 0 || list.header().mode() != Mode.CLOSED,
+          list.count(Status.ALLOCATED) == 0
+              ? List.of()
+              : list.offers().stream().filter(entry -> entry.status() == Status.ALLOCATED).toList(),
+          event.returns());
+    }
+  }
+
+  ScheduledTask start(Scheduler scheduler) {
+    return PeriodicTask.every(scheduler, EVERY_MILLIS, "resale", this::round);
+  }
+
+  private void round() throws InterruptedException {
+    if (!context.personalData().isLeader()) {
+      return;
+    }
+    List<Seen> events =
+        context.shards().ofEvents().stream()
+            .flatMap(
+                shard ->
+                    shard
+                        .read(
+                            view ->
+                                view.residentEvents().stream()
+                                    .filter(event -> !event.deleted())
+                                    .map(Seen::of)
+                                    .toList())
+                        .stream())
+            .toList();
+    Map<Integer, Long> versions = new HashMap<>();
+    for (Seen seen : events) {
+      PeriodicTask.attempt(
+          "resale",
+          () -> {
+            if (!Objects.equals(followedVersions.get(seen.number), seen.version)) {
+              recipients.followTickets(seen.workspace, seen.group);
+            }
+            versions.put(seen.number, seen.version);
+            if (seen.hasList || !seen.returns.isEmpty()) {
+              follow(context.events().find(WorkspaceScope.of(seen.workspace), seen.key), seen);
+            }
+          });
+    }
+    followedVersions = versions;
+    if (++rounds % RETENTION_ROUNDS == 0) {
+      followRetention(events);
+    }
+  }
+
+  private void follow(EventMetadata event, Seen seen) throws InterruptedException {
+    lists.applySettings(event);
+    if (!seen.returns.isEmpty()) {
+      returns.withdrawUnsellable(event, seen.returns);
+    }
+    List<PersonalDataChange> emails = new ArrayList<>();
+    for (WaitingListEntry entry : seen.allocated) {
+      emails.addAll(advance(event, entry));
+    }
+    change(emails.stream());
+  }
+
+  /**
+   * Starts an offer once its email has left the outbox. Returns the changes that queue that email.
+   */
+  private List<PersonalDataChange> advance(EventMetadata event, WaitingListEntry entry)
+      throws InterruptedException {
+    StoredContact stored = contacts.find(event, entry.id());
+    String id = WaitingContacts.id(entry.id());
+    if (stored == null) {
+      // The person's data was erased, unless it has not reached this node yet.
+      context.personalData().catchUp(event.workspace());
+      if (contacts.find(event, entry.id()) == null) {
+        lists.leave(event, entry.id());
+      }
+    } else if (stored.contact().notified() == entry.token()) {
+      if (!outbox.isQueued(event.workspace(), event.group(), WaitingListService.OFFER_MAIL, id)) {
+        OrderOperations.tolerating(
+            () -> lists.start(event, entry), Rejection.OFFER_ENDED, Rejection.ORDER_STILL_OPEN);
+      }
+    } else if (context.mail().sends()) {
+      Contact contact = stored.contact();
+      QueuedEmail email =
+          new QueuedEmail(
+              event.key(),
+              id,
+              WaitingListService.OFFER_MAIL,
+              entry.sequence(),
+              context.time().millis());
+      return List.of(
+          WaitingContacts.storing(
+              event,
+              entry.id(),
+              stored.revision(),
+              stored.endsWallMillis(),
+              new Contact(
+                  contact.mail(),
+                  contact.event(),
+                  contact.request(),
+                  contact.confirmed(),
+                  entry.token())),
+          MailOutbox.queueing(event.workspace(), event.group(), email, stored.endsWallMillis()));
+    }
+    return List.of();
+  }
+
+  /** Keeps addresses for as long as buyers' data, also after the event is rescheduled. */
+  private void followRetention(List<Seen> events) throws InterruptedException {
+    Map<Integer, Instant> ends = new HashMap<>();
+    for (Seen seen : events) {
+      Instant end = retention.end(seen.workspace, seen.key);
+      if (end != null && end.isAfter(context.time().instant())) {
+        if (!end.equals(retainedUntil.get(seen.number))) {
+          EventMetadata event = context.events().find(WorkspaceScope.of(seen.workspace), seen.key);
+          change(
+              Stream.concat(
+                  contacts.keepingUntil(event, end.toEpochMilli()),
+                  recipients.keepingUntil(event, end.toEpochMilli())));
+        }
+        ends.put(seen.number, end);
+      }
+    }
+    retainedUntil = ends;
+  }
+
+  /** The batch size is even, so an email and its note are written together. */
+  private void change(Stream<PersonalDataChange> changes) throws InterruptedException {
+    for (List<PersonalDataChange> batch : changes.gather(Gatherers.windowFixed(BATCH)).toList()) {
+      context.personalData().change(batch);
+    }
+  }
+}

@@ -1,0 +1,161 @@
+package io.seatkeeper.server.api.resale;
+
+import io.seatkeeper.core.command.KeyRole;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.orders.OrderEndpoints;
+import io.seatkeeper.server.api.orders.OrderService.Found;
+import io.seatkeeper.server.api.orders.OrdersFeature;
+import io.seatkeeper.server.api.resale.ResaleBodies.NewTransfer;
+import io.seatkeeper.server.api.resale.ResaleBodies.TicketKey;
+import io.seatkeeper.server.api.resale.ResaleBodies.Transfer;
+import io.seatkeeper.server.api.tickets.TicketAccess;
+import io.seatkeeper.server.api.tickets.TicketAccess.Holder;
+import io.seatkeeper.server.api.tickets.TicketService;
+import io.seatkeeper.server.api.tickets.TicketsFeature;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Endpoint;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
+import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.json.JsonBody;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.ticketing.personaldata.MailAddress;
+import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore.Stored;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The endpoints that return and transfer single tickets. */
+final class TicketChangeEndpoints {
+  private static final String TICKET = "/v1/events/{event}/orders/{order}/tickets/{ticket}";
+  private static final JsonBody<TicketKey> KEY = JsonBody.of(TicketKey.class);
+  private static final JsonBody<NewTransfer> TRANSFER = JsonBody.of(NewTransfer.class);
+
+  private final OrdersFeature orders;
+  private final TicketsFeature tickets;
+  private final ReturnService returns;
+  private final TransferService transfers;
+
+  TicketChangeEndpoints(
+      OrdersFeature orders,
+      TicketsFeature tickets,
+      ReturnService returns,
+      TransferService transfers) {
+    this.orders = orders;
+    this.tickets = tickets;
+    this.returns = returns;
+    this.transfers = transfers;
+  }
+
+  List<Route> routes() {
+    return List.of(
+        Route.put(TICKET + "/return", RouteAccess.OPTIONAL, Endpoint.blocking(this::offer))
+            .allowing(KeyRole.BOX_OFFICE),
+        Route.delete(TICKET + "/return", RouteAccess.OPTIONAL, Endpoint.blocking(this::withdraw))
+            .allowing(KeyRole.BOX_OFFICE)
+            .taking("key"),
+        Route.put(TICKET + "/transfer", RouteAccess.OPTIONAL, Endpoint.blocking(this::send))
+            .allowing(KeyRole.BOX_OFFICE),
+        Route.delete(TICKET + "/transfer", RouteAccess.OPTIONAL, Endpoint.blocking(this::cancel))
+            .allowing(KeyRole.BOX_OFFICE)
+            .taking("key"),
+        Route.read(TICKET + "/transfer", RouteAccess.OPEN, Endpoint.blocking(this::show))
+            .taking("key"),
+        Route.put(
+                TICKET + "/transfer/acceptance", RouteAccess.OPEN, Endpoint.blocking(this::accept))
+            .replaying(Route.Replay.BY_ENDPOINT));
+  }
+
+  private ApiResponse offer(Exchange exchange) throws InterruptedException {
+    return done(returns.offer(ticket(exchange, exchange.body(KEY).key(), false)));
+  }
+
+  private ApiResponse withdraw(Exchange exchange) throws InterruptedException {
+    return done(returns.withdraw(ticket(exchange, exchange.query("key"), false)));
+  }
+
+  private static ApiResponse done(Reply reply) {
+    return CommandDispatcher.stamped(ApiResponse.empty(204), reply);
+  }
+
+  private ApiResponse send(Exchange exchange) throws InterruptedException {
+    NewTransfer body = exchange.body(TRANSFER);
+    String mail = MailAddress.checked(body.mail(), "/mail");
+    transfers.send(
+        ticket(exchange, body.key(), true),
+        mail,
+        Objects.requireNonNullElse(body.language(), "en"));
+    return ApiResponse.empty(204);
+  }
+
+  private ApiResponse cancel(Exchange exchange) throws InterruptedException {
+    transfers.cancel(ticket(exchange, exchange.query("key"), true));
+    return ApiResponse.empty(204);
+  }
+
+  private ApiResponse show(Exchange exchange) {
+    Found order = order(exchange);
+    return describe(
+        order, transfers.withKey(order, exchange.param("ticket"), exchange.query("key")));
+  }
+
+  private ApiResponse accept(Exchange exchange) throws InterruptedException {
+    String key = exchange.body(KEY).key();
+    Found order = order(exchange);
+    Stored invitation = transfers.withKey(order, exchange.param("ticket"), key);
+    transfers.accept(order, invitation);
+    return describe(orders.orders.find(order.event(), order.order().reference()), invitation);
+  }
+
+  private ApiResponse describe(Found order, Stored invitation) {
+    return ApiResponse.json(
+        200, Json.type(Transfer.class), transfers.describe(order, invitation.recipient()));
+  }
+
+  private Found order(Exchange exchange) {
+    return orders.orders.findLatest(
+        orders.orders.events().find(exchange), OrderEndpoints.reference(exchange));
+  }
+
+  /**
+   * The valid ticket that a request names. The link to one of the buyer's own tickets gives no
+   * right to dispose of it.
+   *
+   * @param byRecipient whether the recipient of a transfer may ask too
+   */
+  private OrderTicket ticket(Exchange exchange, @Nullable String key, boolean byRecipient)
+      throws InterruptedException {
+    EventMetadata event = orders.orders.events().find(exchange);
+    String name = exchange.param("ticket");
+    String reference = OrderEndpoints.reference(exchange);
+    Holder holder = tickets.access.permit(exchange, event, reference, name, key);
+    // Another node may just have stored an invitation.
+    transfers.catchUp(event);
+    Found order = order(exchange);
+    OrderTicket ticket =
+        OrderTicket.find(
+            order,
+            tickets.places,
+            place -> TicketAccess.isNamed(order.order(), place, event.number(), name));
+    if (ticket == null || ticket.place().event() != event.number()) {
+      throw TicketService.unknown(name);
+    }
+    boolean received = TicketAccess.transferOf(order.order(), ticket.place()) != null;
+    if (received && (holder == Holder.ORDER_KEY || !byRecipient)) {
+      throw Problem.of(Rejection.TICKET_TRANSFERRED, reference).thrown();
+    }
+    if (!received && holder == Holder.TICKET_KEY) {
+      throw Problem.of(
+              ProblemCode.ORDER_KEY_NEEDED,
+              "Only the buyer can return or transfer this ticket. Send the order's key.")
+          .about("key")
+          .thrown();
+    }
+    return ticket;
+  }
+}

@@ -1,0 +1,269 @@
+package io.seatkeeper.server.api.resale;
+
+import io.seatkeeper.core.chart.Venue;
+import io.seatkeeper.core.command.OrderCommand.TicketAction;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.replication.personaldata.PersonalDataChange;
+import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.context.WorkspaceScope;
+import io.seatkeeper.server.api.mails.ContactMails;
+import io.seatkeeper.server.api.mails.NotificationService;
+import io.seatkeeper.server.api.orders.OrderService.Found;
+import io.seatkeeper.server.api.orders.OrdersFeature;
+import io.seatkeeper.server.api.payments.DisputeStore;
+import io.seatkeeper.server.api.resale.ResaleBodies.Transfer;
+import io.seatkeeper.server.api.tickets.OrderEventDetails;
+import io.seatkeeper.server.api.tickets.OrderEventDetails.Evening;
+import io.seatkeeper.server.api.tickets.TicketsFeature;
+import io.seatkeeper.server.charts.SeatLabelRowSplitter;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.ticketing.personaldata.MailOutbox;
+import io.seatkeeper.server.ticketing.personaldata.QueuedEmail;
+import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore;
+import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore.Recipient;
+import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore.Stored;
+import io.seatkeeper.server.ticketing.ticket.TicketPlace;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends tickets to other people. The invitation is personal data; only its acceptance changes the
+ * order, in one command that a retry finds done. Not for event loops.
+ */
+final class TransferService {
+  static final String MAIL = ContactMails.KIND + "transfer-";
+  static final String INVITATION = "invitation" + ContactMails.URGENT;
+
+  /** An acceptance that has not reached the order after this long has failed. */
+  private static final long ACCEPTING_MILLIS = 60_000;
+
+  private final ApiContext context;
+  private final OrdersFeature orders;
+  private final TicketsFeature tickets;
+  private final DisputeStore disputes;
+  private final NotificationService mails;
+  private final OrderEventDetails details;
+  private final TicketRecipientStore recipients;
+  private final SecureRandom random = new SecureRandom();
+
+  TransferService(
+      ApiContext context,
+      OrdersFeature orders,
+      TicketsFeature tickets,
+      DisputeStore disputes,
+      NotificationService mails,
+      OrderEventDetails details) {
+    this.context = context;
+    this.orders = orders;
+    this.tickets = tickets;
+    this.disputes = disputes;
+    this.mails = mails;
+    this.details = details;
+    this.recipients = new TicketRecipientStore(context.personalData());
+  }
+
+  /** Invites an address, in place of any other. */
+  void send(OrderTicket ticket, String mail, String language) throws InterruptedException {
+    requireTransferable(ticket);
+    mails.requireServer();
+    List<Stored> earlier = invitations(ticket);
+    if (earlier.stream().anyMatch(each -> each.recipient().mail().equalsIgnoreCase(mail))) {
+      return;
+    }
+    EventMetadata event = ticket.order().event();
+    Recipient recipient =
+        new Recipient(
+            mail,
+            language,
+            event.key(),
+            ticket.order().order().reference(),
+            HexFormat.of().toHexDigits(random.nextLong() | 1),
+            ticket.place().name(),
+            0,
+            "",
+            Map.of());
+    Stored stored =
+        new Stored(
+            event.workspace(),
+            event.group(),
+            0,
+            orders.times.endWallMillis(event.workspace(), event.key(), true),
+            recipient);
+    context
+        .personalData()
+        .change(
+            Stream.concat(
+                    cancelling(earlier).stream(),
+                    notifying(stored, recipient, INVITATION, 1).stream())
+                .toList());
+  }
+
+  void catchUp(EventMetadata event) throws InterruptedException {
+    context.personalData().catchUp(event.workspace());
+  }
+
+  void cancel(OrderTicket ticket) throws InterruptedException {
+    context.personalData().change(cancelling(invitations(ticket)));
+  }
+
+  private List<Stored> invitations(OrderTicket ticket) {
+    return tickets.access.invitations(
+        ticket.order().order(), ticket.order().event().key(), ticket.place());
+  }
+
+  private List<PersonalDataChange> cancelling(List<Stored> invitations) {
+    if (invitations.stream()
+        .anyMatch(
+            each ->
+                context.time().millis() - each.recipient().acceptedMillis() < ACCEPTING_MILLIS)) {
+      throw Problem.of(
+              ProblemCode.TRANSFER_PENDING,
+              "The recipient is accepting this ticket right now. Read the tickets again.")
+          .thrown();
+    }
+    return invitations.stream().map(Stored::erased).toList();
+  }
+
+  private void requireTransferable(OrderTicket ticket) {
+    EventMetadata event = ticket.order().event();
+    if (!tickets.resale.of(event).transfers()) {
+      throw Problem.of(
+              ProblemCode.RESALE_NOT_OFFERED,
+              "Event " + event.key() + " does not allow transfers. Ask the organiser.")
+          .thrown();
+    }
+    TicketPlace place = ticket.place();
+    if (ticket
+            .order()
+            .order()
+            .marks()
+            .tickets()
+            .offerOf(place.event(), place.object(), place.ordinal())
+        != null) {
+      throw Problem.of(Rejection.RETURN_PENDING, ticket.order().order().reference()).thrown();
+    }
+    ticket.requireUnencumbered(tickets.scans, disputes);
+  }
+
+  /** The changes that update a recipient and queue an email, which must be made together. */
+  List<PersonalDataChange> notifying(Stored stored, Recipient next, String kind, long number) {
+    QueuedEmail email =
+        new QueuedEmail(
+            next.event(),
+            next.id() + next.reference(),
+            MAIL + kind,
+            number,
+            context.time().millis());
+    return List.of(
+        stored.replacedBy(next.notified(kind, number), stored.endsWallMillis()),
+        MailOutbox.queueing(stored.workspace(), stored.group(), email, stored.endsWallMillis()));
+  }
+
+  String keyOf(Found order, Recipient recipient) {
+    return order
+        .keys()
+        .mailCode(order.event().group(), recipient.reference(), "transfer/" + recipient.id());
+  }
+
+  Stored withKey(Found order, String ticket, @Nullable String key) {
+    byte[] shown = Objects.requireNonNullElse(key, "").getBytes(StandardCharsets.UTF_8);
+    return recipients
+        .ofOrder(order.order().workspace(), order.order().group(), order.order().reference())
+        .stream()
+        .filter(each -> each.recipient().ticket().equals(ticket))
+        .filter(
+            each ->
+                MessageDigest.isEqual(
+                    keyOf(order, each.recipient()).getBytes(StandardCharsets.UTF_8), shown))
+        .findFirst()
+        .orElseThrow(TransferService::unknown);
+  }
+
+  /** The record is updated first, so that the sender's cancellation either wins or fails. */
+  void accept(Found order, Stored invitation) throws InterruptedException {
+    Recipient recipient = invitation.recipient();
+    if (isAccepted(order, recipient)) {
+      return;
+    }
+    OrderTicket ticket = ticketOf(order, recipient);
+    if (ticket == null) {
+      throw unknown();
+    }
+    requireTransferable(ticket);
+    context
+        .personalData()
+        .change(
+            List.of(
+                invitation.replacedBy(
+                    recipient.accepting(context.time().millis(), placeOf(ticket)),
+                    invitation.endsWallMillis())));
+    orders.operations.changeTicket(
+        order, TicketAction.TRANSFER, ticket.place(), recipient.transfer());
+  }
+
+  static boolean isAccepted(Found order, Recipient recipient) {
+    return order.order().marks().tickets().ordinalAfter(recipient.transfer()) >= 0;
+  }
+
+  /** The valid ticket that a recipient has or is invited to; null for none. */
+  @Nullable OrderTicket ticketOf(Found order, Recipient recipient) {
+    int ordinal = order.order().marks().tickets().ordinalAfter(recipient.transfer());
+    return OrderTicket.find(
+        order,
+        tickets.places,
+        place ->
+            ordinal < 0
+                ? place.event() == order.event().number() && place.name().equals(recipient.ticket())
+                : place.ordinal() == ordinal);
+  }
+
+  /** Changes whenever the recipient needs to be told. */
+  static String placeOf(@Nullable OrderTicket ticket) {
+    return ticket == null ? "" : ticket.place().event() + "/" + ticket.place().object();
+  }
+
+  /** The event of a ticket, or else of its order; null if it is gone. */
+  @Nullable Evening eventOf(Found order, @Nullable OrderTicket ticket) {
+    return details
+        .of(
+            order.event(),
+            List.of(ticket == null ? order.event().number() : ticket.place().event()))
+        .stream()
+        .findFirst()
+        .orElse(null);
+  }
+
+  Transfer describe(Found order, Recipient recipient) {
+    OrderTicket ticket = ticketOf(order, recipient);
+    Evening event = eventOf(order, ticket);
+    if (ticket == null || event == null) {
+      throw unknown();
+    }
+    int object = ticket.place().object();
+    Venue venue =
+        context.events().find(WorkspaceScope.of(order.event()), event.event()).venueWith(object);
+    String link =
+        isAccepted(order, recipient)
+            ? tickets.access.link(
+                order.event(), recipient.reference(), order.order(), event.event(), ticket.place())
+            : null;
+    return new Transfer(event.name(), SeatLabelRowSplitter.label(venue.object(object)), link);
+  }
+
+  private static ProblemException unknown() {
+    return Problem.of(
+            ProblemCode.TRANSFER_UNKNOWN,
+            "This transfer was cancelled, or its ticket is no longer valid. Ask the sender.")
+        .thrown();
+  }
+}

@@ -1,0 +1,102 @@
+package io.seatkeeper.server.api.resale;
+
+import io.avaje.jsonb.JsonType;
+import io.seatkeeper.core.command.WaitingListCommand.Demand;
+import io.seatkeeper.replication.personaldata.PersonalDataChange;
+import io.seatkeeper.replication.personaldata.PersonalDataRecord;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.resale.ResaleBodies.NewEntry;
+import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The addresses of waiting list entries. The sales log has only their pseudonyms. */
+public final class WaitingContacts {
+  private static final String KIND = "waiting";
+  private static final JsonType<Contact> WRITTEN = Json.type(Contact.class);
+  private static final JsonType<Contact> READ = Json.lenient(Contact.class);
+
+  private final PersonalDataStore people;
+
+  WaitingContacts(PersonalDataStore people) {
+    this.people = people;
+  }
+
+  /**
+   * A fan.
+   *
+   * @param request the latest request to join
+   * @param confirmed whether that request was confirmed
+   * @param notified identifies the latest offer whose email was queued; 0 for none
+   */
+  @io.avaje.jsonb.Json
+  public record Contact(
+      String mail, String event, NewEntry request, boolean confirmed, long notified) {
+    String language() {
+      return Objects.requireNonNullElse(request.language(), "en");
+    }
+
+    Demand demand() {
+      List<String> categories = Objects.requireNonNullElse(request.categories(), List.of());
+      return new Demand(
+          request.quantity(),
+          categories.stream().distinct().toList(),
+          Boolean.TRUE.equals(request.split()));
+    }
+  }
+
+  record StoredContact(long revision, long endsWallMillis, Contact contact) {}
+
+  @Nullable StoredContact find(EventMetadata event, long entry) {
+    PersonalDataRecord record = people.record(event.workspace(), KIND, key(event, entry));
+    return record == null
+        ? null
+        : new StoredContact(
+            record.revision(), record.endsWallMillis(), READ.fromJson(record.bytes().toArray()));
+  }
+
+  static PersonalDataChange storing(
+      EventMetadata event, long entry, long revision, long endsWallMillis, Contact contact) {
+    return PersonalDataChange.store(
+        event.workspace(),
+        KIND,
+        key(event, entry),
+        revision,
+        endsWallMillis,
+        WRITTEN.toJsonBytes(contact));
+  }
+
+  void forget(EventMetadata event, long entry) throws InterruptedException {
+    people.forget(event.workspace(), KIND, key(event, entry));
+  }
+
+  /** The changes that make an event's confirmed contacts last until another time. */
+  Stream<PersonalDataChange> keepingUntil(EventMetadata event, long endsWallMillis) {
+    return people.records(event.workspace(), KIND, event.key() + "/").stream()
+        .filter(
+            record ->
+                record.endsWallMillis() != endsWallMillis
+                    && READ.fromJson(record.bytes().toArray()).confirmed)
+        .map(
+            record ->
+                new PersonalDataChange(
+                    event.workspace(),
+                    KIND,
+                    record.key(),
+                    record.revision(),
+                    endsWallMillis,
+                    record.bytes()));
+  }
+
+  private static String key(EventMetadata event, long entry) {
+    return event.key() + "/" + id(entry);
+  }
+
+  static String id(long entry) {
+    return HexFormat.of().toHexDigits(entry);
+  }
+}

@@ -1,0 +1,272 @@
+package io.seatkeeper.server.api.resale;
+
+import io.seatkeeper.core.command.KeyRole;
+import io.seatkeeper.core.command.WaitingListCommand.Demand;
+import io.seatkeeper.core.command.WaitingListCommand.Mode;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.waitinglist.WaitingListEntry;
+import io.seatkeeper.core.waitinglist.WaitingListEntry.Status;
+import io.seatkeeper.server.api.context.EventDirectory;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.mails.NotificationService;
+import io.seatkeeper.server.api.resale.ResaleBodies.Entry;
+import io.seatkeeper.server.api.resale.ResaleBodies.EntryKey;
+import io.seatkeeper.server.api.resale.ResaleBodies.ListCategory;
+import io.seatkeeper.server.api.resale.ResaleBodies.ListStatus;
+import io.seatkeeper.server.api.resale.ResaleBodies.NewEntry;
+import io.seatkeeper.server.api.resale.ResaleBodies.QueuePlace;
+import io.seatkeeper.server.api.resale.WaitingContacts.Contact;
+import io.seatkeeper.server.api.resale.WaitingContacts.StoredContact;
+import io.seatkeeper.server.api.tickets.OrderEventDetails.Evening;
+import io.seatkeeper.server.api.tickets.ResalePolicy;
+import io.seatkeeper.server.api.waitingroom.QueueRequests;
+import io.seatkeeper.server.auth.Credential;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.CacheHeaders;
+import io.seatkeeper.server.exchange.Endpoint;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteAccess;
+import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.json.JsonBody;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.ticketing.personaldata.MailAddress;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** The endpoints with which fans and staff join, read and leave a waiting list. */
+final class WaitingListEndpoints {
+  private static final String LIST = "/v1/events/{event}/waiting-list";
+  private static final String ENTRY = LIST + "/entries/{entry}";
+  private static final JsonBody<NewEntry> NEW = JsonBody.of(NewEntry.class);
+  private static final JsonBody<EntryKey> KEY = JsonBody.of(EntryKey.class);
+  private static final Pattern ID = Pattern.compile("[0-9a-f]{16}");
+
+  private final EventDirectory events;
+  private final WaitingListService service;
+  private final WaitingContacts contacts;
+  private final ResalePolicy policy;
+  private final NotificationService mails;
+
+  WaitingListEndpoints(
+      EventDirectory events,
+      WaitingListService service,
+      WaitingContacts contacts,
+      ResalePolicy policy,
+      NotificationService mails) {
+    this.events = events;
+    this.service = service;
+    this.contacts = contacts;
+    this.policy = policy;
+    this.mails = mails;
+  }
+
+  List<Route> routes() {
+    return List.of(
+        Route.read(LIST, RouteAccess.OPEN, Endpoint.blocking(this::status)),
+        Route.ask(LIST + "/requests", RouteAccess.OPEN, Endpoint.blocking(this::request)),
+        Route.ask(LIST + "/entries", RouteAccess.SECRET, Endpoint.blocking(this::add))
+            .allowing(KeyRole.BOX_OFFICE),
+        Route.read(ENTRY, RouteAccess.OPTIONAL, Endpoint.blocking(this::show))
+            .allowing(KeyRole.BOX_OFFICE)
+            .taking("key"),
+        Route.delete(ENTRY, RouteAccess.OPTIONAL, Endpoint.blocking(this::leave))
+            .allowing(KeyRole.BOX_OFFICE)
+            .taking("key"),
+        Route.put(ENTRY + "/confirmation", RouteAccess.OPTIONAL, Endpoint.blocking(this::confirm))
+            .allowing(KeyRole.BOX_OFFICE)
+            .replaying(Route.Replay.BY_ENDPOINT),
+        Route.put(ENTRY + "/claim", RouteAccess.OPTIONAL, Endpoint.blocking(this::claim))
+            .allowing(KeyRole.BOX_OFFICE)
+            .replaying(Route.Replay.BY_ENDPOINT));
+  }
+
+  static String state(ResalePolicy.Current current) {
+    return current.hasWaitingList() ? current.mode().name().toLowerCase(Locale.ROOT) : "off";
+  }
+
+  private ApiResponse status(Exchange exchange) {
+    EventMetadata event = events.find(exchange);
+    Evening details = service.details(event);
+    ListStatus status =
+        new ListStatus(
+            details.name(),
+            details.show().timeZone(),
+            state(policy.of(event)),
+            service.maxQuantity(event),
+            event.venue().seatCount() > 0,
+            event.venue().categories().stream()
+                .map(each -> new ListCategory(each.key(), each.label()))
+                .toList());
+    return ApiResponse.json(200, Json.type(ListStatus.class), status)
+        .forEverybody(CacheHeaders.CROWDS);
+  }
+
+  /** The response does not reveal whether the address is on the list. */
+  private ApiResponse request(Exchange exchange) throws InterruptedException {
+    NewEntry body = exchange.body(NEW);
+    EventMetadata event = events.find(exchange);
+    Contact wanted = checked(event, body);
+    mails.requireServer();
+    service.request(event, wanted);
+    return ApiResponse.empty(204);
+  }
+
+  private ApiResponse add(Exchange exchange) throws InterruptedException {
+    NewEntry body = exchange.body(NEW);
+    EventMetadata event = events.find(exchange);
+    Contact wanted = checked(event, body);
+    long id = service.idOf(event, wanted.mail());
+    service.join(event, id, wanted);
+    return describe(exchange, event, id, false);
+  }
+
+  private Contact checked(EventMetadata event, NewEntry body) {
+    if (policy.of(event).mode() == Mode.CLOSED) {
+      throw Problem.of(Rejection.WAITING_LIST_CLOSED, event.key()).thrown();
+    }
+    Contact wanted =
+        new Contact(MailAddress.checked(body.mail(), "/mail"), event.key(), body, false, 0);
+    int most = service.maxQuantity(event);
+    if (body.quantity() > most) {
+      throw Problem.of(Rejection.PURCHASE_LIMIT_EXCEEDED, Integer.toString(most))
+          .at("/quantity")
+          .thrown();
+    }
+    for (String category : wanted.demand().categories()) {
+      if (event.venue().categoryIndexOf(category) < 0) {
+        throw Problem.of(Rejection.CATEGORY_UNKNOWN, category).at("/categories").thrown();
+      }
+    }
+    QueuePlace queue = body.queue();
+    if (queue != null) {
+      QueueRequests.bytes(queue.secret(), "/queue/secret");
+      QueueRequests.bytes(queue.path(), "/queue/path");
+    }
+    return wanted;
+  }
+
+  private ApiResponse show(Exchange exchange) {
+    EventMetadata event = events.find(exchange);
+    return describe(exchange, event, permit(exchange, event, exchange.query("key")), false);
+  }
+
+  private ApiResponse leave(Exchange exchange) throws InterruptedException {
+    EventMetadata event = events.find(exchange);
+    long id = permit(exchange, event, exchange.query("key"));
+    service.leave(event, id);
+    return ApiResponse.empty(204);
+  }
+
+  /** A repeated confirmation does not revive an entry that has ended since. */
+  private ApiResponse confirm(Exchange exchange) throws InterruptedException {
+    String key = exchange.body(KEY).key();
+    EventMetadata event = events.find(exchange);
+    long id = permit(exchange, event, key);
+    service.catchUp(event);
+    StoredContact stored = contacts.find(event, id);
+    if (stored != null && isUnconfirmed(stored, service.entry(event, id))) {
+      service.join(event, id, stored.contact());
+    }
+    return describe(exchange, event, id, false);
+  }
+
+  /** A contact without an entry was rejected, or joined after the point of a restore. */
+  private static boolean isUnconfirmed(StoredContact stored, @Nullable WaitingListEntry entry) {
+    return entry == null || (!stored.contact().confirmed() && !entry.status().isActive());
+  }
+
+  private ApiResponse claim(Exchange exchange) throws InterruptedException {
+    String key = exchange.body(KEY).key();
+    EventMetadata event = events.find(exchange);
+    long id = permit(exchange, event, key);
+    service.catchUp(event);
+    WaitingListEntry entry = service.entry(event, id);
+    if (entry == null || !entry.status().hasOffer()) {
+      throw Problem.of(Rejection.OFFER_ENDED, event.key()).thrown();
+    }
+    service.start(event, entry);
+    return describe(exchange, event, id, true);
+  }
+
+  private long permit(Exchange exchange, EventMetadata event, @Nullable String key) {
+    String id = exchange.param("entry");
+    Credential credential = exchange.credentialAt(event.workspace());
+    if (credential != null) {
+      event.permit(credential);
+    }
+    if (!ID.matcher(id).matches()) {
+      throw unknown();
+    }
+    long entry = HexFormat.fromHexDigitsToLong(id);
+    boolean permitted =
+        key == null
+            ? credential != null && credential.secret()
+            : MessageDigest.isEqual(
+                service.keyOf(event, entry).getBytes(StandardCharsets.UTF_8),
+                key.getBytes(StandardCharsets.UTF_8));
+    if (!permitted) {
+      throw Problem.of(
+              ProblemCode.ORDER_KEY_NEEDED,
+              "The entry's key is required. Take it from the entry's link, and send it as key. A"
+                  + " shop needs only its secret key.")
+          .about("key")
+          .thrown();
+    }
+    return entry;
+  }
+
+  private ApiResponse describe(Exchange exchange, EventMetadata event, long id, boolean withToken) {
+    StoredContact stored = contacts.find(event, id);
+    WaitingListEntry entry = service.entry(event, id);
+    String url = exchange.buyersOrigin() + service.link(event, id);
+    Entry described;
+    if (stored != null && isUnconfirmed(stored, entry)) {
+      Demand demand = stored.contact().demand();
+      described =
+          new Entry(
+              WaitingContacts.id(id),
+              "unconfirmed",
+              demand.quantity(),
+              demand.categories(),
+              demand.split(),
+              null,
+              null,
+              url);
+    } else if (entry != null) {
+      Demand demand = entry.demand();
+      Integer position =
+          entry.status() == Status.WAITING
+              ? service.read(event, (_, seen) -> seen.waitingList().position(entry))
+              : null;
+      described =
+          new Entry(
+              WaitingContacts.id(id),
+              entry.status().name().toLowerCase(Locale.ROOT),
+              demand.quantity(),
+              demand.categories(),
+              demand.split(),
+              position,
+              service.offer(event, entry, withToken),
+              url);
+    } else {
+      throw unknown();
+    }
+    return ApiResponse.json(200, Json.type(Entry.class), described);
+  }
+
+  private static ProblemException unknown() {
+    return Problem.of(
+            ProblemCode.ENTRY_UNKNOWN,
+            "There is no such waiting list entry. An unconfirmed one is erased after two days; join"
+                + " again.")
+        .thrown();
+  }
+}

@@ -1,0 +1,304 @@
+package io.seatkeeper.server.api.resale;
+
+import io.seatkeeper.core.chart.Venue;
+import io.seatkeeper.core.chart.VenueObject;
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.RoomCommand.MerkleProof;
+import io.seatkeeper.core.command.Selection;
+import io.seatkeeper.core.command.WaitingListCommand;
+import io.seatkeeper.core.command.WaitingListCommand.JoinWaitingList;
+import io.seatkeeper.core.command.WaitingListCommand.LeaveWaitingList;
+import io.seatkeeper.core.command.WaitingListCommand.SetWaitingList;
+import io.seatkeeper.core.command.WaitingListCommand.StartOffer;
+import io.seatkeeper.core.engine.Limits;
+import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.TokenView;
+import io.seatkeeper.core.waitinglist.WaitingListEntry;
+import io.seatkeeper.core.waitinglist.WaitingListEntry.Status;
+import io.seatkeeper.core.waitingroom.QueueDrawHasher;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.personaldata.PersonalDataChange;
+import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.context.WorkspaceScope;
+import io.seatkeeper.server.api.mails.ContactMails;
+import io.seatkeeper.server.api.orders.OrdersFeature;
+import io.seatkeeper.server.api.resale.ResaleBodies.EntryOffer;
+import io.seatkeeper.server.api.resale.ResaleBodies.OfferedPlace;
+import io.seatkeeper.server.api.resale.ResaleBodies.QueuePlace;
+import io.seatkeeper.server.api.resale.WaitingContacts.Contact;
+import io.seatkeeper.server.api.tickets.OrderEventDetails;
+import io.seatkeeper.server.api.tickets.OrderEventDetails.Evening;
+import io.seatkeeper.server.api.tickets.ResalePolicy;
+import io.seatkeeper.server.api.tickets.TicketService;
+import io.seatkeeper.server.api.waitingroom.QueueRequests;
+import io.seatkeeper.server.auth.Secret;
+import io.seatkeeper.server.charts.SeatLabelRowSplitter;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.ticketing.personaldata.MailAddress;
+import io.seatkeeper.server.ticketing.personaldata.MailOutbox;
+import io.seatkeeper.server.ticketing.personaldata.QueuedEmail;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The operations on waiting lists, for fans, staff and the background task. Not for event loops.
+ */
+final class WaitingListService {
+  static final String MAIL = ContactMails.KIND + "waiting";
+  static final String CONFIRMATION_MAIL = MAIL + ContactMails.URGENT;
+  static final String OFFER_MAIL = MAIL + "-offer";
+
+  private static final Duration CATCH_UP = Duration.ofSeconds(5);
+
+  private final ApiContext context;
+  private final OrdersFeature orders;
+  private final ResalePolicy policy;
+  private final OrderEventDetails details;
+  private final WaitingContacts contacts;
+
+  WaitingListService(
+      ApiContext context,
+      OrdersFeature orders,
+      ResalePolicy policy,
+      OrderEventDetails details,
+      WaitingContacts contacts) {
+    this.context = context;
+    this.orders = orders;
+    this.policy = policy;
+    this.details = details;
+    this.contacts = contacts;
+  }
+
+  /** Reads the event's current state. */
+  <T extends @Nullable Object> T read(
+      EventMetadata event, BiFunction<ShardView, EventView, T> reading) {
+    for (int attempt = 0; attempt < 2; attempt++) {
+      EventMetadata home = attempt == 0 ? event : context.events().findAgain(event);
+      List<T> read =
+          home.shard()
+              .read(
+                  view -> {
+                    EventView seen = view.event(home.number());
+                    return seen == null
+                        ? List.<T>of()
+                        : Collections.singletonList(reading.apply(view, seen));
+                  });
+      if (!read.isEmpty()) {
+        return read.getFirst();
+      }
+    }
+    throw Problems.eventUnknown(event.key()).thrown();
+  }
+
+  @Nullable WaitingListEntry entry(EventMetadata event, long id) {
+    return this.<@Nullable WaitingListEntry>read(event, (_, seen) -> seen.waitingList().entry(id));
+  }
+
+  Evening details(EventMetadata event) {
+    return details.of(event, List.of(event.number())).stream()
+        .findFirst()
+        .orElseThrow(() -> Problems.eventUnknown(event.key()).thrown());
+  }
+
+  /** Gives the engine the mode that the settings and the time call for. */
+  void applySettings(EventMetadata event) throws InterruptedException {
+    if (read(event, (_, seen) -> seen.waitingList().header().mode()) != policy.of(event).mode()) {
+      // A node that lags behind must not undo a pause.
+      CommandDispatcher.catchUp(List.of(context.catalogue()), CATCH_UP);
+      send(event, new SetWaitingList(event.number(), policy.of(event).mode()));
+    }
+  }
+
+  /** Waits until this node has the latest state of the event's entries. */
+  void catchUp(EventMetadata event) {
+    CommandDispatcher.catchUp(List.of(event.shard()), CATCH_UP);
+  }
+
+  int maxQuantity(EventMetadata event) {
+    int limit = read(event, (_, seen) -> seen.settings().purchaseLimit());
+    return limit == 0 ? Limits.PARTY_SIZE : Math.min(limit, Limits.PARTY_SIZE);
+  }
+
+  /** The pseudonym of an address. Variants of one mailbox share it. */
+  long idOf(EventMetadata event, String mail) {
+    return HexFormat.fromHexDigitsToLong(
+        orders.orders.keysOf(event).addressId(scope(event), MailAddress.mailbox(mail)), 0, 16);
+  }
+
+  String keyOf(EventMetadata event, long id) {
+    return orders
+        .orders
+        .keysOf(event)
+        .mailCode(event.group(), scope(event), WaitingContacts.id(id));
+  }
+
+  /** A later event may reuse the key. */
+  private static String scope(EventMetadata event) {
+    return "waiting/" + event.key() + "/" + event.number();
+  }
+
+  /** After the hash, the key is in no server's log. */
+  String link(EventMetadata event, long id) {
+    return "/e/"
+        + event.key()
+        + "/waiting-list#entry="
+        + WaitingContacts.id(id)
+        + "."
+        + Secret.ORDER_KEY.shown(keyOf(event, id));
+  }
+
+  /**
+   * Emails a confirmation link. An active entry stays as it is, and its owner gets the link again.
+   */
+  void request(EventMetadata event, Contact wanted) throws InterruptedException {
+    long id = idOf(event, wanted.mail());
+    long now = context.time().millis();
+    long ends = orders.times.endWallMillis(event.workspace(), event.key(), false);
+    List<PersonalDataChange> changes = new ArrayList<>();
+    if (!isActive(event, id) || contacts.find(event, id) == null) {
+      changes.add(
+          WaitingContacts.storing(event, id, PersonalDataChange.ANY_REVISION, ends, wanted));
+    }
+    changes.add(
+        MailOutbox.queueing(
+            event.workspace(),
+            event.group(),
+            new QueuedEmail(event.key(), WaitingContacts.id(id), CONFIRMATION_MAIL, 1, now),
+            ends));
+    context.personalData().change(changes);
+  }
+
+  private boolean isActive(EventMetadata event, long id) {
+    WaitingListEntry entry = entry(event, id);
+    return entry != null && entry.status().isActive();
+  }
+
+  /**
+   * Joins the list with a confirmed address. The address is stored first, so an offer always finds
+   * it.
+   */
+  void join(EventMetadata event, long id, Contact wanted) throws InterruptedException {
+    if (isActive(event, id) && contacts.find(event, id) != null) {
+      return;
+    }
+    applySettings(event);
+    long ends = orders.times.endWallMillis(event.workspace(), event.key(), true);
+    Contact confirmed = new Contact(wanted.mail(), event.key(), wanted.request(), true, 0);
+    context
+        .personalData()
+        .change(
+            List.of(
+                WaitingContacts.storing(
+                    event, id, PersonalDataChange.ANY_REVISION, ends, confirmed)));
+    QueuePlace queue = wanted.request().queue();
+    send(
+        event,
+        queue == null
+            ? new JoinWaitingList(event.number(), id, wanted.demand())
+            : new JoinWaitingList(
+                event.number(),
+                id,
+                wanted.demand(),
+                Bytes.copyOf(
+                    new QueueDrawHasher()
+                        .slip(event.key(), QueueRequests.bytes(queue.secret(), "/queue/secret"))),
+                new MerkleProof(
+                    queue.batch(),
+                    queue.leaf(),
+                    Bytes.copyOf(QueueRequests.bytes(queue.path(), "/queue/path")))));
+  }
+
+  /** Leaves the list or declines the offer, and erases the address. */
+  void leave(EventMetadata event, long id) throws InterruptedException {
+    send(event, new LeaveWaitingList(event.number(), id));
+    contacts.forget(event, id);
+  }
+
+  /** When an offer would expire if its time started now. */
+  Instant deadline(EventMetadata event) {
+    ResalePolicy.Current current = policy.of(event);
+    return OfferDeadline.of(
+        context.time().instant(),
+        current.offerTime(),
+        ZoneId.of(details(event).show().timeZone()),
+        current.closes());
+  }
+
+  /** Starts an offer's time, unless it has started. */
+  Reply start(EventMetadata event, WaitingListEntry entry) throws InterruptedException {
+    long millis =
+        Math.max(
+            Limits.AFTER_ORDER_MILLIS, deadline(event).toEpochMilli() - context.time().millis());
+    return ask(
+        event,
+        where ->
+            new StartOffer(
+                where.number(), entry.id(), entry.token(), where.shard().logMillis() + millis));
+  }
+
+  /** The places of an entry's offer; null without one. */
+  @Nullable EntryOffer offer(EventMetadata event, WaitingListEntry entry, boolean withToken) {
+    TokenView token = this.<@Nullable TokenView>read(event, (view, _) -> view.token(entry.token()));
+    if (token == null) {
+      return null;
+    }
+    List<OfferedPlace> places = new ArrayList<>();
+    for (Selection held : token.selections()) {
+      for (int at = 0; held.event() == event.number() && at < held.size(); at++) {
+        Venue venue = event.venueWith(held.object(at));
+        VenueObject object = venue.object(held.object(at));
+        places.add(
+            new OfferedPlace(
+                object.label(),
+                SeatLabelRowSplitter.label(object),
+                venue.categories().get(object.category()).label(),
+                held.quantity(at)));
+      }
+    }
+    long left = token.deadlineLogMillis() - event.shard().logMillis();
+    return new EntryOffer(
+        places,
+        entry.status() == Status.OFFERED
+            ? context.time().instant().plusMillis(left).truncatedTo(ChronoUnit.SECONDS).toString()
+            : null,
+        withToken
+            ? TicketService.signerOf(event.shard(), event.workspace())
+                .again(token.token(), context.leases().nowMillis(), left, "")
+                .text()
+            : null);
+  }
+
+  private void send(EventMetadata event, WaitingListCommand command) throws InterruptedException {
+    ask(event, _ -> command);
+  }
+
+  private Reply ask(EventMetadata event, Function<EventMetadata, WaitingListCommand> command)
+      throws InterruptedException {
+    Reply reply =
+        context
+            .dispatcher()
+            .ask(
+                WorkspaceScope.of(event),
+                event.key(),
+                where -> Request.unkeyed(command.apply(where)));
+    if (reply.outcome() instanceof Refused refused) {
+      throw Problem.of(refused).thrown();
+    }
+    return reply;
+  }
+}

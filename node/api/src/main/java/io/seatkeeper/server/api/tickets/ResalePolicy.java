@@ -1,0 +1,117 @@
+package io.seatkeeper.server.api.tickets;
+
+import io.avaje.jsonb.Json;
+import io.seatkeeper.core.command.WaitingListCommand.Mode;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.context.DocumentStore;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.shows.EventDetailsFeature;
+import io.seatkeeper.server.api.shows.ShowTimeParser;
+import io.seatkeeper.server.json.ApiDoc;
+import io.seatkeeper.server.json.FieldLimits;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** An event's settings for its waiting list, returns and transfers, and when they apply. */
+public final class ResalePolicy {
+  private static final int OFFER_MINUTES = 240;
+  private static final int CLOSES_MINUTES_BEFORE = 120;
+
+  private final DocumentStore<ResaleSettings> store;
+  private final EventDetailsFeature shows;
+  private final TimeSource time;
+
+  ResalePolicy(ApiContext context, EventDetailsFeature shows) {
+    this.store =
+        context.documentStore(
+            "resale/",
+            ResaleSettings.class,
+            new ResaleSettings(null, null, null, null, null, null));
+    this.shows = shows;
+    this.time = context.time();
+  }
+
+  /** The settings as the organiser entered them. */
+  @Json
+  @ApiDoc("Everything is off by default.")
+  public record ResaleSettings(
+      @ApiDoc("Whether fans can join a waiting list when their tickets are sold out.")
+          @Nullable Boolean waitingList,
+      @ApiDoc("Whether offers are paused. Places are still set aside for the list.")
+          @Nullable Boolean paused,
+      @ApiDoc("Whether buyers can offer tickets for return at face value.")
+          @Nullable Boolean returns,
+      @ApiDoc("Whether ticket holders can transfer tickets.") @Nullable Boolean transfers,
+      @ApiDoc(
+              "How long an offer lasts, counting only 08:00 to 22:00 at the venue. Defaults to"
+                  + " 240.")
+          @FieldLimits(least = 5, most = 10_080)
+          @Nullable Integer offerMinutes,
+      @ApiDoc(
+              "The waiting list and returns close this long before the doors open. Defaults to"
+                  + " 120.")
+          @FieldLimits(most = 43_200)
+          @Nullable Integer closesMinutesBefore) {}
+
+  /**
+   * The settings as they apply now.
+   *
+   * @param closes {@link Instant#MAX} if the event has no date
+   * @param ended whether that time has passed
+   */
+  public record Current(
+      boolean hasWaitingList,
+      Mode mode,
+      boolean returns,
+      boolean transfers,
+      Duration offerTime,
+      Instant closes,
+      boolean ended) {}
+
+  public DocumentStore<ResaleSettings> store() {
+    return store;
+  }
+
+  public Current of(String workspace, String event) {
+    ResaleSettings settings = store.of(workspace, event).record();
+    Instant closes = closes(workspace, event, settings);
+    boolean ended = !time.instant().isBefore(closes);
+    boolean takesPlace = shows.calledOff.of(workspace, event) == null;
+    boolean list = isOn(settings.waitingList);
+    Mode mode = isOn(settings.paused) ? Mode.PAUSED : Mode.OPEN;
+    return new Current(
+        list,
+        list && takesPlace && !ended ? mode : Mode.CLOSED,
+        isOn(settings.returns) && takesPlace && !ended,
+        isOn(settings.transfers) && takesPlace,
+        Duration.ofMinutes(Objects.requireNonNullElse(settings.offerMinutes, OFFER_MINUTES)),
+        closes,
+        ended);
+  }
+
+  public Current of(EventMetadata event) {
+    return of(event.workspace(), event.key());
+  }
+
+  private Instant closes(String workspace, String event, ResaleSettings settings) {
+    ShowTimeParser show = ShowTimeParser.of(shows.book.of(workspace, event).record());
+    Duration before =
+        Duration.ofMinutes(
+            Objects.requireNonNullElse(settings.closesMinutesBefore, CLOSES_MINUTES_BEFORE));
+    return Stream.concat(
+            Stream.of(show.doors(), show.starts())
+                .filter(Objects::nonNull)
+                .map(opens -> opens.minus(before)),
+            Stream.ofNullable(show.saleEnds()))
+        .min(Instant::compareTo)
+        .orElse(Instant.MAX);
+  }
+
+  private static boolean isOn(@Nullable Boolean setting) {
+    return Boolean.TRUE.equals(setting);
+  }
+}

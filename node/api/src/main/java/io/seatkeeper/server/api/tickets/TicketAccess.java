@@ -1,0 +1,156 @@
+package io.seatkeeper.server.api.tickets;
+
+import io.seatkeeper.core.command.OrderCommand.TicketAction;
+import io.seatkeeper.core.order.TicketChange;
+import io.seatkeeper.core.order.TicketHistory;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.orders.OrderMapper;
+import io.seatkeeper.server.api.orders.OrderService;
+import io.seatkeeper.server.auth.Secret;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore;
+import io.seatkeeper.server.ticketing.ticket.TicketBodies.TicketResale;
+import io.seatkeeper.server.ticketing.ticket.TicketPlace;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides who may see a ticket, and what they can do with it. A transferred ticket is only its
+ * recipient's.
+ */
+public final class TicketAccess {
+  private final OrderService orders;
+  private final ResalePolicy policy;
+  private final PersonalDataStore people;
+  private final TicketRecipientStore recipients;
+
+  TicketAccess(OrderService orders, ResalePolicy policy, PersonalDataStore people) {
+    this.orders = orders;
+    this.policy = policy;
+    this.people = people;
+    this.recipients = new TicketRecipientStore(people);
+  }
+
+  /** The credential that a request has shown. */
+  public enum Holder {
+    TICKET_KEY,
+    ORDER_KEY,
+    STAFF
+  }
+
+  /**
+   * Checks a request's key.
+   *
+   * @param name the ticket that is asked for; null for all
+   * @throws io.seatkeeper.server.problem.ProblemException when it opens neither the ticket nor the
+   *     order
+   */
+  public Holder permit(
+      Exchange exchange,
+      EventMetadata event,
+      String reference,
+      @Nullable String name,
+      @Nullable String key) {
+    TicketPlace place = name == null ? null : TicketPlace.named(event.number(), name);
+    if (place != null && key != null) {
+      OrderView order = event.shard().read(view -> view.order(event.number(), reference));
+      if (orders
+          .keysOf(event)
+          .isTicketKey(event.group(), reference, subject(order, event.key(), place), key)) {
+        return Holder.TICKET_KEY;
+      }
+    }
+    return orders.permit(event, reference, exchange, key) && key == null
+        ? Holder.STAFF
+        : Holder.ORDER_KEY;
+  }
+
+  /** The path of a ticket's page, with its key. */
+  public String link(
+      EventMetadata near,
+      String reference,
+      @Nullable OrderView order,
+      String event,
+      TicketPlace place) {
+    String key =
+        orders.keysOf(near).ticketKey(near.group(), reference, subject(order, event, place));
+    return OrderMapper.keyed(
+        OrderMapper.link(event, reference) + "/" + place.name(), Secret.TICKET.shown(key));
+  }
+
+  /**
+   * A recipient's key is bound to the transfer: the sender cannot know it, and it survives a change
+   * of seats.
+   */
+  private static String subject(@Nullable OrderView order, String event, TicketPlace place) {
+    TicketChange transfer = transferOf(order, place);
+    return transfer == null ? event + "/" + place.name() : "transfer/" + transfer.transfer();
+  }
+
+  /** The transfer that issued a ticket; null for the buyer's own. */
+  public static @Nullable TicketChange transferOf(@Nullable OrderView order, TicketPlace place) {
+    TicketHistory history = order == null ? TicketHistory.NONE : order.marks().tickets();
+    return place.ordinal() <= TicketHistory.HIGHEST_ORDINAL
+            && history.isTransferOrdinal(place.ordinal())
+        ? history.transfers().get(TicketHistory.HIGHEST_ORDINAL - place.ordinal())
+        : null;
+  }
+
+  /** Whether a name in a link to an event means this ticket. */
+  public static boolean isNamed(
+      @Nullable OrderView order, TicketPlace place, int event, String name) {
+    return transferOf(order, place) == null
+        ? place.event() == event && place.name().equals(name)
+        : name.endsWith("-" + place.ordinal());
+  }
+
+  /** The invitations to take over a ticket that have not been accepted. */
+  public List<TicketRecipientStore.Stored> invitations(
+      OrderView order, String event, TicketPlace place) {
+    return recipients.ofOrder(order.workspace(), order.group(), order.reference()).stream()
+        .filter(
+            stored ->
+                stored.recipient().event().equals(event)
+                    && stored.recipient().ticket().equals(place.name()))
+        .filter(stored -> order.marks().tickets().ordinalAfter(stored.recipient().transfer()) < 0)
+        .toList();
+  }
+
+  /** The state of a valid ticket; null if there is nothing to say or do. */
+  @Nullable TicketResale describe(OrderView order, String event, TicketPlace place, Holder holder) {
+    ResalePolicy.Current current = policy.of(order.workspace(), event);
+    boolean received = transferOf(order, place) != null;
+    if (order.marks().tickets().offerOf(place.event(), place.object(), place.ordinal()) != null) {
+      return new TicketResale("offered", holder != Holder.TICKET_KEY, false);
+    }
+    boolean transferable = current.transfers() && (received || holder != Holder.TICKET_KEY);
+    if (transferable && people.isOpen() && !invitations(order, event, place).isEmpty()) {
+      return new TicketResale("sent", false, true);
+    }
+    boolean returnable = current.returns() && !received && holder != Holder.TICKET_KEY;
+    return received || returnable || transferable
+        ? new TicketResale(received ? "received" : "none", returnable, transferable)
+        : null;
+  }
+
+  /** The reason why a ticket is void; null if it was simply cancelled. */
+  static @Nullable TicketResale describeVoid(@Nullable OrderView order, TicketPlace place) {
+    return Stream.ofNullable(order)
+        .flatMap(each -> each.marks().tickets().changes().reversed().stream())
+        .filter(
+            change ->
+                change.action() != TicketAction.OFFER_RETURN
+                    && change.isOf(place.event(), place.object(), place.ordinal()))
+        .findFirst()
+        .map(
+            change ->
+                new TicketResale(
+                    change.action() == TicketAction.RESELL ? "resold" : "transferred",
+                    false,
+                    false))
+        .orElse(null);
+  }
+}

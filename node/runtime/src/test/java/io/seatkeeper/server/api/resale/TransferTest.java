@@ -1,0 +1,171 @@
+package io.seatkeeper.server.api.resale;
+
+import static io.seatkeeper.server.http.TestShop.sound;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.server.http.TestResale;
+import io.seatkeeper.server.http.TestResale.Link;
+import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.server.http.TestShop.Opened;
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("integration")
+class TransferTest {
+  @TempDir private static Path directory;
+  private static ResaleNode node;
+
+  @BeforeAll
+  static void start() {
+    node = ResaleNode.in(directory);
+  }
+
+  @AfterAll
+  static void stop() {
+    node.close();
+  }
+
+  private static Link invite(TestResale resale, Opened order, String mail) {
+    sound(resale.transfer(order, mail));
+    return resale.transferIn(node.mail(mail, "Someone sent you"));
+  }
+
+  /** The ticket behind the link that an acceptance returns. */
+  private static Link received(TestResale resale, Opened order, Link transfer) {
+    String link = (String) sound(resale.accept(transfer)).json("link");
+    String[] parts = link.substring(link.lastIndexOf('/') + 1).split("\\?key=", 2);
+    return new Link(resale.path(order, "/tickets/" + parts[0]), parts[1]);
+  }
+
+  private static Response get(TestResale resale, Link ticket) {
+    return resale.anonymous(
+        "GET",
+        ticket.path().replace("/tickets/", "/tickets?ticket=") + "&key=" + ticket.key(),
+        null);
+  }
+
+  private static JsonObject read(TestResale resale, Link ticket) {
+    return new JsonObject(sound(get(resale, ticket)).body());
+  }
+
+  @Test
+  void shouldGiveTheRecipientANewCodeAndTellTheDoor() {
+    TestResale resale = node.open("code", 2);
+    Opened sender = resale.sell("sender@example.org", "A-1", "A-2");
+    String old = resale.tickets(sender).getFirst().getString("code");
+
+    Link ticket = received(resale, sender, invite(resale, sender, "code@example.org"));
+
+    JsonObject shown = read(resale, ticket).getJsonArray("tickets").getJsonObject(0);
+    assertThat(shown.getString("label")).isEqualTo("A-1");
+    assertThat(shown.getString("code")).isNotEmpty().isNotEqualTo(old);
+    assertThat(resale.tickets(sender))
+        .extracting(each -> each.getString("label"))
+        .containsExactly("A-2");
+    assertThat(node.doorList("code")).contains("\"transferred\":true");
+    assertThat(node.changes("code", "order")).containsOnlyOnce("order.ticket-transferred");
+  }
+
+  @Test
+  void shouldHideTheNewTicketFromTheOrdersKey() {
+    TestResale resale = node.open("hidden", 1);
+    Opened sender = resale.sell("sender@example.org", "A-1");
+    Link ticket = received(resale, sender, invite(resale, sender, "hidden@example.org"));
+    Link bySender = new Link(ticket.path(), sender.key());
+
+    assertThat(get(resale, bySender).status()).isBetween(400, 499);
+    assertThat(resale.anonymous("PUT", ticket.path() + "/return", bySender.body()).status())
+        .isBetween(400, 499);
+  }
+
+  @Test
+  void shouldRejectAnInvitationThatWasReplaced() {
+    TestResale resale = node.open("replaced", 1);
+    Opened sender = resale.sell("sender@example.org", "A-1");
+    Link typo = invite(resale, sender, "typo@example.org");
+
+    invite(resale, sender, "right@example.org");
+
+    assertThat(resale.accept(typo).code()).isEqualTo("TRANSFER_UNKNOWN");
+  }
+
+  @Test
+  void shouldNotOfferASentTicketForReturn() {
+    TestResale resale = node.open("both", 1);
+    Opened sender = resale.sell("sender@example.org", "A-1");
+    sound(resale.transfer(sender, "both@example.org"));
+
+    assertThat(resale.offerReturn(sender).code()).isEqualTo("TRANSFER_PENDING");
+  }
+
+  @Test
+  void shouldLetARecipientPassTheTicketOn() {
+    TestResale resale = node.open("again", 1);
+    Opened sender = resale.sell("sender@example.org", "A-1");
+    Link first = received(resale, sender, invite(resale, sender, "first@example.org"));
+
+    sound(
+        resale.anonymous(
+            "PUT",
+            first.path() + "/transfer",
+            JsonObject.of("key", first.key(), "mail", "second@example.org").encode()));
+    Link second =
+        received(
+            resale, sender, resale.transferIn(node.mail("second@example.org", "Someone sent you")));
+
+    assertThat(read(resale, second).getJsonArray("tickets").getJsonObject(0).getString("code"))
+        .isNotEmpty();
+    assertThat(read(resale, first).getJsonArray("tickets").getJsonObject(0).getMap())
+        .doesNotContainKey("code");
+  }
+
+  @Test
+  void shouldSendTheOrganisersMessagesToTheRecipient() {
+    TestResale resale = node.open("message", 1);
+    Opened sender = resale.sell("sender@example.org", "A-1");
+    received(resale, sender, invite(resale, sender, "reader@example.org"));
+
+    sound(
+        node.server()
+            .post("/v1/events/message/messages", "{\"subject\":\"Doors\",\"text\":\"At eight.\"}"));
+
+    assertThat(node.mail("reader@example.org", "Doors"))
+        .contains("At eight.")
+        .doesNotContain(sender.key());
+  }
+
+  @Test
+  void shouldTellTheRecipientOfACancellationAndRefundThePayer() {
+    TestResale resale = node.open("storm", 1);
+    Opened sender = resale.sell("payer@example.org", "A-1");
+    received(resale, sender, invite(resale, sender, "guest@example.org"));
+
+    sound(
+        node.server()
+            .put("/v1/events/storm/calling-off", "{\"note\":\"Storm.\",\"returnMoney\":false}"));
+
+    assertThat(node.mail("guest@example.org", "Event cancelled"))
+        .contains("Storm.")
+        .doesNotContain("€");
+    assertThat(node.mail("payer@example.org", "Event cancelled")).contains("€67.50");
+  }
+
+  @Test
+  void shouldKeepTheTicketOfARecipientWhoseDataWasErased() {
+    TestResale resale = node.open("erased", 1);
+    Opened sender = resale.sell("sender@example.org", "A-1");
+    Link ticket = received(resale, sender, invite(resale, sender, "erased@example.org"));
+    String person = "{\"mail\":\"erased@example.org\"}";
+    assertThat(node.server().post("/v1/people/copy", person).body()).contains("transfer");
+
+    sound(node.server().post("/v1/people/removal", person));
+
+    assertThat(node.server().post("/v1/people/copy", person).body()).doesNotContain("transfer");
+    assertThat(read(resale, ticket).getString("state")).isEqualTo("valid");
+  }
+}

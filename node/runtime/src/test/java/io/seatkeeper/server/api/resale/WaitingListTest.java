@@ -1,0 +1,208 @@
+package io.seatkeeper.server.api.resale;
+
+import static io.seatkeeper.server.http.TestShop.sound;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.server.http.TestArchives;
+import io.seatkeeper.server.http.TestPost;
+import io.seatkeeper.server.http.TestResale;
+import io.seatkeeper.server.http.TestResale.Link;
+import io.seatkeeper.server.http.TestServer;
+import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.server.http.TestShop;
+import io.seatkeeper.server.http.TestShop.Opened;
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("integration")
+class WaitingListTest {
+  @TempDir private static Path directory;
+  private static ResaleNode node;
+
+  @BeforeAll
+  static void start() {
+    node = ResaleNode.in(directory);
+  }
+
+  @AfterAll
+  static void stop() {
+    node.close();
+  }
+
+  private static Response request(TestResale resale, String mail, int quantity) {
+    return resale.anonymous(
+        "POST",
+        resale.shop().path("/waiting-list/requests"),
+        JsonObject.of("mail", mail, "quantity", quantity).encode());
+  }
+
+  private static String status(TestResale resale, Link entry) {
+    return resale.entry(entry).getString("status");
+  }
+
+  private static void cancel(TestResale resale, Opened order) {
+    sound(resale.shop().step(order, "cancellation", "{}"));
+  }
+
+  @Test
+  void shouldBeOffByDefault() {
+    TestResale resale = new TestResale(TestShop.open(node.server(), "plain"));
+
+    assertThat(node.server().get("/v1/events/plain/waiting-list").json("state")).isEqualTo("off");
+    assertThat(request(resale, "plain@example.org", 1).code()).isEqualTo("WAITING_LIST_CLOSED");
+  }
+
+  @Test
+  void shouldGiveAPositionOnlyToAConfirmedAddress() {
+    TestResale resale = node.open("confirmed", 1);
+    resale.sell("buyer@example.org", "A-1");
+    sound(request(resale, "slow@example.org", 1));
+    Link slow = resale.entryIn(node.mail("slow@example.org", "Confirm"));
+    resale.join("quick@example.org", 1);
+
+    assertThat(status(resale, slow)).isEqualTo("unconfirmed");
+    assertThat(
+            sound(resale.anonymous("PUT", slow.path() + "/confirmation", slow.body()))
+                .number("position"))
+        .isEqualTo(2);
+  }
+
+  @Test
+  void shouldKeepOneEntryForVariantsOfAnAddress() {
+    TestResale resale = node.open("variants", 1);
+    resale.sell("buyer@example.org", "A-1");
+
+    assertThat(resale.join("Ada+2@Example.org", 1)).isEqualTo(resale.join("ada@example.org", 1));
+    assertThat(resale.demand().getInteger("waiting")).isEqualTo(1);
+  }
+
+  @Test
+  void shouldRejectAnotherEntrysKey() {
+    TestResale resale = node.open("keys", 1);
+    resale.sell("buyer@example.org", "A-1");
+    Link other =
+        new Link(resale.join("one@example.org", 1).path(), resale.join("two@example.org", 1).key());
+
+    assertThat(resale.anonymous("DELETE", other.withKey(), null).code())
+        .isEqualTo("ORDER_KEY_NEEDED");
+  }
+
+  @Test
+  void shouldSellCancelledSeatsToTheFirstFanAndNotToThePublic() {
+    TestResale resale = node.open("cancelled", 2);
+    Opened first = resale.sell("buyer@example.org", "A-1", "A-2");
+    resale.join("pair@example.org", 2);
+
+    cancel(resale, first);
+
+    assertThat(resale.shop().hold(node.server().token(), "A-1").status()).isEqualTo(409);
+    String mail = node.mail("pair@example.org", "Tickets are held");
+    assertThat(mail).contains("A-1 (Stalls)", "A-2 (Stalls)");
+    Link entry = resale.entryIn(mail);
+    assertThat(resale.tickets(resale.pay(resale.claim(entry), "pair@example.org"))).hasSize(2);
+    assertThat(status(resale, entry)).isEqualTo("purchased");
+    assertThat(node.changes("cancelled", "waiting-list"))
+        .contains("waiting-list.changed", "waiting-list.entry-changed");
+  }
+
+  @Test
+  void shouldPassAnExpiredOfferToTheNextFan() {
+    TestResale resale = node.open("expired", 1);
+    Opened first = resale.sell("buyer@example.org", "A-1");
+    Link asleep = resale.join("asleep@example.org", 1);
+    Link next = resale.join("next@example.org", 1);
+    cancel(resale, first);
+    node.await("the offer starts", () -> status(resale, asleep).equals("offered"));
+    Instant expires =
+        Instant.parse(resale.entry(asleep).getJsonObject("offer").getString("expiresAt"));
+
+    node.server().advance(Duration.between(node.server().time().instant(), expires).plusSeconds(2));
+
+    node.await("the next fan has it", () -> status(resale, next).equals("offered"));
+    assertThat(status(resale, asleep)).isEqualTo("expired");
+    assertThat(resale.anonymous("PUT", asleep.path() + "/claim", asleep.body()).code())
+        .isEqualTo("OFFER_ENDED");
+  }
+
+  @Test
+  void shouldSetPlacesAsideWhileOffersArePaused() {
+    TestResale resale = node.open("paused", 1);
+    Opened first = resale.sell("buyer@example.org", "A-1");
+    Link fan = resale.join("patient@example.org", 1);
+    resale.set("{\"waitingList\":true,\"paused\":true}");
+
+    cancel(resale, first);
+
+    assertThat(resale.demand().getString("blockedBy")).isEqualTo("paused");
+    assertThat(resale.demand().getJsonArray("categories").getJsonObject(0).getMap())
+        .containsEntry("wanted", 1)
+        .containsEntry("setAside", 1);
+    resale.set(TestResale.ALL_ON);
+    assertThat(status(resale, fan)).isIn("allocated", "offered");
+  }
+
+  @Test
+  void shouldSkipAndForgetAFanWhoseDataWasErased() {
+    TestResale resale = node.open("erased", 1);
+    Opened first = resale.sell("buyer@example.org", "A-1");
+    resale.join("gone@example.org", 1);
+    resale.join("stays@example.org", 1);
+    String person = "{\"mail\":\"gone@example.org\"}";
+
+    sound(node.server().post("/v1/people/removal", person));
+    cancel(resale, first);
+
+    node.mail("stays@example.org", "Tickets are held");
+    assertThat(node.post().lettersTo("gone@example.org")).isEmpty();
+  }
+
+  @Test
+  void shouldKeepPositionsInAnArchivedEvent() {
+    TestResale resale = node.open("archived", 1);
+    resale.sell("buyer@example.org", "A-1");
+    resale.join("early@example.org", 1);
+    Link late = resale.join("late@example.org", 1);
+
+    TestArchives.group(node.server(), "archived");
+
+    assertThat(resale.entry(late).getInteger("position")).isEqualTo(2);
+  }
+
+  @Test
+  void shouldNotStartAnOfferWhileMailIsDown(@TempDir Path own) {
+    int port;
+    try (TestPost post = TestPost.open()) {
+      port = post.port();
+    }
+    try (TestServer server =
+        TestServer.start(
+            TestServer.adjustableConfig(own)
+                .withMail(TestPost.settings(port, "https://t.example")))) {
+      TestResale resale = TestResale.open(server, "gala", 1);
+      Opened first = resale.sell("buyer@example.org", "A-1");
+      Link fan = resale.join("fan@example.org", 1);
+      cancel(resale, first);
+      for (int step = 0; step < 8; step++) {
+        server.advance(Duration.ofHours(3));
+      }
+      assertThat(status(resale, fan)).isEqualTo("allocated");
+      assertThat(resale.demand().getString("blockedBy")).isEqualTo("mail");
+
+      try (TestPost post = TestPost.at(port)) {
+        server.advanceUntil(
+            "the offer starts",
+            Duration.ofSeconds(20),
+            () -> status(resale, fan).equals("offered"));
+
+        assertThat(post.lettersTo("fan@example.org")).isNotEmpty();
+      }
+    }
+  }
+}

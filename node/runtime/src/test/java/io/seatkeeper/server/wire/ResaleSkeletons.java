@@ -1,0 +1,69 @@
+package io.seatkeeper.server.wire;
+
+import static io.seatkeeper.server.http.TestShop.sound;
+
+import io.seatkeeper.server.api.resale.ResaleBodies;
+import io.seatkeeper.server.api.tickets.ResalePolicy;
+import io.seatkeeper.server.http.TestPost;
+import io.seatkeeper.server.http.TestResale;
+import io.seatkeeper.server.http.TestResale.Link;
+import io.seatkeeper.server.http.TestServer;
+import io.seatkeeper.server.http.TestShop.Opened;
+import io.seatkeeper.testsupport.Until;
+
+/** Waiting lists, returns and transfers. */
+final class ResaleSkeletons {
+  private ResaleSkeletons() {}
+
+  static void waitingList(TestServer server, RoomSkeletons.Change change) {
+    TestResale resale = TestResale.open(server, "sold-out", 1);
+    Opened seller = resale.sell("seller@example.org", "A-1");
+    Link offered = resale.join("first@example.org", 1);
+    Link waiting = resale.join("second@example.org", 1);
+    sound(resale.offerReturn(seller));
+    // Once the offer has started, nothing changes in the background.
+    sound(server.put(offered.path() + "/claim", "{}"));
+    sound(server.patch(resale.shop().path(""), "{\"settings\":{\"purchaseLimit\":10}}"));
+    String list = resale.shop().path("/waiting-list");
+    String fan =
+        "{\"mail\":\"%s@example.org\",\"quantity\":1,\"categories\":[\"1\"],\"split\":true,\"language\":\"de\"}";
+    change.add("GET", resale.shop().path("/resale"), null, null);
+    change.add(
+        "PUT", resale.shop().path("/resale"), TestResale.ALL_ON, ResalePolicy.ResaleSettings.class);
+    change.add("GET", list, null, null);
+    change.add("GET", list + "/demand", null, null);
+    change.add("POST", list + "/requests", fan.formatted("third"), ResaleBodies.NewEntry.class);
+    change.add("POST", list + "/entries", fan.formatted("fourth"), ResaleBodies.NewEntry.class);
+    change.add("GET", waiting.withKey(), null, null);
+    change.add("PUT", waiting.path() + "/confirmation", "{}", ResaleBodies.EntryKey.class);
+    change.add("PUT", offered.path() + "/claim", "{}", ResaleBodies.EntryKey.class);
+    change.add("DELETE", waiting.withKey(), null, null);
+  }
+
+  static void tickets(TestServer server, TestPost post, RoomSkeletons.Change change) {
+    TestResale resale = TestResale.open(server, "passed-on", 3);
+    Opened sender = resale.sell("sender@example.org", "A-1");
+    sound(resale.transfer(sender, "friend@example.org"));
+    Until.holds("the invitation arrives", () -> !post.lettersTo("friend@example.org").isEmpty());
+    Link transfer =
+        resale.transferIn(post.lettersTo("friend@example.org").getFirst().text("text/plain"));
+    change.add("GET", transfer.withKey(), null, null);
+    change.add(
+        "PUT", transfer.path() + "/acceptance", transfer.body(), ResaleBodies.TicketKey.class);
+    Opened other = resale.sell("other@example.org", "A-2");
+    String ticket = resale.ticket(other);
+    String key = "?key=" + other.key();
+    change.add(
+        "PUT",
+        ticket + "/return",
+        "{\"key\":\"" + other.key() + "\"}",
+        ResaleBodies.TicketKey.class);
+    change.add("DELETE", ticket + "/return" + key, null, null);
+    change.add(
+        "PUT",
+        ticket + "/transfer",
+        "{\"mail\":\"ada@example.org\",\"language\":\"de\"}",
+        ResaleBodies.NewTransfer.class);
+    change.add("DELETE", ticket + "/transfer" + key, null, null);
+  }
+}

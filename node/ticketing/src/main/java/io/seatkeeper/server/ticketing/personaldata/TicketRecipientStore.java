@@ -1,0 +1,99 @@
+package io.seatkeeper.server.ticketing.personaldata;
+
+import io.avaje.jsonb.JsonType;
+import io.seatkeeper.replication.personaldata.PersonalDataChange;
+import io.seatkeeper.server.json.Json;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The people to whom tickets were sent. The order's own history says which of them accepted. */
+public final class TicketRecipientStore {
+  public static final String KIND = "transfer";
+
+  private static final JsonType<Recipient> WRITTEN = Json.type(Recipient.class);
+  private static final JsonType<Recipient> READ = Json.lenient(Recipient.class);
+
+  private final PersonalDataStore people;
+
+  public TicketRecipientStore(PersonalDataStore people) {
+    this.people = people;
+  }
+
+  /**
+   * One transfer. It has no field "order", so an export of the recipient's data does not include
+   * the payer's order.
+   *
+   * @param id 16 hexadecimal digits
+   * @param ticket the ticket's name before the transfer
+   * @param acceptedMillis when the recipient began to accept; 0 before
+   * @param place the place that the recipient was last told of; empty before, and once the ticket
+   *     is cancelled
+   * @param notified the number of the latest email of each kind
+   */
+  @io.avaje.jsonb.Json
+  public record Recipient(
+      String mail,
+      String language,
+      String event,
+      String reference,
+      String id,
+      String ticket,
+      long acceptedMillis,
+      String place,
+      Map<String, Long> notified) {
+    public long transfer() {
+      return HexFormat.fromHexDigitsToLong(id);
+    }
+
+    public Recipient accepting(long nowMillis, String at) {
+      return new Recipient(mail, language, event, reference, id, ticket, nowMillis, at, notified);
+    }
+
+    public Recipient notified(String kind, long number) {
+      Map<String, Long> all = new TreeMap<>(notified);
+      all.put(kind, number);
+      return new Recipient(
+          mail, language, event, reference, id, ticket, acceptedMillis, place, all);
+    }
+  }
+
+  /** A recipient as stored; the revision is 0 for a new one. */
+  public record Stored(
+      String workspace, String group, long revision, long endsWallMillis, Recipient recipient) {
+    public PersonalDataChange replacedBy(Recipient next, long ends) {
+      return PersonalDataChange.store(
+          workspace, KIND, key(), revision, ends, WRITTEN.toJsonBytes(next));
+    }
+
+    public PersonalDataChange erased() {
+      return PersonalDataChange.forget(workspace, KIND, key(), revision);
+    }
+
+    private String key() {
+      return group + "/" + recipient.reference + "/" + recipient.id;
+    }
+  }
+
+  public List<Stored> ofGroup(String workspace, String group) {
+    return read(workspace, group, "");
+  }
+
+  public List<Stored> ofOrder(String workspace, String group, String reference) {
+    return read(workspace, group, reference + "/");
+  }
+
+  private List<Stored> read(String workspace, String group, String prefix) {
+    return people.records(workspace, KIND, group + "/" + prefix).stream()
+        .map(
+            record ->
+                new Stored(
+                    workspace,
+                    group,
+                    record.revision(),
+                    record.endsWallMillis(),
+                    READ.fromJson(record.bytes().toArray())))
+        .toList();
+  }
+}

@@ -1,0 +1,276 @@
+package io.seatkeeper.simulation.model;
+
+import io.seatkeeper.core.command.OrderCommand.ChangeTicket;
+import io.seatkeeper.core.command.OrderCommand.TicketAction;
+import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.order.ReturnIndex.Offer;
+import io.seatkeeper.core.order.TicketChange;
+import io.seatkeeper.core.order.TicketHistory;
+import io.seatkeeper.core.outcome.Change;
+import io.seatkeeper.core.outcome.Change.ObjectChanged;
+import io.seatkeeper.core.outcome.Change.Reason;
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.outcome.Outcome;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.waitinglist.WaitingListEntry;
+import io.seatkeeper.core.waitinglist.WaitingListEntry.Status;
+import io.seatkeeper.simulation.rule.ModelRejection;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Model rules for returns and transfers. */
+final class TicketRules {
+  private final NaiveShard shard;
+  private final ReleaseRules releaseRules;
+  private final WaitingListRules listRules;
+  private final CorrectionRules correctionRules;
+
+  TicketRules(
+      NaiveShard shard,
+      ReleaseRules releaseRules,
+      WaitingListRules listRules,
+      CorrectionRules correctionRules) {
+    this.shard = shard;
+    this.releaseRules = releaseRules;
+    this.listRules = listRules;
+    this.correctionRules = correctionRules;
+  }
+
+  static List<Offer> offers(NaiveShard shard, int event) {
+    return shard.orders.stream()
+        .filter(order -> order.state().isBooked())
+        .flatMap(
+            order ->
+                order.marks().tickets().offered().stream()
+                    .map(ticket -> new Offer(order.reference(), ticket)))
+        .filter(offer -> offer.ticket().event() == event)
+        .sorted(
+            Comparator.comparingInt((Offer offer) -> offer.ticket().object())
+                .thenComparing(Offer.oldestFirst()))
+        .toList();
+  }
+
+  Outcome change(ChangeTicket command) {
+    TicketAction action = command.action();
+    ModelRejection.when(
+        action == TicketAction.NONE || action == TicketAction.RESELL,
+        Rejection.MALFORMED_COMMAND,
+        "action");
+    ModelRejection.when(command.ordinal() >>> 16 != 0, Rejection.MALFORMED_COMMAND, "ordinal");
+    ModelRejection.when(
+        (action == TicketAction.TRANSFER) != (command.transfer() != 0),
+        Rejection.MALFORMED_COMMAND,
+        "transfer");
+    OrderView order = shard.orderToChange(command);
+    NaiveEvent event = shard.livingToChange(command.event());
+    TicketHistory history = order.marks().tickets();
+    if (history.transfers().stream().anyMatch(each -> each.transfer() == command.transfer())) {
+      return new Outcome.OrderConfirmed(order.reference(), 0);
+    }
+    ModelRejection.when(!hasTickets(order), Rejection.ORDER_STEP_NOT_POSSIBLE, order.state());
+    ModelRejection.when(
+        command.corrections() != order.corrections().count(),
+        Rejection.ORDER_CORRECTED,
+        order.reference());
+    TicketChange offer = history.offerOf(command.event(), command.object(), command.ordinal());
+    ModelRejection.when(
+        offer != null && action == TicketAction.TRANSFER,
+        Rejection.RETURN_PENDING,
+        order.reference());
+    int objects = 0;
+    if (action == TicketAction.WITHDRAW_RETURN && offer != null) {
+      objects = withdraw(event, order, offer);
+    } else if (action != TicketAction.WITHDRAW_RETURN && offer == null) {
+      objects = add(event, order, command);
+    }
+    return new Outcome.OrderConfirmed(order.reference(), objects);
+  }
+
+  private static boolean hasTickets(OrderView order) {
+    return order.state() == OrderState.CAPTURED
+        || (order.state() == OrderState.CONFIRMED && order.payment().isEmpty());
+  }
+
+  private int add(NaiveEvent event, OrderView order, ChangeTicket command) {
+    TicketHistory history = order.marks().tickets();
+    boolean returning = command.action() == TicketAction.OFFER_RETURN;
+    for (TicketChange transfer : history.transfers()) {
+      boolean from =
+          transfer.corrections() == command.corrections()
+              && transfer.isOf(event.number, command.object(), command.ordinal());
+      boolean to = returning && history.ordinalAfter(transfer.transfer()) == command.ordinal();
+      ModelRejection.when(from || to, Rejection.TICKET_TRANSFERRED, order.reference());
+    }
+    Object label =
+        event.has(command.object())
+            ? event.objects.get(command.object()).drawn.label()
+            : command.object();
+    long tickets =
+        order.lines().stream()
+            .filter(
+                line ->
+                    line.event() == event.number
+                        && line.object() == command.object()
+                        && line.ticketType().equals(command.ticketType()))
+            .mapToInt(OrderLine::quantity)
+            .sum();
+    long offered =
+        history.offered().stream()
+            .filter(
+                each ->
+                    each.event() == event.number
+                        && each.object() == command.object()
+                        && each.ticketType().equals(command.ticketType()))
+            .count();
+    ModelRejection.when(tickets <= offered, Rejection.NOT_BOOKED_BY_ORDER, label);
+    NaiveObject object = event.objects.get(command.object());
+    boolean general =
+        object.shares.stream()
+            .anyMatch(share -> share.channel.isEmpty() && share.order.equals(order.reference()));
+    ModelRejection.when(
+        returning && object.isArea() && !general, Rejection.RETURN_NOT_POSSIBLE, label);
+    ModelRejection.when(
+        returning && order.corrections().count() + history.offered().size() >= 50,
+        Rejection.TOO_MUCH_STATE,
+        "corrections of an order");
+    ModelRejection.when(
+        !returning && history.transfers().size() >= 200,
+        Rejection.TOO_MUCH_STATE,
+        "transfers of an order");
+
+    shard.aboutToChange();
+    if (returning) {
+      releaseRules.release(object, 1, 0, order.reference());
+    }
+    TicketChange change =
+        new TicketChange(
+            command.action(),
+            event.number,
+            command.object(),
+            command.ordinal(),
+            command.ticketType(),
+            command.corrections(),
+            shard.wallMillis,
+            command.transfer(),
+            "");
+    shard.replace(order, with(order, history.with(change)), command.action());
+    return returning ? 1 : 0;
+  }
+
+  private int withdraw(NaiveEvent event, OrderView order, TicketChange offer) {
+    NaiveObject object = event.objects.get(offer.object());
+    List<Long> holders =
+        new ArrayList<>(event.waitingList.offers().stream().map(WaitingListEntry::token).toList());
+    holders.add(event.waitingList.header.holdToken());
+    holders.removeIf(token -> object.heldBy(token) == 0 || !shard.openOrders(token).isEmpty());
+    boolean free = WaitingListRules.room(object) > 0;
+    ModelRejection.when(
+        !offer.buyerOrder().isEmpty() || (!free && holders.isEmpty()),
+        Rejection.RETURN_RESERVED,
+        object.drawn.label());
+
+    shard.aboutToChange();
+    int objects = 1;
+    WaitingListEntry entry = free ? null : event.waitingList.offerOf(holders.getLast());
+    if (entry != null) {
+      objects += listRules.end(event, entry, Status.WAITING);
+    } else if (!free) {
+      listRules.release(object, 1, holders.getLast());
+      objects++;
+    }
+    correctionRules.book(new OrderLine(event.number, object.index, 1, "", 0, 0), order);
+    shard.replace(
+        order, with(order, order.marks().tickets().without(offer)), TicketAction.WITHDRAW_RETURN);
+    return objects;
+  }
+
+  /** Looks at every offered ticket, whether its place has changed or not. */
+  void followUp(NaiveEvent event, List<Change> changes) {
+    for (int index :
+        event.returns().stream().map(offer -> offer.ticket().object()).distinct().toList()) {
+      NaiveObject object = event.objects.get(index);
+      List<String> buyers = new ArrayList<>();
+      for (Offer offer : offers(object, true)) {
+        String buyer = offer.ticket().buyerOrder();
+        buyers.add(buyer);
+        if (Collections.frequency(buyers, buyer) > object.bookedBy(buyer)) {
+          assign(event, offer, "");
+        }
+      }
+      for (Change change : changes) {
+        if (change instanceof ObjectChanged booked
+            && booked.object() == index
+            && booked.reason() == Reason.BOOKED) {
+          claim(object, booked);
+        }
+      }
+      while (lacksPlace(object)) {
+        resell(event, offers(object, false).getFirst());
+      }
+      for (Offer offer : offers(object, true)) {
+        OrderView buyer = order(event, offer.ticket().buyerOrder());
+        if (buyer == null || hasTickets(buyer)) {
+          resell(event, offer);
+        }
+      }
+    }
+  }
+
+  private void claim(NaiveObject object, ObjectChanged booked) {
+    for (int ticket = 0; ticket < booked.quantity() && lacksPlace(object); ticket++) {
+      long claimed =
+          offers(object, true).stream()
+              .filter(offer -> offer.ticket().buyerOrder().equals(booked.order()))
+              .count();
+      if (claimed < object.bookedBy(booked.order())) {
+        assign(object.event, offers(object, false).getFirst(), booked.order());
+      }
+    }
+  }
+
+  private static boolean lacksPlace(NaiveObject object) {
+    int held = object.isArea() ? object.heldIn("") : object.token == 0 ? 0 : 1;
+    return offers(object, false).size()
+        > (object.drawn.isGone() ? 0 : WaitingListRules.room(object) + held);
+  }
+
+  private static List<Offer> offers(NaiveObject object, boolean booked) {
+    return object.event.returns().stream()
+        .filter(
+            offer ->
+                offer.ticket().object() == object.index
+                    && offer.ticket().buyerOrder().isEmpty() != booked)
+        .toList();
+  }
+
+  private void assign(NaiveEvent event, Offer offer, String buyer) {
+    OrderView seller = Objects.requireNonNull(order(event, offer.order()));
+    TicketHistory history =
+        seller.marks().tickets().without(offer.ticket()).with(offer.ticket().bookedBy(buyer));
+    shard.orders.set(shard.orders.indexOf(seller), with(seller, history));
+  }
+
+  private void resell(NaiveEvent event, Offer offer) {
+    OrderView seller = Objects.requireNonNull(order(event, offer.order()));
+    TicketChange resold = offer.ticket().resold(seller.corrections().count(), shard.wallMillis);
+    TicketHistory history = seller.marks().tickets().without(offer.ticket()).with(resold);
+    shard.replace(
+        seller, with(correctionRules.without(resold, seller), history), TicketAction.RESELL);
+  }
+
+  private @Nullable OrderView order(NaiveEvent event, String reference) {
+    return shard.orders.stream()
+        .filter(order -> order.group().equals(event.group()) && order.reference().equals(reference))
+        .findFirst()
+        .orElse(null);
+  }
+
+  private static OrderView with(OrderView order, TicketHistory history) {
+    return OrderAnnotationRules.marked(order, order.marks().with(history));
+  }
+}

@@ -1,0 +1,391 @@
+package io.seatkeeper.simulation.model;
+
+import io.seatkeeper.core.chart.Category;
+import io.seatkeeper.core.chart.ObjectKind;
+import io.seatkeeper.core.chart.Venue;
+import io.seatkeeper.core.command.ChannelAccess;
+import io.seatkeeper.core.command.SaleState;
+import io.seatkeeper.core.command.WaitingListCommand;
+import io.seatkeeper.core.command.WaitingListCommand.Demand;
+import io.seatkeeper.core.command.WaitingListCommand.JoinWaitingList;
+import io.seatkeeper.core.command.WaitingListCommand.LeaveWaitingList;
+import io.seatkeeper.core.command.WaitingListCommand.Mode;
+import io.seatkeeper.core.command.WaitingListCommand.SetWaitingList;
+import io.seatkeeper.core.command.WaitingListCommand.StartOffer;
+import io.seatkeeper.core.outcome.Change;
+import io.seatkeeper.core.outcome.Change.EventChanged;
+import io.seatkeeper.core.outcome.Change.EventFact;
+import io.seatkeeper.core.outcome.Change.ObjectChanged;
+import io.seatkeeper.core.outcome.Change.Reason;
+import io.seatkeeper.core.outcome.Outcome;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.waitinglist.WaitingListEntry;
+import io.seatkeeper.core.waitinglist.WaitingListEntry.Status;
+import io.seatkeeper.simulation.queue.NaiveWaitingList;
+import io.seatkeeper.simulation.rule.ModelRejection;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Model rules for waiting lists. After each offer, everything is worked out again. */
+final class WaitingListRules {
+  private static final long THIRTY_DAYS_MILLIS = 30L * 24 * 60 * 60 * 1000;
+
+  private final NaiveShard shard;
+  private final ReleaseRules releaseRules;
+
+  WaitingListRules(NaiveShard shard, ReleaseRules releaseRules) {
+    this.shard = shard;
+    this.releaseRules = releaseRules;
+  }
+
+  Outcome apply(WaitingListCommand command) {
+    shard.checkBehaviour(22);
+    NaiveEvent event = shard.livingToChange(command.event());
+    NaiveWaitingList list = event.waitingList;
+    int released = 0;
+    switch (command) {
+      case SetWaitingList(_, Mode mode) -> {
+        if (mode != list.header.mode()) {
+          shard.aboutToChange();
+          list.header = list.header.in(mode);
+          shard.changed(event.eventChanged(EventFact.WAITING_LIST_CHANGED, mode.name()));
+        }
+      }
+      case JoinWaitingList join -> join(event, join);
+      case LeaveWaitingList(_, long id) -> {
+        WaitingListEntry entry = list.entry(id);
+        if (entry != null && entry.status().isActive()) {
+          checkNoOrder(entry);
+          shard.aboutToChange();
+          released = end(event, entry, entry.token() == 0 ? Status.LEFT : Status.DECLINED);
+        }
+      }
+      case StartOffer start -> {
+        return start(event, start);
+      }
+    }
+    return new Outcome.StatusChanged(released);
+  }
+
+  private void join(NaiveEvent event, JoinWaitingList command) {
+    NaiveWaitingList list = event.waitingList;
+    Demand demand = command.demand();
+    ModelRejection.when(
+        demand.quantity() < 1 || demand.quantity() > 20, Rejection.MALFORMED_COMMAND, "quantity");
+    ModelRejection.when(
+        demand.categories().stream().distinct().count() < demand.categories().size(),
+        Rejection.MALFORMED_COMMAND,
+        "categories");
+    demand
+        .categories()
+        .forEach(
+            key ->
+                ModelRejection.when(
+                    !categories(event).contains(key), Rejection.CATEGORY_UNKNOWN, key));
+    WaitingListEntry known = list.entry(command.entry());
+    if (known != null && known.status().isActive()) {
+      return;
+    }
+    boolean selling = List.of(SaleState.ON_SALE, SaleState.PAUSED).contains(event.sale.state());
+    ModelRejection.when(
+        !selling || list.header.mode() == Mode.CLOSED, Rejection.WAITING_LIST_CLOSED, event.key);
+    for (String category :
+        demand.categories().isEmpty() ? categories(event) : demand.categories()) {
+      ModelRejection.when(
+          !choose(demand, groups(event, category, 0)).isEmpty(),
+          Rejection.PLACES_AVAILABLE,
+          event.key);
+    }
+
+    shard.aboutToChange();
+    list.header = list.header.joined(event.room == null ? 0 : event.room.people());
+    Long position = WaitingRoomRules.positionInLine(event.room, command.slip(), command.proof());
+    long rank = WaitingListEntry.AFTER_ROOM + list.header.joins();
+    if (position != null
+        && position < list.header.roomPeople()
+        && list.usedSlips.add(ByteBuffer.wrap(command.slip().toArray()).getLong())) {
+      rank = position;
+    }
+    announce(
+        event,
+        new WaitingListEntry(
+            command.entry(), list.header.joins(), rank, demand, Status.WAITING, 0, 0));
+  }
+
+  private Outcome start(NaiveEvent event, StartOffer command) {
+    WaitingListEntry entry = event.waitingList.offerOf(command.token());
+    if (entry == null || entry.id() != command.entry()) {
+      throw ModelRejection.of(Rejection.OFFER_ENDED, event.key);
+    }
+    NaiveToken token = Objects.requireNonNull(shard.knownToken(entry.token()));
+    if (entry.status() == Status.ALLOCATED) {
+      long millis = command.deadlineLogMillis() - shard.now;
+      ModelRejection.when(
+          millis <= 0 || millis > THIRTY_DAYS_MILLIS,
+          Rejection.MALFORMED_COMMAND,
+          "deadlineLogMillis");
+      checkNoOrder(entry);
+
+      shard.aboutToChange();
+      token.deadlineLogMillis = command.deadlineLogMillis();
+      announce(event, entry.in(Status.OFFERED));
+    }
+    return new Outcome.TokenExtended(token.token, token.deadlineLogMillis);
+  }
+
+  private void checkNoOrder(WaitingListEntry entry) {
+    for (OrderView open : shard.openOrders(entry.token())) {
+      throw ModelRejection.of(Rejection.ORDER_STILL_OPEN, open.reference());
+    }
+  }
+
+  /** Ends offers that were bought or lost, then allocates if anything has made room. */
+  void followUp(NaiveEvent event, List<Change> changes) {
+    Set<Integer> returned = new TreeSet<>();
+    boolean reallocate = false;
+    for (Change change : changes) {
+      if (change instanceof ObjectChanged object) {
+        endOffer(event, object);
+        if (object.reason() != Reason.HELD && object.reason() != Reason.BOOKED) {
+          returned.add(object.object());
+        }
+      } else if (change instanceof EventChanged fact) {
+        reallocate |= fact.fact().name().matches("WAITING_LIST_.*|SALE_.*|DELETED|BROUGHT_BACK");
+        if (fact.fact() == EventFact.CHART_CHANGED) {
+          event.objects.forEach(object -> returned.add(object.index));
+        }
+      }
+    }
+    if ((reallocate || !returned.isEmpty()) && !event.waitingList.entries.isEmpty()) {
+      allocate(event, returned);
+    }
+  }
+
+  private void endOffer(NaiveEvent event, ObjectChanged change) {
+    WaitingListEntry entry = event.waitingList.offerOf(change.token());
+    if (entry != null && change.reason() == Reason.BOOKED) {
+      announce(event, entry.in(Status.PURCHASED));
+    } else if (entry != null && event.peopleHeldBy(entry.token()) == 0) {
+      Status next =
+          switch (change.reason()) {
+            case EXPIRED -> Status.EXPIRED;
+            case STATUS_CHANGED -> Status.WAITING;
+            default -> Status.DECLINED;
+          };
+      announce(event, entry.in(entry.status() == Status.ALLOCATED ? Status.WAITING : next));
+    }
+  }
+
+  private void allocate(NaiveEvent event, Set<Integer> returned) {
+    NaiveWaitingList list = event.waitingList;
+    dropToken(event);
+    boolean closed =
+        list.header.mode() == Mode.CLOSED
+            || event.sale.state() == SaleState.CLOSED
+            || event.deleted();
+    for (WaitingListEntry entry : closed ? list.offers() : List.<WaitingListEntry>of()) {
+      if (shard.openOrders(entry.token()).isEmpty()) {
+        end(event, entry, Status.WAITING);
+      }
+    }
+    boolean offering =
+        !closed && list.header.mode() == Mode.OPEN && event.sale.state() == SaleState.ON_SALE;
+    while (offering) {
+      offering = offerOnce(event);
+    }
+    Map<String, Integer> kept = new TreeMap<>();
+    for (NaiveObject object : held(event, list.header.holdToken())) {
+      int quantity = object.heldBy(list.header.holdToken());
+      release(
+          object, quantity - (closed ? 0 : keep(object, quantity, kept)), list.header.holdToken());
+    }
+    for (int index : closed ? Set.<Integer>of() : returned) {
+      NaiveObject object = event.objects.get(index);
+      int quantity = keep(object, room(object), kept);
+      if (quantity > 0 && list.header.holdToken() == 0) {
+        long token = issueToken(event);
+        list.header = list.header.holdingWith(token);
+      }
+      hold(object, quantity, list.header.holdToken());
+    }
+    dropToken(event);
+  }
+
+  private int keep(NaiveObject object, int most, Map<String, Integer> kept) {
+    if (!isEligible(object)) {
+      return 0;
+    }
+    String category = categories(object.event).get(object.drawn.category());
+    int quantity =
+        Math.min(
+            most,
+            object.event.waitingList.ticketsWanted(category) - kept.getOrDefault(category, 0));
+    kept.merge(category, quantity, Integer::sum);
+    return quantity;
+  }
+
+  private void dropToken(NaiveEvent event) {
+    long token = event.waitingList.header.holdToken();
+    if (held(event, token).isEmpty() || !shard.openOrders(token).isEmpty()) {
+      event.waitingList.header = event.waitingList.header.holdingWith(0);
+    }
+  }
+
+  /** Serves the first entry of the whole list for which the entries before it leave enough. */
+  private boolean offerOnce(NaiveEvent event) {
+    NaiveWaitingList list = event.waitingList;
+    long setAside = list.header.holdToken();
+    Map<String, List<List<NaiveObject>>> left = new TreeMap<>();
+    Set<String> largestSaved = new TreeSet<>();
+    for (WaitingListEntry entry : List.copyOf(list.entries)) {
+      for (String category : categories(event)) {
+        if (!list.waitingFor(category).contains(entry)) {
+          continue;
+        }
+        List<List<NaiveObject>> groups =
+            left.computeIfAbsent(category, _ -> groups(event, category, setAside));
+        List<NaiveObject> chosen = choose(entry.demand(), groups);
+        if (!chosen.isEmpty()) {
+          list.firstInLine(category).stream()
+              .takeWhile(each -> WaitingListEntry.compareTurns(each, entry) < 0)
+              .forEach(each -> list.put(each.passedOnce()));
+          long token = issueToken(event);
+          for (NaiveObject object : chosen.stream().distinct().toList()) {
+            int quantity = Collections.frequency(chosen, object);
+            release(object, Math.min(quantity, object.heldBy(setAside)), setAside);
+            hold(object, quantity, token);
+          }
+          announce(event, entry.allocated(token));
+          return true;
+        }
+        boolean saves = entry.passed() >= 5 && list.firstInLine(category).contains(entry);
+        if (saves && entry.demand().split()) {
+          groups.clear();
+        } else if (saves && !groups.isEmpty() && largestSaved.add(category)) {
+          groups.removeLast();
+        }
+      }
+    }
+    return false;
+  }
+
+  /** One object for each ticket; none if the party does not fit. */
+  private static List<NaiveObject> choose(Demand demand, List<List<NaiveObject>> groups) {
+    for (List<NaiveObject> group : groups) {
+      if (group.size() >= demand.quantity()) {
+        return group.subList(0, demand.quantity());
+      }
+    }
+    List<NaiveObject> all = groups.reversed().stream().flatMap(List::stream).toList();
+    return demand.split() && all.size() >= demand.quantity()
+        ? all.subList(0, demand.quantity())
+        : List.of();
+  }
+
+  /** Adjacent seats, or an area once for each place in it; the smallest first. */
+  private List<List<NaiveObject>> groups(NaiveEvent event, String category, long token) {
+    List<List<NaiveObject>> groups = new ArrayList<>();
+    for (int spot = 0; spot < event.venue.spotCount(); spot++) {
+      NaiveObject object = event.objects.get(event.venue.objectAt(spot));
+      int places = room(object) + object.heldBy(token);
+      if (places > 0
+          && isEligible(object)
+          && categories(event).get(object.drawn.category()).equals(category)) {
+        if (groups.isEmpty() || !isBeside(groups.getLast().getLast(), object)) {
+          groups.add(new ArrayList<>());
+        }
+        groups.getLast().addAll(Collections.nCopies(places, object));
+      }
+    }
+    groups.sort(Comparator.comparingInt(List::size));
+    return groups;
+  }
+
+  private static boolean isBeside(NaiveObject left, NaiveObject right) {
+    Venue venue = left.event.venue;
+    return !left.isArea()
+        && !right.isArea()
+        && left.spot() + 1 == right.spot()
+        && venue.runAt(left.spot()) >= 0
+        && venue.runAt(left.spot()) == venue.runAt(right.spot())
+        && left.drawn.section() == right.drawn.section();
+  }
+
+  private boolean isEligible(NaiveObject object) {
+    boolean offered =
+        object.event.returns().stream().anyMatch(offer -> offer.ticket().object() == object.index);
+    boolean seat = object.drawn.kind() == ObjectKind.SEAT && (object.channel.isEmpty() || offered);
+    return (seat || object.isArea())
+        && object.forSale
+        && !object.blocked()
+        && !object.drawn.accessible()
+        && !object.drawn.companion();
+  }
+
+  static int room(NaiveObject object) {
+    return object.isArea()
+        ? object.allotments().getFirst().capacity() - object.taken("")
+        : object.isFree() ? 1 : 0;
+  }
+
+  private static List<String> categories(NaiveEvent event) {
+    return event.venue.categories().stream().map(Category::key).toList();
+  }
+
+  private long issueToken(NaiveEvent event) {
+    event.waitingList.header = event.waitingList.header.issuedToken();
+    long token = event.waitingList.header.latestToken(event.number, shard.wallMillis);
+    shard.tokens.add(
+        new NaiveToken(
+            token,
+            event.workspace,
+            "token:" + Long.toHexString(token),
+            shard.now + THIRTY_DAYS_MILLIS));
+    return token;
+  }
+
+  private List<NaiveObject> held(NaiveEvent event, long number) {
+    NaiveToken token = shard.knownToken(number);
+    return token == null
+        ? List.of()
+        : token.held.stream().filter(object -> object.event == event).toList();
+  }
+
+  private void hold(NaiveObject object, int quantity, long token) {
+    if (quantity > 0) {
+      HoldRules.take(
+          shard,
+          Objects.requireNonNull(shard.knownToken(token)),
+          object,
+          quantity,
+          ChannelAccess.GENERAL);
+    }
+  }
+
+  void release(NaiveObject object, int quantity, long token) {
+    if (quantity > 0) {
+      releaseRules.release(object, quantity, token, "");
+    }
+  }
+
+  int end(NaiveEvent event, WaitingListEntry entry, Status next) {
+    List<NaiveObject> held = held(event, entry.token());
+    held.forEach(object -> release(object, object.heldBy(entry.token()), entry.token()));
+    announce(event, entry.in(next));
+    return held.size();
+  }
+
+  private void announce(NaiveEvent event, WaitingListEntry entry) {
+    event.waitingList.put(entry);
+    shard.changed(event.eventChanged(EventFact.WAITING_LIST_ENTRY, entry.detail()));
+  }
+}

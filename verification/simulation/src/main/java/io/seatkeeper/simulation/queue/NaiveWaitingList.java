@@ -1,0 +1,92 @@
+package io.seatkeeper.simulation.queue;
+
+import io.seatkeeper.core.command.WaitingListCommand.Demand;
+import io.seatkeeper.core.waitinglist.WaitingListEntry;
+import io.seatkeeper.core.waitinglist.WaitingListEntry.Status;
+import io.seatkeeper.core.waitinglist.WaitingListSnapshot;
+import io.seatkeeper.core.waitinglist.WaitingListSnapshot.Header;
+import io.seatkeeper.core.waitinglist.WaitingListView;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** A waiting list in the reference model. Every query sorts and filters all entries. */
+public final class NaiveWaitingList implements WaitingListView {
+  public final List<WaitingListEntry> entries = new ArrayList<>();
+  public final Set<Long> usedSlips = new TreeSet<>();
+  public Header header = Header.NEW;
+
+  public void put(WaitingListEntry entry) {
+    entries.removeIf(each -> each.id() == entry.id());
+    entries.add(entry);
+    entries.sort(WaitingListEntry::compareTurns);
+  }
+
+  public @Nullable WaitingListEntry offerOf(long token) {
+    return offers().stream().filter(each -> each.token() == token).findFirst().orElse(null);
+  }
+
+  /** The waiting entries that accept a category, in turn. */
+  public List<WaitingListEntry> waitingFor(String category) {
+    return entries.stream()
+        .filter(each -> each.status() == Status.WAITING)
+        .filter(
+            each ->
+                each.demand().categories().isEmpty()
+                    || each.demand().categories().contains(category))
+        .toList();
+  }
+
+  @Override
+  public Header header() {
+    return header;
+  }
+
+  @Override
+  public @Nullable WaitingListEntry entry(long id) {
+    return entries.stream().filter(each -> each.id() == id).findFirst().orElse(null);
+  }
+
+  @Override
+  public int position(WaitingListEntry entry) {
+    return entries.stream().filter(each -> each.status() == Status.WAITING).toList().indexOf(entry)
+        + 1;
+  }
+
+  @Override
+  public List<WaitingListEntry> offers() {
+    return entries.stream().filter(each -> each.token() != 0).toList();
+  }
+
+  @Override
+  public int count(Status status) {
+    return (int) entries.stream().filter(each -> each.status() == status).count();
+  }
+
+  @Override
+  public int ticketsWanted(String category) {
+    return waitingFor(category).stream().mapToInt(each -> each.demand().quantity()).sum();
+  }
+
+  @Override
+  public List<WaitingListEntry> firstInLine(String category) {
+    Set<Demand> seen = new HashSet<>();
+    return waitingFor(category).stream()
+        .filter(
+            each ->
+                seen.add(new Demand(each.demand().quantity(), List.of(), each.demand().split())))
+        .toList();
+  }
+
+  @Override
+  public WaitingListSnapshot snapshot() {
+    return new WaitingListSnapshot(
+        header,
+        entries.stream().sorted(Comparator.comparingLong(WaitingListEntry::id)).toList(),
+        List.copyOf(usedSlips));
+  }
+}

@@ -1,0 +1,154 @@
+package io.seatkeeper.systemtests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Browser;
+import io.seatkeeper.replication.peer.FreePort;
+import io.seatkeeper.server.http.TestPost;
+import io.seatkeeper.server.http.TestPost.Received;
+import io.seatkeeper.server.http.TestResale;
+import io.seatkeeper.server.http.TestServer;
+import io.seatkeeper.server.http.TestShop;
+import io.seatkeeper.server.http.TestShop.Opened;
+import io.seatkeeper.server.payment.TestProvider.TestCard;
+import io.seatkeeper.systemtests.PageVisitor.Look;
+import io.seatkeeper.testsupport.Accessibility;
+import io.seatkeeper.testsupport.Chromium;
+import io.seatkeeper.testsupport.Until;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The journeys of a seller, a waiting fan and a recipient, each on a phone. */
+@Tag("slow")
+class ResaleJourneyTest {
+  @TempDir private Path folder;
+
+  private final int port = FreePort.any();
+  private final String pages = "http://localhost:" + port;
+
+  @Test
+  void shouldPassOneTicketToAWaitingFanAndAnotherToAFriend() {
+    try (TestPost post = TestPost.open();
+        TestServer server =
+            TestServer.start(
+                TestServer.config(folder).onPort(port).withMail(post.settings(pages)));
+        Chromium chromium = new Chromium();
+        Browser browser = chromium.launch();
+        PageVisitor seller = new PageVisitor(browser, Look.PHONE);
+        PageVisitor fan = new PageVisitor(browser, Look.PHONE);
+        PageVisitor friend = new PageVisitor(browser, Look.PHONE)) {
+      TestResale resale = TestResale.open(server, "gala", 2);
+      Opened order = resale.shop().order("A-1", "A-2");
+      TestShop.sound(resale.shop().pay(order, TestCard.SUCCEEDS));
+      String oldCode = resale.tickets(order).getLast().getString("code");
+
+      join(fan, post);
+      seller.page().navigate(pages + "/o/gala/" + order.order() + "?key=" + order.key());
+      offerFirstTicket(seller);
+      buyOffer(fan, post);
+      Until.holds(
+          "the seller is refunded", () -> resale.shop().known(order).number("refunded") == 6650);
+
+      seller.page().reload();
+      transfer(seller, friend, post);
+      checkAtDoor(browser, server, oldCode);
+      try (BoxOfficeClerk clerk =
+          new BoxOfficeClerk(browser, Look.LIGHT, pages, server.secretKey())) {
+        clerk.logIn().go("event/gala/resale");
+        assertThat(clerk.page().locator("#count-resold b").innerText()).isEqualTo("1");
+        clerk.show("resale-office");
+      }
+    }
+  }
+
+  private void join(PageVisitor fan, TestPost post) {
+    fan.page().navigate(pages + "/e/gala");
+    fan.find("#join-waiting-list").waitFor();
+    fan.picture("resale-1-sold-out");
+    fan.click("#join-waiting-list");
+    fan.find("#mail").fill("fan@example.org");
+    look(fan, "resale-2-join");
+    fan.click("#join");
+    fan.awaitText("fan@example.org");
+    fan.page().navigate(link(post, "fan@example.org", "Confirm"));
+    fan.click("#confirm");
+    assertThat(fan.find("#position").innerText()).isEqualTo("1");
+    look(fan, "resale-3-position");
+  }
+
+  private static void offerFirstTicket(PageVisitor seller) {
+    seller.find("#return summary").first().click();
+    look(seller, "resale-4-return");
+    seller.find("#return button").first().click();
+    seller.find("#keep").scrollIntoViewIfNeeded();
+    look(seller, "resale-5-offered");
+  }
+
+  private void buyOffer(PageVisitor fan, TestPost post) {
+    fan.page().navigate("about:blank");
+    fan.page().navigate(link(post, "fan@example.org", "Tickets are held"));
+    fan.find("#buy").waitFor();
+    look(fan, "resale-6-offer");
+    fan.click("#buy");
+    fan.find("#checkout").waitFor();
+    fan.picture("resale-7-basket");
+    fan.click("#checkout");
+    fan.find("#buyer-mail").fill("fan@example.org");
+    fan.click("#pay");
+    fan.find("a.order").waitFor();
+  }
+
+  private void transfer(PageVisitor sender, PageVisitor friend, TestPost post) {
+    sender.click("#transfer summary");
+    sender.find("#transfer input").fill("friend@example.org");
+    look(sender, "resale-8-transfer");
+    sender.click("#transfer button");
+    sender.find("#cancel-transfer").waitFor();
+    friend.page().navigate(link(post, "friend@example.org", "Someone sent"));
+    friend.find("#accept").waitFor();
+    look(friend, "resale-9-invitation");
+    friend.click("#accept");
+    friend.find("ticket-card figure").waitFor();
+    look(friend, "resale-10-received");
+    sender.page().reload();
+    sender.awaitText("transferred");
+    look(sender, "resale-11-sender");
+  }
+
+  private void checkAtDoor(Browser browser, TestServer server, String oldCode) {
+    Object link =
+        server
+            .post("/v1/door-passes", "{\"events\":[\"gala\"],\"entrance\":\"Main\"}")
+            .json("link");
+    try (DoorPhone door = new DoorPhone(browser, pages + link)) {
+      door.awaitExpected(2);
+      door.photograph(oldCode, "Transferred");
+      door.picture("resale-12-door");
+    }
+  }
+
+  private static void look(PageVisitor visitor, String name) {
+    Accessibility.assertWell(visitor.page(), name);
+    visitor.picture(name);
+  }
+
+  private String link(TestPost post, String address, String subject) {
+    Supplier<Optional<Received>> mail =
+        () ->
+            post.lettersTo(address).stream()
+                .filter(each -> each.subject().startsWith(subject))
+                .findFirst();
+    Until.holds(address + " gets " + subject, () -> mail.get().isPresent());
+    return Pattern.compile(Pattern.quote(pages) + "\\S+#\\S+")
+        .matcher(mail.get().orElseThrow().text("text/plain"))
+        .results()
+        .findFirst()
+        .orElseThrow()
+        .group();
+  }
+}

@@ -1,0 +1,17 @@
+// @ts-check
+/**
+ * Sends a request that the visitor repeats by hand if it fails.
+ * @param {string} method
+ * @param {string} path
+ * @param {object} [body]
+ * @returns {Promise<{answer: any, code: string}>} `code` is empty on success, and `UNREACHABLE` if the outcome is unknown
+ */
+export async function request(method, path, body) {
+  const sent = body ? { headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) } : {};
+  const response = await fetch(path, { method, ...sent }).catch(() => null);
+  const answer = await response?.json().catch(() => null);
+  if (response?.ok) {
+    return { answer, code: '' };
+  }
+  return { answer: null, code: (response && response.status < 500 && answer?.code) || 'UNREACHABLE' };
+}
