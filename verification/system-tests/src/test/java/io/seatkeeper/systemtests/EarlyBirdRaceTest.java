@@ -6,7 +6,6 @@ import io.seatkeeper.systemtests.Buyers.Heard;
 import io.seatkeeper.testbed.load.EventSetup;
 import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonObject;
-import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,11 +17,8 @@ import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 class EarlyBirdRaceTest {
   private static final int FANS = Integer.getInteger("seatkeeper.fans", 400);
   private static final int EARLY_BIRDS = 100;
-  private static final int CONNECTIONS = 64;
+
   private static final Duration PATIENCE = Duration.ofSeconds(90);
   private static final String EVENT = "/v1/events/gig";
   private static final Map<String, Long> PRICES = Map.of("early", 800L, "late", 1200L);
@@ -47,7 +43,6 @@ class EarlyBirdRaceTest {
 
   private final AtomicInteger orders = new AtomicInteger();
   private final AtomicInteger repriced = new AtomicInteger();
-  private final Semaphore connections = new Semaphore(CONNECTIONS, true);
 
   /** What a fan saw before ordering, and the order. */
   private record Purchase(long shown, String order) {}
@@ -60,8 +55,8 @@ class EarlyBirdRaceTest {
       setup.importDrawing("gig", SmallHall.withFloorFor(FANS));
       setup.createEvent("gig", "gig", "Night Shift");
       setup.awaitEverywhere("gig");
-      Client client = new Client(shop, cluster.urls());
-      assertThat(client.ask(node -> shop.put(node, EVENT + "/prices", TIERS)).ok()).isTrue();
+      RetryingShop client = new RetryingShop(shop, cluster.urls());
+      assertThat(client.put(EVENT + "/prices", TIERS).ok()).isTrue();
       String leader = cluster.leader();
       List<Future<Purchase>> fans = new ArrayList<>();
 
@@ -89,7 +84,7 @@ class EarlyBirdRaceTest {
   }
 
   /** Every fan holds a place and has seen the first tier before anybody orders. */
-  private Purchase buy(Client client, String fan, CyclicBarrier start) throws Exception {
+  private Purchase buy(RetryingShop client, String fan, CyclicBarrier start) throws Exception {
     String token =
         client
             .post("/v1/hold-tokens", fan + "-token", "{'holdMillis':600000}")
@@ -116,50 +111,12 @@ class EarlyBirdRaceTest {
     return new Purchase(Objects.requireNonNull(PRICES.get(type)), path);
   }
 
-  private static String typeOnSale(Client client) {
+  private static String typeOnSale(RetryingShop client) {
     return client.get(EVENT + "/prices").getJsonArray("availability").stream()
         .map(JsonObject.class::cast)
         .filter(type -> type.getString("status").equals("on-sale"))
         .findFirst()
         .orElseThrow()
         .getString("ticketType");
-  }
-
-  /** Retries a request on the nodes in turn. */
-  private final class Client {
-    private final Buyers shop;
-    private final List<URI> nodes;
-    private final AtomicInteger turn = new AtomicInteger();
-
-    Client(Buyers shop, List<URI> nodes) {
-      this.shop = shop;
-      this.nodes = nodes;
-    }
-
-    Heard post(String path, String key, String json) {
-      return ask(node -> shop.post(node, path, key, json));
-    }
-
-    JsonObject get(String path) {
-      return ask(node -> shop.get(node, path + "?consistency=linearizable")).json();
-    }
-
-    Heard ask(Function<URI, Heard> request) {
-      AtomicReference<Heard> heard = new AtomicReference<>();
-      connections.acquireUninterruptibly();
-      try {
-        Until.holds(
-            "a node answers",
-            PATIENCE,
-            () -> {
-              Heard response = request.apply(nodes.get(turn.incrementAndGet() % nodes.size()));
-              heard.set(response);
-              return !response.temporary() && response.status() != 429;
-            });
-      } finally {
-        connections.release();
-      }
-      return Objects.requireNonNull(heard.get());
-    }
   }
 }
