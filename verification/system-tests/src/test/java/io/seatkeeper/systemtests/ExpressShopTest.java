@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The example's shop keeps its database in step with three nodes, whatever fails. With {@code
  * -Dseatkeeper.shopDownSeconds=600} it is away for longer.
  */
-@Tag("slow")
+@Tag("long")
 @Timeout(1800)
 class ExpressShopTest {
   private static final Duration DOWN =

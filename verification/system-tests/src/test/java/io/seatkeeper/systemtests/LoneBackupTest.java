@@ -21,12 +21,14 @@ import java.security.KeyPair;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The backup of a node that is alone, as the manual sets one up. */
 @Timeout(300)
+@Tag("long")
 @Order(2)
 class LoneBackupTest {
   private static final TestHouse HOUSE = new TestHouse(30, 40, 0, 0, 0);

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Nodes get a certificate from a real authority for tests, renew it, and say what is in the way.
  */
 @Timeout(300)
-@Tag("slow")
+@Tag("long")
 @Order(2)
 class OwnCertificateTest {
   private static final String NAME = "tickets.example";

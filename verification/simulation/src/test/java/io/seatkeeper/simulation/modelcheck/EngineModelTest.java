@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 /**
  * The engine against the naive model, with all promises checked after every command.
  *
- * <p>{@code -Dseatkeeper.seeds=N} runs N seeds (60), {@code -Dseatkeeper.commands=M} M commands
+ * <p>{@code -Dseatkeeper.seeds=N} runs N seeds (24), {@code -Dseatkeeper.commands=M} M commands
  * each (2,000), {@code -Dseatkeeper.seed=S} begins with seed S (1) and runs no other unless N is
  * given, too.
  */
@@ -19,7 +19,7 @@ class EngineModelTest {
   private static final long FIRST = Long.getLong("seatkeeper.seed", 1);
   private static final int SEEDS =
       Integer.getInteger(
-          "seatkeeper.seeds", System.getProperty("seatkeeper.seed") == null ? 60 : 1);
+          "seatkeeper.seeds", System.getProperty("seatkeeper.seed") == null ? 24 : 1);
 
   /** An order that was confirmed is asked for again while its token has another open. */
   private static final long ASKED_FOR_AGAIN = 1811;

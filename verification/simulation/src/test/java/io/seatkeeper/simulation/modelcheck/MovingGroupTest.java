@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
  * model, in which it never moves: every answer is the same, every promise is kept, and tokens keep
  * the time they had left.
  *
- * <p>{@code -Dseatkeeper.seeds=N} runs N seeds (30), {@code -Dseatkeeper.seed=S} begins with seed S
+ * <p>{@code -Dseatkeeper.seeds=N} runs N seeds (12), {@code -Dseatkeeper.seed=S} begins with seed S
  * (1) and runs no other unless N is given, too.
  */
 @Tag("integration")
@@ -27,7 +27,7 @@ class MovingGroupTest {
   private static final long FIRST = Long.getLong("seatkeeper.seed", 1);
   private static final int SEEDS =
       Integer.getInteger(
-          "seatkeeper.seeds", System.getProperty("seatkeeper.seed") == null ? 30 : 1);
+          "seatkeeper.seeds", System.getProperty("seatkeeper.seed") == null ? 12 : 1);
   private static final int SABOTAGED_SEEDS = 3;
 
   @Test

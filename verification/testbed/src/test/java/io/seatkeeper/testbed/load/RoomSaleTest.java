@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Fans buy an event that has a waiting room. */
 @Timeout(180)
-@Tag("integration")
+@Tag("long")
 class RoomSaleTest {
   private static final String EVENT = "gala";
 
