@@ -236,10 +236,12 @@ final class Demo {
       return;
     }
     long killedNanos = System.nanoTime();
+    sale.expectOutage(true);
     running.kill();
     terminalDisplay.say(
         "Killed the node, process " + running.pid() + ", with SIGKILL. Starting it again ...");
     startNode();
+    sale.expectOutage(false);
     double seconds = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - killedNanos) / 1000.0;
     SaleConsistencyCount count = sale.check();
     terminalDisplay.say(

@@ -50,6 +50,7 @@ public final class OnSaleLoadRun implements AutoCloseable {
   private final @Nullable QueuePoller line;
   private volatile long startNanos;
   private volatile boolean stopped;
+  private volatile boolean outageExpected;
 
   private OnSaleLoadRun(OnSaleOptions options) throws IOException, InterruptedException {
     this.options = options;
@@ -239,7 +240,8 @@ public final class OnSaleLoadRun implements AutoCloseable {
       }
       boolean wanted =
           buyerPacer.turn(snapshot, elapsedMillis()) && (line == null || line.seen().moves());
-      longestSalePause.look(wanted, statistics.lastSaleNanos(startNanos), System.nanoTime());
+      longestSalePause.look(
+          wanted && !outageExpected, statistics.lastSaleNanos(startNanos), System.nanoTime());
       Thread.sleep(TURN_MILLIS);
     }
     return poller.view().soldOut();
@@ -253,6 +255,11 @@ public final class OnSaleLoadRun implements AutoCloseable {
    */
   public SaleConsistencyCount check() throws OnSaleException, InterruptedException {
     return count(HistoryRecorder.none(), GLANCE_MILLIS);
+  }
+
+  /** While the caller keeps the server down on purpose, selling nothing is not a fault. */
+  public void expectOutage(boolean expected) {
+    outageExpected = expected;
   }
 
   /** Counts, and keeps in a history what was seen. */
