@@ -96,6 +96,7 @@ class ModuleArrowsTest {
           "tickets",
           "changes",
           "mails",
+          "resale",
           "buyers",
           "imports",
           "events",

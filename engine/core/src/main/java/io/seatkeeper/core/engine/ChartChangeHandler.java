@@ -1,13 +1,13 @@
 package io.seatkeeper.core.engine;
 
 import io.seatkeeper.core.chart.IndexPreservingVenueRevision;
+import io.seatkeeper.core.chartchange.ChartChangeConflictFinder;
 import io.seatkeeper.core.command.Command.ChangeChart;
 import io.seatkeeper.core.outcome.Change.EventFact;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.ChartChanged;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.core.state.ChartChangeConflictFinder;
 import io.seatkeeper.core.state.ChartVersion;
 import io.seatkeeper.core.state.EventState;
 import io.seatkeeper.core.state.ShardState;

@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.charts;
 
 import io.seatkeeper.core.chart.IndexPreservingVenueRevision;
 import io.seatkeeper.core.chart.Venue;
+import io.seatkeeper.core.chartchange.ChartChangeConflictFinder;
 import io.seatkeeper.core.codec.VenueCodec;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command.ChangeChart;
@@ -10,7 +11,6 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.outcome.Outcome.ChartStored;
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.core.state.ChartChangeConflictFinder;
 import io.seatkeeper.core.state.ChartView;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;

@@ -1,6 +1,7 @@
-package io.seatkeeper.core.state;
+package io.seatkeeper.core.chartchange;
 
 import io.seatkeeper.core.chart.Venue;
+import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.EventView.AllotmentView;
 import java.util.ArrayList;
 import java.util.List;
