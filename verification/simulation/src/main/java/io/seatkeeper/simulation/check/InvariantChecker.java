@@ -84,8 +84,8 @@ public final class InvariantChecker {
     tokens.add(tokenOf(request.command()));
     // First of all: an event that the request forgets is in a group until it is followed.
     String group = groupOf(request.command(), view);
-    int own = firstOwn(applied);
-    followTime(applied.changes().subList(0, own), view, areas, tokens);
+    int own = firstOwn(all);
+    followTime(all.changes().subList(0, own), view, areas, tokens);
     int next = own;
     while (next < all.changes().size() && all.followUps().contains(all.changes().get(next))) {
       followUp(all.changes().get(next++), view, areas, tokens);
