@@ -90,8 +90,7 @@ final class Reconciliation {
       }
     }
     // Those that need nobody's seats go first. A seller precedes the buyer of a returned ticket,
-    // whose
-    // booking would otherwise make a refund due that has been made.
+    // whose booking would otherwise make a refund due that has been made.
     left.sort(
         Comparator.comparing(
             sale -> sale.places().stream().anyMatch(place -> place.after() > place.before())));

@@ -84,7 +84,7 @@ record ResaleNode(TestServer server, TestPost post) implements AutoCloseable {
                 .encode()));
   }
 
-  /** What a scanner downloads. */
+  /** The check-in list. */
   String doorList(String event) {
     return sound(
             server.post(
