@@ -212,7 +212,11 @@ public final class RaftNode implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    server.close();
+    try {
+      server.close();
+    } finally {
+      votes.close();
+    }
   }
 
   /** Closes the logs on a thread of its own: those of a node that breaks may take long, or fail. */

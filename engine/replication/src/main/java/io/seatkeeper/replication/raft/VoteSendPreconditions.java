@@ -6,8 +6,13 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.stream.Stream;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The steps that must complete before this node sends a vote: a response to a candidate, or its own
@@ -15,6 +20,15 @@ import org.apache.ratis.protocol.RaftGroupId;
  * its peers. While a step fails, the message is held back.
  */
 public final class VoteSendPreconditions {
+  private static final Logger LOGGER = LoggerFactory.getLogger(VoteSendPreconditions.class);
+
+  /** A disk that does not respond must not keep a node from stopping. */
+  private static final long CLOSE_SECONDS = 5;
+
+  /** Shared by the running steps; {@link #close} takes it exclusively to wait for them. */
+  private final ReadWriteLock running = new ReentrantReadWriteLock();
+
+  private volatile boolean closed;
   private final List<Step> steps;
   private final Map<RaftGroupId, Long> toldTerms = new ConcurrentHashMap<>();
   private final Map<RaftGroupId, Long> questions = new ConcurrentHashMap<>();
@@ -64,13 +78,19 @@ public final class VoteSendPreconditions {
   }
 
   private void carryOut(RaftGroupId log, CompletableFuture<Void> done) {
+    running.readLock().lock();
     try {
       for (Step step : steps) {
+        if (closed) {
+          throw new IOException("the node is stopping");
+        }
         step.beforeVote(log);
       }
       done.complete(null);
     } catch (IOException | RuntimeException e) {
       done.completeExceptionally(e);
+    } finally {
+      running.readLock().unlock();
     }
   }
 
@@ -79,6 +99,24 @@ public final class VoteSendPreconditions {
     Long told = toldTerms.get(log);
     if (told == null || told < term) {
       beforeVote(log, term);
+    }
+  }
+
+  /**
+   * Waits for the running steps and rejects later ones. A vote request can still be in progress
+   * when the logs are closed, and the steps write to the data directory, which the node releases
+   * next.
+   */
+  void close() {
+    closed = true;
+    try {
+      if (running.writeLock().tryLock(CLOSE_SECONDS, TimeUnit.SECONDS)) {
+        running.writeLock().unlock();
+      } else {
+        LOGGER.warn("A vote is still being written; the node stops without waiting for it");
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
     }
   }
 }

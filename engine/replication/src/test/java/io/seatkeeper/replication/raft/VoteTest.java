@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -171,6 +172,45 @@ final class VoteTest {
 
     assertThat(Thread.interrupted()).isTrue();
     assertThat(health.isBroken()).isFalse();
+  }
+
+  @Test
+  void shouldNotTouchTheDataDirectoryAfterTheNodeIsClosed() {
+    NodeHealth health = new NodeHealth((_, _) -> {});
+    VoteSendPreconditions steps = new VoteSendPreconditions(new VoteFlush(temporary, health));
+
+    steps.close();
+
+    assertThatThrownBy(() -> steps.beforeVote(RaftGroupId.randomId(), TERM))
+        .hasRootCauseMessage("the node is stopping");
+    assertThat(health.isBroken()).as("the missing log directory is a disk failure").isFalse();
+  }
+
+  @Test
+  void shouldWaitForARunningStepWhenTheNodeCloses() throws Exception {
+    CompletableFuture<Void> started = new CompletableFuture<>();
+    CompletableFuture<Void> written = new CompletableFuture<>();
+    VoteSendPreconditions steps =
+        new VoteSendPreconditions(
+            _ -> {
+              started.complete(null);
+              written.join();
+            });
+    FutureTask<Void> vote =
+        new FutureTask<>(
+            () -> {
+              steps.beforeVote(RaftGroupId.randomId(), TERM);
+              return null;
+            });
+    Thread.startVirtualThread(vote);
+    started.join();
+
+    Thread closing = Thread.ofPlatform().start(steps::close);
+
+    Nodes.await("close waits", () -> closing.getState() == Thread.State.TIMED_WAITING);
+    written.complete(null);
+    closing.join();
+    vote.get();
   }
 
   /** Begins a log with the node and a peer whom the test plays. */
