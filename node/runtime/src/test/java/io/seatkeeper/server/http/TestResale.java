@@ -38,6 +38,31 @@ public record TestResale(TestShop shop) {
                 .mapToObj(
                     at -> JsonObject.of("label", "" + at, "x", 20 * at, "y", 0, "categoryKey", 1))
                 .toList());
+    return open(server, event, JsonObject.of("rows", List.of(row)));
+  }
+
+  /** The same with one standing area, Floor, instead. */
+  public static TestResale openStanding(TestServer server, String event, int capacity) {
+    JsonObject area =
+        JsonObject.of(
+            "label",
+            "Floor",
+            "capacity",
+            capacity,
+            "categoryKey",
+            1,
+            "type",
+            "rectangle",
+            "center",
+            JsonObject.of("x", 0, "y", 0),
+            "width",
+            100,
+            "height",
+            100);
+    return open(server, event, JsonObject.of("generalAdmissionAreas", List.of(area)));
+  }
+
+  private static TestResale open(TestServer server, String event, JsonObject subChart) {
     JsonObject chart =
         JsonObject.of(
             "name",
@@ -49,7 +74,7 @@ public record TestResale(TestShop shop) {
                     JsonObject.of("key", 1, "label", "Stalls"),
                     JsonObject.of("key", 2, "label", "Circle"))),
             "subChart",
-            JsonObject.of("rows", List.of(row)));
+            subChart);
     sound(server.post("/v1/charts/" + event, chart.encode()));
     sound(
         server.post(

@@ -157,6 +157,10 @@ public final class ClusterRestore {
       }
     }
     new LaterFacts(cluster, later, end.catalogue(), events).carryOver(differences);
+    List<LaterWaitingList> waitingLists = LaterWaitingList.closeAll(cluster, restored, later);
     new LaterSalePlan(cluster, end, later, events, series).store(differences);
+    for (LaterWaitingList list : waitingLists) {
+      list.reopen();
+    }
   }
 }

@@ -6,7 +6,6 @@ import io.seatkeeper.core.command.Command.ReleaseObjects;
 import io.seatkeeper.core.command.Command.RestoreBookings;
 import io.seatkeeper.core.command.Command.RestoredBooking;
 import io.seatkeeper.core.command.Selection;
-import io.seatkeeper.core.command.WaitingListCommand;
 import io.seatkeeper.core.outcome.Change.EventChanged;
 import io.seatkeeper.core.outcome.Change.ObjectChanged;
 import io.seatkeeper.core.outcome.Change.OrderChanged;
@@ -35,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Stores the sales after the restore point as pending, and takes their seats off sale. */
@@ -100,51 +100,58 @@ final class LaterSalePlan {
   }
 
   void store(List<SaleDifference> differences) throws IOException {
-    // Offers may have been bought since. The lists reopen once the cluster is promoted.
-    for (Located each : restored.all()) {
-      EventView event = each.event();
-      if (!event.archived() && event.waitingList().header().joins() > 0) {
-        var _ =
-            cluster.attempt(
-                each.log(),
-                new WaitingListCommand.SetWaitingList(
-                    event.event(), WaitingListCommand.Mode.CLOSED));
-      }
-    }
     for (WorkspaceView each : cluster.catalogue().workspaces()) {
       String workspace = each.workspace();
-      List<LaterSale> sales =
+      store(
+          workspace,
           differences.stream()
               .filter(difference -> difference.event().workspace().equals(workspace))
-              .map(this::saleOf)
-              .toList();
-      Map<String, List<LaterSale>> documents =
-          sales.stream()
-              .collect(Collectors.groupingBy(sale -> LaterSales.documentOf(sale.reference())));
-      for (Map.Entry<String, List<LaterSale>> document : documents.entrySet()) {
-        store(workspace, document.getKey(), document.getValue());
+              .toList());
+    }
+  }
+
+  private void store(String workspace, List<SaleDifference> differences) throws IOException {
+    List<LaterSale> sales = differences.stream().map(this::saleOf).toList();
+    Set<String> keys = sales.stream().map(LaterSale::key).collect(Collectors.toSet());
+    Map<String, List<LaterSale>> documents = new TreeMap<>();
+    for (LaterSale sale : sales) {
+      String document = LaterSales.documentOf(sale.reference());
+      if (!documents.containsKey(document)) {
+        documents.put(document, keptOfEarlierRestores(workspace, document, keys));
       }
-      for (LaterSale sale : sales) {
-        withhold(sale);
-      }
+    }
+    for (LaterSale sale : sales) {
+      withhold(sale);
+    }
+    for (int at = 0; at < sales.size(); at++) {
+      // Withholding a returned standing place resells it, which changes the seller's order.
+      OrderView before = differences.get(at).before();
+      boolean seller = before != null && !before.marks().tickets().offered().isEmpty();
+      LaterSale sale = seller ? saleOf(differences.get(at)) : sales.get(at);
+      Objects.requireNonNull(documents.get(LaterSales.documentOf(sale.reference()))).add(sale);
+    }
+    for (Map.Entry<String, List<LaterSale>> document : documents.entrySet()) {
+      cluster.store(
+          LaterSales.store(
+              workspace, document.getKey(), PaperCommand.ANY_REVISION, document.getValue()));
     }
   }
 
   /** A sale replaces the one that an earlier restore has left pending for the same order. */
-  private void store(String workspace, String document, List<LaterSale> sales) throws IOException {
-    Set<String> keys = sales.stream().map(LaterSale::key).collect(Collectors.toSet());
-    List<LaterSale> all = new ArrayList<>(sales);
+  private List<LaterSale> keptOfEarlierRestores(
+      String workspace, String document, Set<String> replaced) throws IOException {
+    List<LaterSale> kept = new ArrayList<>();
     for (LaterSale earlier :
         new LaterSales(cluster.catalogue()::papers).read(workspace, document).sales()) {
       Located home = restored.find(earlier.event());
-      if (!earlier.pending() || !keys.contains(earlier.key())) {
-        all.add(earlier);
+      if (!earlier.pending() || !replaced.contains(earlier.key())) {
+        kept.add(earlier);
       } else if (home != null) {
         book(home, WithheldSeats.release(home.shard(), earlier));
         send(home, WithheldSeats.unblock(home.shard(), List.of(earlier)));
       }
     }
-    cluster.store(LaterSales.store(workspace, document, PaperCommand.ANY_REVISION, all));
+    return kept;
   }
 
   private LaterSale saleOf(SaleDifference difference) {

@@ -94,16 +94,20 @@ final class WithheldSeats {
   private static List<UpdateObjects> updates(Stream<LaterPlace> places, String blockReason) {
     List<UpdateObjects> commands = new ArrayList<>();
     places
-        .collect(Collectors.groupingBy(LaterPlace::event))
-        .forEach(
-            (event, ofEvent) ->
-                ofEvent.stream()
-                    .map(
-                        place ->
-                            new ObjectUpdate(place.object(), null, blockReason, null, null, null))
-                    .gather(Gatherers.windowFixed(Limits.OBJECTS_PER_COMMAND))
-                    .forEach(updates -> commands.add(new UpdateObjects(event, updates))));
+        .collect(
+            Collectors.groupingBy(
+                LaterPlace::event, Collectors.mapping(LaterPlace::object, Collectors.toList())))
+        .forEach((event, objects) -> commands.addAll(blocking(event, objects, blockReason)));
     return commands;
+  }
+
+  /** The commands that block objects; with an empty reason, that unblock them. */
+  static List<UpdateObjects> blocking(int event, List<Integer> objects, String reason) {
+    return objects.stream()
+        .map(object -> new ObjectUpdate(object, null, reason, null, null, null))
+        .gather(Gatherers.windowFixed(Limits.OBJECTS_PER_COMMAND))
+        .map(updates -> new UpdateObjects(event, updates))
+        .toList();
   }
 
   /** Withholds more standing places for a sale. */
