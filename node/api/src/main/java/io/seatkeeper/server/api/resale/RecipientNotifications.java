@@ -71,11 +71,16 @@ final class RecipientNotifications implements ContactMails.Writer, ContactMails.
   }
 
   /**
-   * Queues the emails that the tickets of a placement group need now, and erases who has passed
-   * theirs on.
+   * Queues the emails that the tickets of some orders need now, and erases who has passed theirs
+   * on.
    */
-  void followTickets(String workspace, String group) throws InterruptedException {
-    for (Stored stored : recipients.ofGroup(workspace, group)) {
+  void followTickets(ChangedOrders.Scope scope) throws InterruptedException {
+    String reference = scope.reference();
+    List<Stored> all =
+        reference == null
+            ? recipients.ofGroup(scope.workspace(), scope.group())
+            : recipients.ofOrder(scope.workspace(), scope.group(), reference);
+    for (Stored stored : all) {
       Recipient recipient = stored.recipient();
       Found order = orderOf(stored);
       if (order == null || !TransferService.isAccepted(order, recipient)) {

@@ -25,7 +25,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
@@ -45,7 +44,7 @@ final class ResaleTask {
   private final RecipientNotifications recipients;
   private final BuyerRetentionPolicy retention;
   private final MailOutbox outbox;
-  private Map<Integer, Long> followedVersions = new HashMap<>();
+  private final ChangedOrders changedOrders = new ChangedOrders();
   private Map<Integer, Instant> retainedUntil = new HashMap<>();
   private long rounds;
 
@@ -70,8 +69,6 @@ final class ResaleTask {
       int number,
       String workspace,
       String key,
-      String group,
-      long version,
       boolean hasList,
       List<WaitingListEntry> allocated,
       List<ReturnIndex.Offer> returns) {
@@ -81,8 +78,6 @@ final class ResaleTask {
           event.event(),
           event.workspace(),
           event.key(),
-          event.group(),
-          event.version(),
           list.header().joins() > 0 || list.header().mode() != Mode.CLOSED,
           list.count(Status.ALLOCATED) == 0
               ? List.of()
@@ -112,23 +107,28 @@ final class ResaleTask {
                                     .toList())
                         .stream())
             .toList();
-    Map<Integer, Long> versions = new HashMap<>();
     for (Seen seen : events) {
+      if (seen.hasList || !seen.returns.isEmpty()) {
+        PeriodicTask.attempt(
+            "resale",
+            () -> follow(context.events().find(WorkspaceScope.of(seen.workspace), seen.key), seen));
+      }
+    }
+    followRecipients();
+    if (++rounds % RETENTION_ROUNDS == 0) {
+      followRetention(events);
+    }
+  }
+
+  private void followRecipients() throws InterruptedException {
+    context.shards().ofEvents().forEach(changedOrders::collect);
+    for (ChangedOrders.Scope scope : changedOrders.pending()) {
       PeriodicTask.attempt(
           "resale",
           () -> {
-            if (!Objects.equals(followedVersions.get(seen.number), seen.version)) {
-              recipients.followTickets(seen.workspace, seen.group);
-            }
-            versions.put(seen.number, seen.version);
-            if (seen.hasList || !seen.returns.isEmpty()) {
-              follow(context.events().find(WorkspaceScope.of(seen.workspace), seen.key), seen);
-            }
+            recipients.followTickets(scope);
+            changedOrders.done(scope);
           });
-    }
-    followedVersions = versions;
-    if (++rounds % RETENTION_ROUNDS == 0) {
-      followRetention(events);
     }
   }
 

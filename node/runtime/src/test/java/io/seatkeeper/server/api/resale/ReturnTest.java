@@ -44,6 +44,39 @@ class ReturnTest {
     return resale.anonymous("DELETE", resale.ticket(order) + "/return?key=" + order.key(), null);
   }
 
+  private static void dispute(String event, Opened order) {
+    String dispute =
+        JsonObject.of(
+                "event",
+                event,
+                "order",
+                order.order(),
+                "payment",
+                "charge",
+                "state",
+                "open",
+                "reason",
+                "fraudulent",
+                "amount",
+                6750,
+                "currency",
+                "EUR",
+                "openedAt",
+                "2026-11-01T10:00:00Z")
+            .encode();
+    String workspace = node.server().shard().read(view -> view.workspaces().getFirst().workspace());
+    node.server()
+        .shard()
+        .submit(
+            Request.unkeyed(
+                new StorePaper(
+                    workspace,
+                    "dispute/dp_" + event,
+                    0,
+                    Bytes.copyOf(dispute.getBytes(StandardCharsets.UTF_8)))))
+        .join();
+  }
+
   @Test
   void shouldKeepATicketValidUntilSomebodyElseHasPaid() {
     TestResale resale = node.open("kept", 1);
@@ -142,39 +175,21 @@ class ReturnTest {
   }
 
   @Test
+  void shouldWithdrawAnOfferWhosePaymentIsDisputed() {
+    TestResale resale = node.open("chargeback", 1);
+    Opened seller = resale.sell("seller@example.org", "A-1");
+    sound(resale.offerReturn(seller));
+
+    dispute("chargeback", seller);
+
+    node.await("it is withdrawn", () -> resale.shop().orderOf("A-1").equals(seller.order()));
+  }
+
+  @Test
   void shouldRejectADisputedTicket() {
     TestResale resale = node.open("disputed", 1);
     Opened seller = resale.sell("seller@example.org", "A-1");
-    String dispute =
-        JsonObject.of(
-                "event",
-                "disputed",
-                "order",
-                seller.order(),
-                "payment",
-                "charge",
-                "state",
-                "open",
-                "reason",
-                "fraudulent",
-                "amount",
-                6750,
-                "currency",
-                "EUR",
-                "openedAt",
-                "2026-11-01T10:00:00Z")
-            .encode();
-    String workspace = node.server().shard().read(view -> view.workspaces().getFirst().workspace());
-    node.server()
-        .shard()
-        .submit(
-            Request.unkeyed(
-                new StorePaper(
-                    workspace,
-                    "dispute/dp_1",
-                    0,
-                    Bytes.copyOf(dispute.getBytes(StandardCharsets.UTF_8)))))
-        .join();
+    dispute("disputed", seller);
 
     assertThat(resale.offerReturn(seller).code()).isEqualTo("PAYMENT_DISPUTED");
   }

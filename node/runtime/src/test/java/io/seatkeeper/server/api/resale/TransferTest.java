@@ -9,6 +9,8 @@ import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -51,6 +53,14 @@ class TransferTest {
 
   private static JsonObject read(TestResale resale, Link ticket) {
     return new JsonObject(sound(get(resale, ticket)).body());
+  }
+
+  private static void startIn(TestResale resale, Duration time) {
+    String startsAt =
+        node.server().time().instant().plus(time).truncatedTo(ChronoUnit.MINUTES).toString();
+    sound(
+        node.server()
+            .put(resale.shop().path("/show"), JsonObject.of("startsAt", startsAt).encode()));
   }
 
   @Test
@@ -136,6 +146,70 @@ class TransferTest {
 
     assertThat(node.mail("reader@example.org", "Doors"))
         .contains("At eight.")
+        .doesNotContain(sender.key());
+  }
+
+  @Test
+  void shouldSendTheRecipientALinkToTheTicket() {
+    TestResale resale = node.open("link", 1);
+    Opened sender = resale.sell("sender@example.org", "A-1");
+
+    Link ticket = received(resale, sender, invite(resale, sender, "link@example.org"));
+
+    assertThat(node.mail("link@example.org", "Your tickets")).contains(ticket.key());
+  }
+
+  @Test
+  void shouldTellTheRecipientOfANewSeatAndKeepTheLinkWorking() {
+    TestResale resale = node.open("moved", 2);
+    Opened sender = resale.sell("sender@example.org", "A-1");
+    Link ticket = received(resale, sender, invite(resale, sender, "moved@example.org"));
+    node.mail("moved@example.org", "Your tickets");
+
+    sound(
+        resale
+            .shop()
+            .step(
+                sender,
+                "corrections",
+                "{\"returned\":[{\"label\":\"A-1\"}],\"taken\":[{\"label\":\"A-2\"}]}"));
+
+    node.await(
+        "the recipient is told", () -> node.post().lettersTo("moved@example.org").size() == 3);
+    assertThat(node.post().lettersTo("moved@example.org").getLast().text("text/plain"))
+        .contains("A-2", ticket.key());
+    assertThat(read(resale, ticket).getJsonArray("tickets").getJsonObject(0).getString("label"))
+        .isEqualTo("A-2");
+    assertThat(resale.tickets(sender)).isEmpty();
+  }
+
+  @Test
+  void shouldRemindTheRecipient() {
+    TestResale resale = node.open("reminder", 1);
+    startIn(resale, Duration.ofHours(20));
+    Opened sender = resale.sell("sender@example.org", "A-1");
+    Link ticket = received(resale, sender, invite(resale, sender, "reminded@example.org"));
+
+    sound(node.server().put(resale.shop().path("/mails/reminder"), "{\"hours\":24}"));
+    node.server().advance(Duration.ofMinutes(1));
+
+    assertThat(node.mail("reminded@example.org", "Reminder"))
+        .contains(ticket.key())
+        .doesNotContain(sender.key());
+  }
+
+  @Test
+  void shouldTellTheRecipientOfANewDate() {
+    TestResale resale = node.open("postponed", 1);
+    startIn(resale, Duration.ofDays(10));
+    Opened sender = resale.sell("sender@example.org", "A-1");
+    Link ticket = received(resale, sender, invite(resale, sender, "postponed@example.org"));
+
+    startIn(resale, Duration.ofDays(17));
+    sound(node.server().post(resale.shop().path("/mails"), "{\"kind\":\"changed\"}"));
+
+    assertThat(node.mail("postponed@example.org", "Event update"))
+        .contains(ticket.key())
         .doesNotContain(sender.key());
   }
 

@@ -2,7 +2,10 @@ package io.seatkeeper.server.ticketing.ticket;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.order.TicketChange;
+import io.seatkeeper.core.order.TicketHistory;
 import io.seatkeeper.server.ticketing.ticket.TicketPlaces.Areas;
 import io.seatkeeper.server.ticketing.ticket.TicketPlaces.Exchange;
 import io.seatkeeper.server.ticketing.ticket.TicketPlaces.Former;
@@ -112,5 +115,57 @@ class TicketPlacesTest {
             new Exchange(6000, List.of(), List.of(one)));
 
     assertThat(places.places()).containsExactly(place(FLOOR, 0, ""), place(FLOOR, 2, ""));
+  }
+
+  private static TicketHistory transferOf(int object, int ordinal, int corrections) {
+    return TicketHistory.NONE.with(
+        new TicketChange(
+            TicketAction.TRANSFER, GALA, object, ordinal, "", corrections, 4000, 77, ""));
+  }
+
+  @Test
+  void shouldKeepATicketWithItsRecipientWhenItsSeatIsExchanged() {
+    List<OrderLine> first = List.of(line(1, 1, ""));
+    List<OrderLine> now = List.of(line(2, 1, ""));
+
+    TicketPlaces places =
+        TicketPlaces.of(
+            first, List.of(new Exchange(5000, first, now)), now, AREAS, transferOf(1, 0, 0), 1);
+
+    assertThat(places.places()).containsExactly(place(2, TicketHistory.HIGHEST_ORDINAL, ""));
+    assertThat(places.former())
+        .extracting(Former::ticket)
+        .containsExactly(place(1, 0, ""), place(1, TicketHistory.HIGHEST_ORDINAL, ""));
+  }
+
+  @Test
+  void shouldTransferTheNewSeatAfterAnExchange() {
+    List<OrderLine> first = List.of(line(1, 1, ""));
+    List<OrderLine> now = List.of(line(2, 1, ""));
+
+    TicketPlaces places =
+        TicketPlaces.of(
+            first, List.of(new Exchange(3000, first, now)), now, AREAS, transferOf(2, 0, 1), 1);
+
+    assertThat(places.places()).containsExactly(place(2, TicketHistory.HIGHEST_ORDINAL, ""));
+    assertThat(places.former())
+        .extracting(Former::ticket)
+        .containsExactly(place(1, 0, ""), place(2, 0, ""));
+  }
+
+  @Test
+  void shouldTakeBackTheBuyersStandingTicketBeforeARecipients() {
+    List<OrderLine> one = List.of(line(FLOOR, 1, ""));
+
+    TicketPlaces places =
+        TicketPlaces.of(
+            List.of(line(FLOOR, 2, "")),
+            List.of(new Exchange(5000, one, List.of())),
+            one,
+            AREAS,
+            transferOf(FLOOR, 1, 0),
+            1);
+
+    assertThat(places.places()).containsExactly(place(FLOOR, TicketHistory.HIGHEST_ORDINAL, ""));
   }
 }
