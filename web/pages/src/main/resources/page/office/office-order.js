@@ -4,6 +4,7 @@ import './office-buyer.js';
 import './office-correction.js';
 import './office-extension.js';
 import './office-history.js';
+import './office-order-tickets.js';
 import { OfficePart, pill } from './office-part.js';
 import { eventPlace } from './office-places.js';
 import { office } from './office-style.js';
@@ -238,6 +239,7 @@ export class OfficeOrder extends OfficePart {
         ${order.link ? html`<dt>${text('forBuyer')}</dt><dd><a href=${order.link} target="_blank" rel="noopener">${text('page')}</a>
           ${order.payment ? html` · <a id="receipt" href=${order.link.replace('?', '/receipt?')} target="_blank" rel="noopener">${text('receipt')}</a>` : nothing}</dd>` : nothing}</dl>
       ${this.past ? nothing : this.renderActs(order)}</section>
+      ${this.past || !hasTickets(order) ? nothing : html`<office-order-tickets .desk=${this.desk} .order=${order} @resale=${() => (this.changed += 1)}></office-order-tickets>`}
       ${this.past ? nothing : html`<office-buyer .desk=${this.desk} .event=${this.event} .zone=${this.zone} .reference=${order.order} .tickets=${hasTickets(order)}></office-buyer>
         ${this.renderHistory()}`}`;
   }

@@ -7,6 +7,7 @@ import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.http.TestPost;
 import io.seatkeeper.server.http.TestPost.Received;
 import io.seatkeeper.server.http.TestResale;
+import io.seatkeeper.server.http.TestResale.Link;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
@@ -16,6 +17,7 @@ import io.seatkeeper.testsupport.Accessibility;
 import io.seatkeeper.testsupport.Chromium;
 import io.seatkeeper.testsupport.Until;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -63,6 +65,75 @@ class ResaleJourneyTest {
         assertThat(clerk.page().locator("#count-resold b").innerText()).isEqualTo("1");
         clerk.show("resale-office");
       }
+    }
+  }
+
+  @Test
+  void shouldLetStaffReturnAndTransferTicketsForABuyer() {
+    try (TestPost post = TestPost.open();
+        TestServer server =
+            TestServer.start(
+                TestServer.config(folder).onPort(port).withMail(post.settings(pages)));
+        Chromium chromium = new Chromium();
+        Browser browser = chromium.launch();
+        BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.PHONE, pages, server.secretKey())) {
+      TestResale resale = TestResale.open(server, "gala", 3);
+      Opened order = resale.sell("buyer@example.org", "A-1", "A-2", "A-3");
+      clerk.logIn().go("event/gala/orders/" + order.order());
+
+      clerk.click("office-order-tickets li:nth-child(1) .return summary");
+      clerk.click("office-order-tickets li:nth-child(1) .return button");
+      clerk.awaitText("Offered for return");
+      clerk.click("office-order-tickets li:nth-child(2) .transfer summary");
+      clerk.fill("office-order-tickets li:nth-child(2) .transfer input", "friend@example.org");
+      clerk.click("office-order-tickets li:nth-child(2) .transfer button");
+      clerk.awaitText("Sent, but not accepted yet");
+      assertThat(states(resale, order)).containsExactly("offered", "sent", "none");
+      clerk.click("office-order-tickets li:nth-child(3) .transfer summary");
+      clerk.show("resale-office-order-phone");
+
+      clerk.click("office-order-tickets .withdraw");
+      clerk.find("office-order-tickets li:nth-child(1) .return").waitFor();
+      clerk.click("office-order-tickets .cancel");
+      clerk.find("office-order-tickets li:nth-child(2) .return").waitFor();
+      assertThat(states(resale, order)).containsOnly("none");
+
+      clerk.go("event/gala/resale").find("#count-waiting").waitFor();
+      clerk.show("resale-office-phone");
+    }
+  }
+
+  private static List<String> states(TestResale resale, Opened order) {
+    return resale.tickets(order).stream()
+        .map(each -> each.getJsonObject("resale").getString("status"))
+        .toList();
+  }
+
+  @Test
+  void shouldKeepTheWaitingRoomsOrderOnTheList() {
+    try (TestPost post = TestPost.open();
+        TestServer server =
+            TestServer.start(
+                TestServer.config(folder).onPort(port).withMail(post.settings(pages)));
+        Chromium chromium = new Chromium();
+        Browser browser = chromium.launch();
+        PageVisitor fan = new PageVisitor(browser, Look.PHONE)) {
+      TestResale resale = TestResale.open(server, "gala", 1);
+      TestShop.sound(server.put("/v1/events/gala/waiting-room", "{\"on\":true}"));
+      TestShop.sound(server.put("/v1/events/gala/waiting-room/door", "{\"paused\":true}"));
+      fan.page().navigate(pages + "/e/gala");
+      fan.find("dt:text-is('Your place') + dd").waitFor();
+      TestShop.sound(server.post("/v1/events/gala/bookings", "{\"objects\":[\"A-1\"]}"));
+      Link quicker = resale.join("quicker@example.org", 1);
+
+      fan.click("#waiting-list");
+      fan.find("#mail").fill("fan@example.org");
+      fan.click("#join");
+      fan.page().navigate(link(post, "fan@example.org", "Confirm"));
+      fan.click("#confirm");
+
+      assertThat(fan.find("#position").innerText()).isEqualTo("1");
+      assertThat(resale.entry(quicker).getInteger("position")).isEqualTo(2);
     }
   }
 
