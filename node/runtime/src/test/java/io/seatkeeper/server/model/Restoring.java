@@ -75,9 +75,7 @@ final class Restoring {
   private static long withinStep(Run run, int at) {
     Moment moment = run.moments.get(at);
     Moment next = run.moments.get(Math.min(at + 1, run.moments.size() - 1));
-    boolean safe =
-        moment.settings.equals(next.settings)
-            && !List.of("delete event", "resale", "transfer").contains(moment.step);
+    boolean safe = moment.settings.equals(next.settings) && !moment.step.equals("delete event");
     return safe ? (long) (run.random.nextDouble() * (next.wallMillis - moment.wallMillis)) : 0;
   }
 
