@@ -213,6 +213,30 @@ final class VoteTest {
     vote.get();
   }
 
+  @Test
+  void shouldCloseDespiteAHangingStepAndSkipTheNextOne() throws Exception {
+    CompletableFuture<Thread> hanging = new CompletableFuture<>();
+    CompletableFuture<Void> released = new CompletableFuture<>();
+    AtomicInteger later = new AtomicInteger();
+    begin(
+        temporary,
+        RaftPeerRole.FOLLOWER,
+        _ -> {},
+        _ -> {},
+        _ -> {
+          hanging.complete(Thread.currentThread());
+          released.join();
+        },
+        _ -> later.incrementAndGet());
+    Thread step = hanging.get(60, TimeUnit.SECONDS);
+
+    opened[0].close();
+    released.complete(null);
+    step.join();
+
+    assertThat(later).hasValue(0);
+  }
+
   /** Begins a log with the node and a peer whom the test plays. */
   private PlayedPeer begin(
       Path disk,

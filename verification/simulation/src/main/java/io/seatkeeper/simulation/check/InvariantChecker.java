@@ -1,32 +1,19 @@
 package io.seatkeeper.simulation.check;
 
-import io.seatkeeper.core.command.Command;
-import io.seatkeeper.core.command.Command.BookObjects;
 import io.seatkeeper.core.command.Command.EndToken;
-import io.seatkeeper.core.command.Command.GroupCommand;
-import io.seatkeeper.core.command.Command.HoldBestAvailable;
-import io.seatkeeper.core.command.Command.HoldObjects;
-import io.seatkeeper.core.command.OrderCommand;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RoomCommand;
-import io.seatkeeper.core.command.Selection;
-import io.seatkeeper.core.command.WaitingListCommand;
 import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.Change.EventChanged;
 import io.seatkeeper.core.outcome.Change.ObjectChanged;
 import io.seatkeeper.core.outcome.Change.OrderChanged;
 import io.seatkeeper.core.outcome.Change.Reason;
-import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
-import io.seatkeeper.core.outcome.Outcome.ObjectsBooked;
-import io.seatkeeper.core.outcome.Outcome.ObjectsHeld;
-import io.seatkeeper.core.state.EventOrigin;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.TokenView;
 import io.seatkeeper.core.state.WaitingRoomView;
-import io.seatkeeper.core.version.VersionedFeature;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -34,10 +21,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Black-box checker of invariants I1 to I7 for one shard. It sees requests, responses, changes and
+ * Black-box checker of invariants I1 to I9 for one shard. It sees requests, responses, changes and
  * views, and knows nothing about the implementation.
  *
  * <p>After every request it checks the owner of each object of every event, the occupancy of every
@@ -78,13 +64,13 @@ public final class InvariantChecker {
     logMillis = view.logMillis();
     expect(view.nextDeadlineLogMillis() > logMillis, "I4: nothing ended at ", logMillis);
 
-    checkAllOrNothing(request, applied);
+    AtomicityInvariant.check(request, applied, faults);
     Set<HeldObjectRef> areas = new LinkedHashSet<>();
     Set<Long> tokens = new LinkedHashSet<>();
-    tokens.add(tokenOf(request.command()));
+    tokens.add(CommandTargets.tokenOf(request.command()));
     // First of all: an event that the request forgets is in a group until it is followed.
-    String group = groupOf(request.command(), view);
-    int own = firstOwn(all);
+    String group = new CommandTargets(events).groupOf(request.command(), view);
+    int own = AtomicityInvariant.firstOwn(all);
     followTime(all.changes().subList(0, own), view, areas, tokens);
     int next = own;
     while (next < all.changes().size() && all.followUps().contains(all.changes().get(next))) {
@@ -303,68 +289,6 @@ public final class InvariantChecker {
     }
   }
 
-  /** I5: a refused or repeated request changes nothing, a done one all it was asked for. */
-  private void checkAllOrNothing(Request request, ApplyResult applied) {
-    boolean own = false;
-    int objects = 0;
-    for (Change change : applied.changes()) {
-      boolean expiry = isOfTime(change) && !(own && (isOfGroup(request) || isDraw(change)));
-      expect(!own || !expiry, "an expiry came after the request's own changes: ", change);
-      own |= !expiry;
-      objects += !expiry && change instanceof ObjectChanged ? 1 : 0;
-    }
-    boolean nothing = applied.repeated() || applied.outcome() instanceof Outcome.Refused;
-    expect(!nothing || !own, "I5: not carried out, yet it changed ", applied.changes());
-    int promised =
-        switch (applied.outcome()) {
-          case ObjectsHeld done -> done.selections().stream().mapToInt(Selection::size).sum();
-          case ObjectsBooked done -> done.objects();
-          case Outcome.ObjectsReleased done -> done.objects();
-          case Outcome.StatusChanged done -> done.objects();
-          case Outcome.TokenEnded done -> done.objects();
-          case Outcome.ObjectsUpdated done -> done.objects();
-          case Outcome.OrderConfirmed done -> done.objects();
-          case Outcome.OrderCancelled done -> done.objects();
-          case Outcome.OrderVoided done -> done.objects();
-          case Outcome.OrderCorrected done -> done.objects();
-          default -> 0;
-        };
-    expect(
-        nothing || isOfGroup(request) || objects == promised,
-        "I5: another number of objects changed than the answer says: ",
-        applied);
-  }
-
-  /** Where the changes begin that the request made itself. */
-  private static int firstOwn(ApplyResult applied) {
-    int at = 0;
-    while (at < applied.changes().size() && isOfTime(applied.changes().get(at))) {
-      at++;
-    }
-    return at;
-  }
-
-  /** Whether a request stops a group or lets it go on, which may end tokens and their orders. */
-  private static boolean isOfGroup(Request request) {
-    return request.command() instanceof GroupCommand;
-  }
-
-  /** Whether a draw was closed, which a command may do that opens a sale or a waiting room. */
-  private static boolean isDraw(Change change) {
-    return change instanceof EventChanged fact && fact.fact() == Change.EventFact.DRAW_CLOSED;
-  }
-
-  private static boolean isOfTime(Change change) {
-    return switch (change) {
-      case ObjectChanged changed -> changed.reason() == Reason.EXPIRED;
-      case EventChanged fact ->
-          fact.fact() == Change.EventFact.SALE_OPENED
-              || fact.fact() == Change.EventFact.FORGOTTEN
-              || fact.fact() == Change.EventFact.DRAW_CLOSED;
-      case OrderChanged order -> order.state() == OrderState.EXPIRED;
-    };
-  }
-
   private void follow(Change change, ShardView view, Set<HeldObjectRef> areas, Set<Long> tokens) {
     ShadowEventState shadowEventState =
         events.getOrDefault(change.event(), leaving.get(change.event()));
@@ -431,61 +355,5 @@ public final class InvariantChecker {
         // Nobody's places are concerned.
       }
     }
-  }
-
-  /** The group that a command is about: empty for none, null when that is not to be seen. */
-  private @Nullable String groupOf(Command command, ShardView view) {
-    if (!VersionedFeature.MOVING.isIn(view.behaviourVersion())) {
-      return "";
-    }
-    String ofToken = VersionedFeature.TOKEN_RETRIES.isIn(view.behaviourVersion()) ? "" : null;
-    return switch (command) {
-      case Command.CreateEvent create -> EventOrigin.groupOf(create.key());
-      case EndToken end -> ofToken;
-      case Command.ExtendToken _, Command.SetTokenDeadline _ -> ofToken;
-      case HoldObjects hold -> ofFirst(hold.selections());
-      case BookObjects book -> ofFirst(book.selections());
-      case Command.ReleaseObjects release -> ofFirst(release.selections());
-      case Command.ChangeObjectStatus change -> ofFirst(change.selections());
-      case Command.ChangePlaces change ->
-          ofFirst(change.steps().stream().map(step -> Selection.of(step.event())).toList());
-      case Command.RestoreBookings restore -> ofEvent(restore.event());
-      case HoldBestAvailable best -> ofEvent(best.event());
-      case Command.UpdateEvent update -> ofEvent(update.event());
-      case Command.SetPrices prices -> ofEvent(prices.event());
-      case Command.ScheduleSale schedule -> ofEvent(schedule.event());
-      case Command.SetSaleState state -> ofEvent(state.event());
-      case Command.StopSale stop -> ofEvent(stop.event());
-      case Command.DeleteEvent delete -> ofEvent(delete.event());
-      case Command.BringEventBack back -> ofEvent(back.event());
-      case Command.ForgetEvent forget -> ofEvent(forget.event());
-      case Command.UpdateObjects update -> ofEvent(update.event());
-      case Command.ChangeChart change -> ofEvent(change.event());
-      case OrderCommand order -> ofEvent(order.event());
-      case RoomCommand room -> ofEvent(room.event());
-      case WaitingListCommand list -> ofEvent(list.event());
-      default -> "";
-    };
-  }
-
-  private String ofFirst(List<Selection> selections) {
-    return selections.isEmpty() ? "" : ofEvent(selections.getFirst().event());
-  }
-
-  private String ofEvent(int number) {
-    ShadowEventState shadowEventState = events.get(number);
-    return shadowEventState == null ? "" : shadowEventState.group;
-  }
-
-  static long tokenOf(Command command) {
-    return switch (command) {
-      case HoldObjects hold -> hold.lease().token();
-      case HoldBestAvailable hold -> hold.lease().token();
-      case EndToken end -> end.lease().token();
-      case Command.SetTokenDeadline set -> set.lease().token();
-      case BookObjects book -> book.token();
-      case Command.ReleaseObjects release -> release.token();
-      default -> 0;
-    };
   }
 }

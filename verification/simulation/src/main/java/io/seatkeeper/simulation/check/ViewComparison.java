@@ -86,7 +86,7 @@ public final class ViewComparison {
       EventView found = actual.event(about.event());
       comparison.same("event", about.event(), "waiting room", room(wanted), room(found));
     }
-    long token = InvariantChecker.tokenOf(request.command());
+    long token = CommandTargets.tokenOf(request.command());
     if (token != 0) {
       comparison.same("token", token, "", expected.token(token), actual.token(token));
     }

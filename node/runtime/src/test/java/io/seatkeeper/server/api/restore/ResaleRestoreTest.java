@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a restore does to waiting lists, returns and transfers. */
+/** Point-in-time recovery of waiting lists and returns. */
 @Tag("integration")
 class ResaleRestoreTest {
   @TempDir private Path directory;
@@ -93,6 +93,22 @@ class ResaleRestoreTest {
   }
 
   @Test
+  void shouldEmailAnOpenOfferAgainAndRestartItsTime() throws Exception {
+    Link fan = resale.join("fan@example.org", 1);
+    sound(resale.offerReturn(seller));
+    awaitOffer(fan);
+    scene.mark();
+
+    restore();
+
+    assertThat(resale.entry(fan).getJsonObject("offer").getMap()).doesNotContainKey("expiresAt");
+    int before = scene.post.lettersTo("fan@example.org").size();
+    promote();
+    awaitOffer(fan);
+    assertThat(scene.post.lettersTo("fan@example.org")).hasSizeGreaterThan(before);
+  }
+
+  @Test
   void shouldOfferALaterReturnToTheListAndNotToThePublic() throws Exception {
     Link fan = resale.join("fan@example.org", 1);
     scene.mark();
@@ -152,6 +168,21 @@ class ResaleRestoreTest {
     assertThat(resale.tickets(seller)).isEmpty();
     assertThat(resale.shop().known(seller).number("refundDue")).isEqualTo(6750);
     assertThat(status(next)).isEqualTo("waiting");
+  }
+
+  @Test
+  void shouldOweTheSellerARefundWhenTheLaterSaleOfAStandingPlaceIsDiscarded() throws Exception {
+    resale = TestResale.openStanding(scene.server, "gig", 1);
+    seller = resale.sell("seller@example.org", "Floor");
+    sound(resale.offerReturn(seller));
+    scene.mark();
+    resale.sell("buyer@example.org", "Floor");
+
+    restore();
+    assertThat(scene.decide("discard").number("pending")).isZero();
+
+    assertThat(resale.tickets(seller)).isEmpty();
+    assertThat(resale.shop().known(seller).number("refundDue")).isEqualTo(6750);
   }
 
   @Test

@@ -1,0 +1,85 @@
+package io.seatkeeper.simulation.check;
+
+import io.seatkeeper.core.command.Command.GroupCommand;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.Selection;
+import io.seatkeeper.core.outcome.ApplyResult;
+import io.seatkeeper.core.outcome.Change;
+import io.seatkeeper.core.outcome.Change.EventChanged;
+import io.seatkeeper.core.outcome.Change.ObjectChanged;
+import io.seatkeeper.core.outcome.Change.OrderChanged;
+import io.seatkeeper.core.outcome.Change.Reason;
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.outcome.Outcome;
+import io.seatkeeper.core.outcome.Outcome.ObjectsBooked;
+import io.seatkeeper.core.outcome.Outcome.ObjectsHeld;
+import java.util.List;
+
+/** I5: a refused or repeated request changes nothing, a done one all it was asked for. */
+final class AtomicityInvariant {
+  private AtomicityInvariant() {}
+
+  static void check(Request request, ApplyResult applied, List<String> faults) {
+    boolean own = false;
+    int objects = 0;
+    for (Change change : applied.changes()) {
+      boolean expiry = isOfTime(change) && !(own && (isOfGroup(request) || isDraw(change)));
+      if (own && expiry) {
+        faults.add("an expiry came after the request's own changes: " + change);
+      }
+      own |= !expiry;
+      objects += !expiry && change instanceof ObjectChanged ? 1 : 0;
+    }
+    boolean nothing = applied.repeated() || applied.outcome() instanceof Outcome.Refused;
+    if (nothing && own) {
+      faults.add("I5: not carried out, yet it changed " + applied.changes());
+    }
+    int promised =
+        switch (applied.outcome()) {
+          case ObjectsHeld done -> done.selections().stream().mapToInt(Selection::size).sum();
+          case ObjectsBooked done -> done.objects();
+          case Outcome.ObjectsReleased done -> done.objects();
+          case Outcome.StatusChanged done -> done.objects();
+          case Outcome.TokenEnded done -> done.objects();
+          case Outcome.ObjectsUpdated done -> done.objects();
+          case Outcome.OrderConfirmed done -> done.objects();
+          case Outcome.OrderCancelled done -> done.objects();
+          case Outcome.OrderVoided done -> done.objects();
+          case Outcome.OrderCorrected done -> done.objects();
+          default -> 0;
+        };
+    if (!nothing && !isOfGroup(request) && objects != promised) {
+      faults.add("I5: another number of objects changed than the answer says: " + applied);
+    }
+  }
+
+  /** Where the changes begin that the request made itself. */
+  static int firstOwn(ApplyResult applied) {
+    int at = 0;
+    while (at < applied.changes().size() && isOfTime(applied.changes().get(at))) {
+      at++;
+    }
+    return at;
+  }
+
+  /** Whether a request stops a group or lets it go on, which may end tokens and their orders. */
+  private static boolean isOfGroup(Request request) {
+    return request.command() instanceof GroupCommand;
+  }
+
+  /** Whether a draw was closed, which a command may do that opens a sale or a waiting room. */
+  private static boolean isDraw(Change change) {
+    return change instanceof EventChanged fact && fact.fact() == Change.EventFact.DRAW_CLOSED;
+  }
+
+  private static boolean isOfTime(Change change) {
+    return switch (change) {
+      case ObjectChanged changed -> changed.reason() == Reason.EXPIRED;
+      case EventChanged fact ->
+          fact.fact() == Change.EventFact.SALE_OPENED
+              || fact.fact() == Change.EventFact.FORGOTTEN
+              || fact.fact() == Change.EventFact.DRAW_CLOSED;
+      case OrderChanged order -> order.state() == OrderState.EXPIRED;
+    };
+  }
+}
