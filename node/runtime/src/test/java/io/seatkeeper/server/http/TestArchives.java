@@ -6,8 +6,12 @@ import io.seatkeeper.core.command.ArchiveCommand.ArchiveDocuments;
 import io.seatkeeper.core.command.ArchiveCommand.ArchiveGroup;
 import io.seatkeeper.core.command.ArchiveCommand.Drop;
 import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.context.EventDirectory;
+import io.seatkeeper.server.api.index.DocumentMirror;
+import io.seatkeeper.server.api.shows.PictureStore;
+import io.seatkeeper.testsupport.Until;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -40,6 +44,24 @@ public final class TestArchives {
         : Stream.of(event.key(), Integer.toString(event.event()))
             .map(subject -> new ArchiveDocuments(event.workspace(), subject, FOLDERS, 0))
             .toList();
+  }
+
+  /** Archives every picture, as the archive task does in its next round. */
+  public static void pictures(TestServer server) {
+    Until.holds(
+        "the pictures are archived",
+        () -> {
+          List<StoredDocument> resident =
+              DocumentMirror.list(server.shard(), PictureStore.PICTURES);
+          for (StoredDocument picture : resident) {
+            String subject = ArchiveDocuments.subjectOf(picture.name());
+            archive(
+                server.shard(),
+                new ArchiveDocuments(
+                    picture.workspace(), subject, List.of(PictureStore.PICTURES), 0));
+          }
+          return resident.isEmpty();
+        });
   }
 
   /** Archives an event and its documents, which must be possible. */

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 class LiveFeedLoadTest {
   private static final long SEED = Long.getLong("seatkeeper.seed", System.nanoTime());
   private static final String REPLAY =
-      "replay with: mvn -pl server -am test -Dtest=LiveFeedLoadTest -Dseatkeeper.seed=" + SEED;
+      "replay with: JAVA_TOOL_OPTIONS=-Dseatkeeper.seed=" + SEED + " ./try LiveFeedLoadTest";
 
   private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
   private final Vertx vertx = Vertx.vertx();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.fail;
 
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.http.TestArchives;
 import io.seatkeeper.server.http.TestPost;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.problem.ProblemCode;
@@ -82,6 +83,8 @@ class HostileRequestsTest {
       Map<Mutation, Integer> uses = new HashMap<>();
       Set<Route> routes = new HashSet<>();
       ApiDescription description = ApiDescription.of(server);
+      // The archive task would otherwise change the state after a minute.
+      TestArchives.pictures(server);
       long content = server.content();
 
       for (int number = 0; number < REQUESTS; number++) {
@@ -190,8 +193,8 @@ class HostileRequestsTest {
     %s: %s, %s (request %d of seed %d)
     request: %s
     answer: %d %s
-    replay: mvn -pl server -am -Dtest=HostileRequestsTest -Dseatkeeper.seed=%d \
-    -Dseatkeeper.requests=%d test\
+    replay: JAVA_TOOL_OPTIONS="-Dseatkeeper.seed=%d -Dseatkeeper.requests=%d" \
+    ./try HostileRequestsTest\
     """
         .formatted(
             fault,
