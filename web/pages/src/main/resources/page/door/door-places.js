@@ -94,6 +94,11 @@ export class DoorPlaces {
     return its.find(({ reusedSeconds }) => reusedSeconds > 0 && seconds >= reusedSeconds) ?? its.find(({ reusedSeconds }) => reusedSeconds === 0);
   }
 
+  /** Whether the buyer has transferred a place to somebody else. @param {Place} place */
+  isTransferred({ object, ordinal, order }) {
+    return (this.parts[order % PARTS]?.former ?? []).some((each) => each.transferred && each.order === order && each.toObject === object && each.toOrdinal === ordinal);
+  }
+
   /** The tickets that a barcode from another system stands for. @param {string} text */
   imported(text) {
     const lists = this.parts.flatMap((part) => (part.barcodes ? [part.barcodes] : []));

@@ -30,6 +30,7 @@ function renderPlace(page, event, place) {
   const last = entries.at(-1);
   const mayPass = inside === page.goingOut;
   return html`<li><span><b>${event.places.labelOf(place.object)}</b> ${[place.type, place.name].filter(Boolean).join(' · ')}
+      ${event.places.isTransferred(place) ? html`<small>${text('transferredByBuyer')}</small>` : nothing}
       ${inside && last ? html`<small>${text('isIn', { entry: entryWords(last) })}</small>` : nothing}</span>
     <button ?disabled=${!mayPass} @click=${() => page.pass(event, [place], true)}>${page.goingOut ? text('letOut') : text('letIn')}</button></li>`;
 }

@@ -200,6 +200,13 @@ class ResaleJourneyTest {
       door.awaitExpected(2);
       door.photograph(oldCode, "Transferred");
       door.picture("resale-12-door");
+      door.page().locator("#search").click();
+      door.page().locator("#seat").fill("A-");
+      door.page().locator("#found li").nth(1).waitFor();
+      assertThat(door.page().locator("#found li").allInnerTexts())
+          .map(place -> place.contains("The buyer has transferred this ticket"))
+          .containsExactly(false, true);
+      door.picture("resale-12-door-search");
     }
   }
 

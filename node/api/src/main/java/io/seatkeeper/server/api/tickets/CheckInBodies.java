@@ -137,8 +137,9 @@ public final class CheckInBodies {
       @ApiDoc("The number of people that each order line admits.") List<Integer> people,
       @ApiDoc("Indexes into ticketTypes; 255 for none.") List<Integer> ticketTypes,
       @ApiDoc(
-              "The buyers' names, empty where unknown; absent if there are none. Provided from a"
-                  + " day before the event until the end of that night.")
+              "The buyers' names, empty where unknown or the ticket was transferred; absent if"
+                  + " there are none. Provided from a day before the event until the end of that"
+                  + " night.")
           @Nullable List<String> names,
       @ApiDoc(
               "The ordinal of each order line's first ticket; the rest are consecutive. Absent if"

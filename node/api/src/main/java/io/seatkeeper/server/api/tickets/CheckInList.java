@@ -61,8 +61,14 @@ record CheckInList(
    *
    * @param ordinal the first ticket's, the others follow it; {@link #COUNTED} where all tickets of
    *     the order in the object are counted
+   * @param transferred whether somebody other than the buyer holds the ticket
    */
-  private record Booked(String reference, int object, int ordinal, int people, int ticketType) {}
+  private record Booked(
+      String reference, int object, int ordinal, int people, int ticketType, boolean transferred) {
+    static Booked counted(String reference, int object, int people, int ticketType) {
+      return new Booked(reference, object, COUNTED, people, ticketType, false);
+    }
+  }
 
   /**
    * What is read under the shard's lock; the rest is made of it outside.
@@ -99,8 +105,7 @@ record CheckInList(
             for (OrderLine line : order.lines()) {
               if (line.event() == number) {
                 int type = types.getOrDefault(line.ticketType(), TicketCode.NO_TICKET_TYPE);
-                places.add(
-                    new Booked(order.reference(), line.object(), COUNTED, line.quantity(), type));
+                places.add(Booked.counted(order.reference(), line.object(), line.quantity(), type));
               }
             }
           }
@@ -137,17 +142,18 @@ record CheckInList(
     }
 
     /** The tickets of a changed order, one by one. */
-    private List<Booked> booked(String reference, TicketPlaces its) {
+    private List<Booked> booked(OrderView order, TicketPlaces its) {
       return its.places().stream()
           .filter(place -> place.event() == event)
           .map(
               place ->
                   new Booked(
-                      reference,
+                      order.reference(),
                       place.object(),
                       place.ordinal(),
                       1,
-                      types.getOrDefault(place.ticketType(), TicketCode.NO_TICKET_TYPE)))
+                      types.getOrDefault(place.ticketType(), TicketCode.NO_TICKET_TYPE),
+                      TicketAccess.transferOf(order, place) != null))
           .toList();
     }
 
@@ -167,8 +173,7 @@ record CheckInList(
         people.keySet().removeAll(orders);
         for (Map.Entry<String, Integer> each : people.entrySet()) {
           places.add(
-              new Booked(
-                  each.getKey(), object, COUNTED, each.getValue(), TicketCode.NO_TICKET_TYPE));
+              Booked.counted(each.getKey(), object, each.getValue(), TicketCode.NO_TICKET_TYPE));
         }
       }
     }
@@ -201,7 +206,7 @@ record CheckInList(
     Map<PhoneScans.Ticket, PhoneScans.Ticket> moved = new HashMap<>();
     for (OrderView order : seen.changed) {
       TicketPlaces its = changed.getOrDefault(order.reference(), TicketPlaces.of(order.lines()));
-      places.addAll(seen.booked(order.reference(), its));
+      places.addAll(seen.booked(order, its));
       long number = TicketCode.orderNumber(order.reference());
       for (TicketPlaces.Former former : its.former()) {
         if (former.ticket().event() == seen.event) {
@@ -222,7 +227,8 @@ record CheckInList(
         reference = place.reference;
         order = TicketCode.orderNumber(reference);
       }
-      String name = names.byOrder.getOrDefault(reference, "");
+      // Otherwise the buyer could be checked in by name, and the recipient turned away.
+      String name = place.transferred ? "" : names.byOrder.getOrDefault(reference, "");
       parts.get((int) (order % PARTS)).add(order, place, name);
       people += place.people;
     }

@@ -82,6 +82,17 @@ class TransferTest {
   }
 
   @Test
+  void shouldNotListATransferredTicketUnderTheBuyersNameAtTheDoor() {
+    TestResale resale = node.open("names", 2);
+    startIn(resale, Duration.ofHours(3));
+    Opened sender = resale.sell("sender@example.org", "A-1", "A-2");
+
+    received(resale, sender, invite(resale, sender, "named@example.org"));
+
+    assertThat(node.doorList("names")).contains("\"objects\":[0,1]", "\"names\":[\"\",\"Buyer\"]");
+  }
+
+  @Test
   void shouldHideTheNewTicketFromTheOrdersKey() {
     TestResale resale = node.open("hidden", 1);
     Opened sender = resale.sell("sender@example.org", "A-1");
