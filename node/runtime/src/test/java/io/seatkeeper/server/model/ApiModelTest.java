@@ -21,13 +21,17 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Plays seeded scenarios against a real node and holds it to an independent ledger. {@code
  * -Dseatkeeper.seed} names the first seed, {@code -Dseatkeeper.model.seeds} how many.
  */
+@Order(1)
 class ApiModelTest {
 
   private static final int MAX_COVERING_SCENARIOS = 40;
@@ -66,6 +70,8 @@ class ApiModelTest {
   }
 
   @Test
+  @Tag("integration")
+  @Timeout(600)
   void shouldDriveEveryMutatingRouteThatIsNotExempt() {
     Set<String> all = new TreeSet<>();
     for (Route route : node().server().allRoutes()) {
