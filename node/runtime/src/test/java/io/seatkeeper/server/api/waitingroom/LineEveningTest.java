@@ -122,7 +122,7 @@ class LineEveningTest {
   @Test
   @Tag("integration")
   void shouldGiveNewcomersADrawOfTheirOwnAfterAPostponement() {
-    TestLine line = TestLine.draft(server, "postponed", ",'drawBeforeMillis':1000");
+    TestLine line = TestLine.draft(server, "postponed", ",'drawBeforeMillis':200");
     line.opensIn(600_000);
     line.await("state", "open");
     Kept early = line.join();

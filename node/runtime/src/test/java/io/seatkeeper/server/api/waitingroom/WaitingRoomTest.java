@@ -103,7 +103,7 @@ class WaitingRoomTest {
     server.post("/v1/events", "{\"key\":\"big\",\"chart\":\"house\",\"draft\":true}");
     put(
         "big/waiting-room",
-        "{\"on\":true,\"opensBeforeMillis\":60000,\"drawBeforeMillis\":2000,\"puzzleBits\":0}");
+        "{\"on\":true,\"opensBeforeMillis\":60000,\"drawBeforeMillis\":200,\"puzzleBits\":0}");
     put(
         "big/sale/schedule",
         "{\"onSaleAt\":\"%s\"}".formatted(server.time().instant().plusSeconds(50)));
