@@ -50,6 +50,9 @@
 
     <!-- The JDK that compiles and runs everything, whatever Maven itself runs on. -->
     <seatkeeper.jdk>[25,26)</seatkeeper.jdk>
+    <!-- Put before the name of a JDK tool. Empty means the toolchain's; see the profile maven-on-25. -->
+    <seatkeeper.jdk.bin />
+    <seatkeeper.jdk.use-own>Never</seatkeeper.jdk.use-own>
 
     <agrona.version>2.6.0</agrona.version>
     <archunit.version>1.5.0</archunit.version>
@@ -163,6 +166,9 @@
     <!-- Only failures and totals are printed. What tests and their nodes log is in target/surefire-reports and target/failsafe-reports. -->
     <seatkeeper.tests.quiet>true</seatkeeper.tests.quiet>
     <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
+
+    <!-- The sources that -Plint leaves out, as a regular expression. .ci/run leaves out the unchanged ones. -->
+    <lint.excluded>.*/target/generated-(test-)?sources/.*</lint.excluded>
 
     <!-- -Plint checks the format; -Pformat rewrites the sources instead of checking them. The script
          ./format names those that have changed. -->
@@ -772,11 +778,10 @@
           </executions>
           <configuration>
             <release>${java.version}</release>
-            <fork>true</fork>
             <showWarnings>true</showWarnings>
             <failOnWarning>true</failOnWarning>
             <parameters>true</parameters>
-            <!-- The compiler's own JVM lives for seconds: the second compiler and the large collector cost it half its time. -->
+            <!-- A toolchain's compiler is forked and lives for seconds: C2 and G1 would cost it half its time. -->
             <compilerArgs>
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
@@ -857,8 +862,7 @@
             </goals>
             <configuration>
               <version>${seatkeeper.jdk}</version>
-              <!-- Select one even when Maven's own JDK would do: the format check takes java from it, not from the PATH. -->
-              <useJdk>Never</useJdk>
+              <useJdk>${seatkeeper.jdk.use-own}</useJdk>
             </configuration>
           </execution>
         </executions>
@@ -880,6 +884,17 @@
   </build>
 
   <profiles>
+    <!-- Without a toolchain, all modules are compiled in Maven's own JVM, which warms up only once. .mvn/jvm.config has its options. -->
+    <profile>
+      <id>maven-on-25</id>
+      <activation>
+        <jdk>[25,26)</jdk>
+      </activation>
+      <properties>
+        <seatkeeper.jdk.bin>${java.home}/bin/</seatkeeper.jdk.bin>
+        <seatkeeper.jdk.use-own>IfMatch</seatkeeper.jdk.use-own>
+      </properties>
+    </profile>
     <!-- What tests need, here and in the modules: with -Dmaven.test.skip a first build does not download it. -->
     <profile>
       <id>tests</id>
@@ -950,7 +965,7 @@
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
                   <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                  <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-(test-)?sources/.* -XepOpt:NullAway:AnnotatedPackages=io.seatkeeper -Xep:NullAway:ERROR ${errorprone.for-others}</arg>
+                  <arg>-Xplugin:ErrorProne -XepExcludedPaths:${lint.excluded} -XepOpt:NullAway:AnnotatedPackages=io.seatkeeper -Xep:NullAway:ERROR ${errorprone.for-others}</arg>
                   <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
                   <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
                   <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
@@ -989,6 +1004,22 @@
         <seatkeeper.phase.process-classes>none</seatkeeper.phase.process-classes>
         <seatkeeper.phase.test-compile>none</seatkeeper.phase.test-compile>
         <seatkeeper.phase.test>none</seatkeeper.phase.test>
+      </properties>
+    </profile>
+    <!-- mvn verify -Pafter-test,after-package: only integration tests, on the packages that an earlier mvn verify has built. -->
+    <profile>
+      <id>after-package</id>
+      <properties>
+        <assembly.skipAssembly>true</assembly.skipAssembly>
+        <codegen.skip>true</codegen.skip>
+        <exec.skip>true</exec.skip>
+        <jacoco.skip>true</jacoco.skip>
+        <jdeb.skip>true</jdeb.skip>
+        <maven.antrun.skip>true</maven.antrun.skip>
+        <maven.main.skip>true</maven.main.skip>
+        <maven.resources.skip>true</maven.resources.skip>
+        <mdep.skip>true</mdep.skip>
+        <protobuf.skip>true</protobuf.skip>
       </properties>
     </profile>
     <profile>

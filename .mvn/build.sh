@@ -54,16 +54,15 @@ show_progress() {
   done
 }
 
-# Runs Maven with the JDK that was found. The first argument is the file for what it says, the
+# Runs Maven on the JDK that was found, so that it compiles without forking. The first argument is the log file, the
 # second the reason; when it fails, this shows the end of the file and exits.
 run_maven() {
   maven_log=$1 reason=$2
   shift 2
   command -v mvn >/dev/null || die "needs Maven 3.8 or newer to build ($reason): no mvn on the PATH. Install it (Debian: apt install maven)."
   rm -f "$maven_log.failed"
-  command -v java >/dev/null || [ -n "${JAVA_HOME:-}" ] || export JAVA_HOME="$jdk"
   {
-    (cd "${root:?}" && JAVA25_HOME="$jdk" mvn -B "-Dseatkeeper.jdk=[$jdk_version,$((jdk_version + 1)))" "$@" 2>&1) ||
+    (cd "${root:?}" && JAVA_HOME="$jdk" JAVA25_HOME="$jdk" mvn -B "-Dseatkeeper.jdk=[$jdk_version,$((jdk_version + 1)))" "$@" 2>&1) ||
       : >"$maven_log.failed"
   } | tee "$maven_log" | show_progress
   if [ -f "$maven_log.failed" ]; then

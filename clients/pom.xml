@@ -61,7 +61,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>java</executable>
+              <executable>${seatkeeper.jdk.bin}java</executable>
               <arguments>
                 <argument>-cp</argument>
                 <argument>${project.basedir}/../server/target/seatkeeper-server.jar</argument>

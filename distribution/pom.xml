@@ -253,7 +253,7 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <executable>jlink</executable>
+                  <executable>${seatkeeper.jdk.bin}jlink</executable>
                   <arguments>
                     <!-- What jdeps finds; what is looked for at run time: encodings, languages, sockets' options; and jcmd. -->
                     <argument>--add-modules=java.compiler,java.desktop,java.naming,java.net.http,java.sql,jdk.httpserver,jdk.jfr,jdk.management,jdk.unsupported</argument>

@@ -126,7 +126,7 @@
                 </goals>
                 <configuration>
                   <skip>${seatkeeper.coverage.skip}</skip>
-                  <executable>java</executable>
+                  <executable>${seatkeeper.jdk.bin}java</executable>
                   <arguments>
                     <argument>-XX:+UseSerialGC</argument>
                     <argument>-XX:TieredStopAtLevel=1</argument>
@@ -195,7 +195,7 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <executable>java</executable>
+                  <executable>${seatkeeper.jdk.bin}java</executable>
                   <classpathScope>test</classpathScope>
                   <includePluginDependencies>true</includePluginDependencies>
                   <arguments>

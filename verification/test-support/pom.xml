@@ -35,6 +35,13 @@
       <groupId>com.microsoft.playwright</groupId>
       <artifactId>playwright</artifactId>
       <optional>true</optional>
+      <exclusions>
+        <!-- 200 MB that only the modules which start a browser need. -->
+        <exclusion>
+          <groupId>com.microsoft.playwright</groupId>
+          <artifactId>driver-bundle</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <!-- Only for its file axe.min.js. -->
     <dependency>

@@ -103,7 +103,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>java</executable>
+              <executable>${seatkeeper.jdk.bin}java</executable>
               <classpathScope>compile</classpathScope>
               <arguments>
                 <argument>-XX:+UseSerialGC</argument>

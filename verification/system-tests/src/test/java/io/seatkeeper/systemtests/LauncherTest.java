@@ -35,6 +35,7 @@ class LauncherTest {
       [ -f server/target/seatkeeper-server.jar ] || : >server/target/seatkeeper-server.jar
       : >server/target/packaged
       echo "$JAVA25_HOME $*" >>maven-runs
+      echo "$JAVA_HOME" >maven-jdk
       """;
   private static final String PRETENDED_JAVA =
       """
@@ -197,6 +198,16 @@ class LauncherTest {
         .asString()
         .startsWith(folder.resolve("jdk") + " ")
         .contains("[25,26)");
+  }
+
+  @Test
+  void shouldRunMavenOnTheJdkItFound() throws Exception {
+    jdk("old", "17.0.15");
+    jdk(".", "25.0.1");
+
+    launch("old");
+
+    assertThat(project.resolve("maven-jdk")).hasContent(folder.toRealPath().toString());
   }
 
   @Test
