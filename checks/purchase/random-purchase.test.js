@@ -59,7 +59,7 @@ async function buy(seed) {
 
 it('should take only the steps that the states name, and end with every paid order shown once', async () => {
   const asked = process.env.SEATKEEPER_SEED;
-  const first = Number(asked ?? Math.floor(Math.random() * 2 ** 31));
+  const first = Number(asked ?? process.env.SEATKEEPER_FIRST_SEED ?? Math.floor(Math.random() * 2 ** 31));
   console.log(`seeds from ${first}`);
   for (let seed = first; seed < first + (asked ? 1 : BUYERS); seed++) {
     const { node, tabs } = await buy(seed);

@@ -28,4 +28,29 @@
       <artifactId>seatkeeper-core</artifactId>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.seatkeeper</groupId>
+          <artifactId>seatkeeper-test-support</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+    <!-- CI tests one module at a time, so these tests can have all processors. -->
+    <profile>
+      <id>after-package</id>
+      <properties>
+        <seatkeeper.tests.integration-jvm />
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -71,6 +71,12 @@ class SourceRulesTest {
   private static final Pattern GIVEN_BACK =
       Pattern.compile("new ServerSocket\\(0[^{;]*\\{[^;{}]*getLocalPort\\(\\)[^;{}]*;\\s*\\}");
 
+  /** A seed that differs from run to run, whatever CI asks for. */
+  private static final Pattern OWN_SEED =
+      Pattern.compile(
+          "new (?:Splittable)?Random\\((?:\\)|System\\.)|(?i:seed)"
+              + " =[^;]*System\\.(?:nanoTime|current)");
+
   private static final Pattern ALONE =
       Pattern.compile("^@(?:Isolated|ResourceLock)\\b", Pattern.MULTILINE);
 
@@ -161,6 +167,13 @@ class SourceRulesTest {
     assertThat(sources("src/test/java"))
         .allSatisfy(
             source -> assertThat(read(source)).as("%s", source).doesNotContainPattern(DISABLED));
+  }
+
+  @Test
+  void shouldTakeRandomSeedsFromTestSeed() {
+    assertThat(sources("src/test/java"))
+        .allSatisfy(
+            source -> assertThat(read(source)).as("%s", source).doesNotContainPattern(OWN_SEED));
   }
 
   @Test

@@ -21,6 +21,7 @@ import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.replication.storage.StorageException;
 import io.seatkeeper.replication.time.AdjustableTime;
+import io.seatkeeper.testsupport.TestSeed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,7 +64,7 @@ final class FollowingBackupTest {
 
   @Test
   void shouldGoBackToEveryMomentOfASale() throws Exception {
-    long seed = new Random().nextLong();
+    long seed = TestSeed.orRandom();
     Random random = new Random(seed);
     TreeMap<Long, Long> hashes = new TreeMap<>();
     try (Node node = open("sells");

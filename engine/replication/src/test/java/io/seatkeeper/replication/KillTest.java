@@ -8,6 +8,7 @@ import io.seatkeeper.replication.AuditReader.AuditRecord;
 import io.seatkeeper.replication.NodeConfig.Batching;
 import io.seatkeeper.replication.NodeConfig.Upkeep;
 import io.seatkeeper.replication.node.Node;
+import io.seatkeeper.testsupport.TestSeed;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,7 +32,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A process that is killed again and again on one data directory loses nothing it acknowledged and
- * does nothing twice. {@code -Dseed} repeats a run, {@code -Drounds} makes it longer.
+ * does nothing twice. {@code -Dseatkeeper.seed} repeats a run, {@code -Drounds} makes it longer.
  */
 @Order(1)
 @Tag("integration")
@@ -49,7 +50,7 @@ class KillTest {
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private Path temporary;
 
-  private final long seed = Long.getLong("seed", System.nanoTime());
+  private final long seed = TestSeed.orRandom();
   private final Random random = new Random(seed);
   private final List<String> broken = new CopyOnWriteArrayList<>();
   private final List<Map<Integer, Boolean>> acknowledged = new ArrayList<>();
@@ -88,7 +89,7 @@ class KillTest {
       verification.get(LONGEST_ROUND_MILLIS, TimeUnit.MILLISECONDS);
     } catch (Exception | AssertionError e) {
       throw new AssertionError(
-          "seed %1$d; again with: mvn -pl engine/replication -am -Dtest=KillTest -Dseed=%1$d test; see %2$s"
+          "seed %1$d; again with: mvn -pl engine/replication -am -Dtest=KillTest -Dseatkeeper.seed=%1$d test; see %2$s"
               .formatted(seed, temporary),
           e);
     }

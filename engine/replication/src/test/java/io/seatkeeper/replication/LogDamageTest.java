@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.seatkeeper.replication.node.Node;
+import io.seatkeeper.testsupport.TestSeed;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -47,7 +48,7 @@ class LogDamageTest {
 
   @Test
   void shouldRefuseEveryFlippedByteWithFileAndPlace() throws IOException {
-    long seed = Long.getLong("seed", System.nanoTime());
+    long seed = TestSeed.orRandom();
     Random random = new Random(seed);
     byte[] original = Files.readAllBytes(segment);
     int written = writtenBytes(original);
@@ -60,7 +61,7 @@ class LogDamageTest {
 
       assertThatExceptionOfType(NodeStartException.class)
           .as(
-              "byte %d of %d, bits %d, replay with -Dtest=LogDamageTest -Dseed=%d",
+              "byte %d of %d, bits %d, replay with -Dtest=LogDamageTest -Dseatkeeper.seed=%d",
               place, written, bits, seed)
           .isThrownBy(() -> open(crashed))
           .withMessageContaining(segment + " ")

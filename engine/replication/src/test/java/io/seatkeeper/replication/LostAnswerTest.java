@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.raft.Transports;
+import io.seatkeeper.testsupport.TestSeed;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -84,7 +85,7 @@ final class LostAnswerTest {
 
   @Test
   void shouldSellOnWheneverConnectionsAreReplaced() throws IOException {
-    long seed = Long.getLong("seed", System.nanoTime());
+    long seed = TestSeed.orRandom();
     Random random = new Random(seed);
     for (int sale = 0; sale < SALES; sale++) {
       long next = division(leader).getRaftLog().getNextIndex();

@@ -2,6 +2,7 @@ package io.seatkeeper.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.testsupport.TestSeed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * What operators do to machines, in random order and as fast as the nodes allow, while the cluster
- * sells. {@code -Dseed} repeats a run, {@code -Drounds} makes it longer.
+ * sells. {@code -Dseatkeeper.seed} repeats a run, {@code -Drounds} makes it longer.
  */
 @Timeout(600)
 @Order(1)
@@ -34,7 +35,7 @@ final class MaintenanceTest {
   private static final String SHARD = "s1";
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
-  private final long seed = Long.getLong("seed", System.nanoTime());
+  private final long seed = TestSeed.orRandom();
   private final Random random = new Random(seed);
   private final Set<String> sold = new ConcurrentSkipListSet<>();
   private final Map<Integer, Path> oldDisks = new HashMap<>();
@@ -52,7 +53,8 @@ final class MaintenanceTest {
 
   @Test
   void shouldSellOnWhateverIsDoneToOneMachineAtATime() throws Exception {
-    StringBuilder done = new StringBuilder("again with -Dtest=MaintenanceTest -Dseed=" + seed);
+    StringBuilder done =
+        new StringBuilder("again with -Dtest=MaintenanceTest -Dseatkeeper.seed=" + seed);
     AtomicBoolean ends = new AtomicBoolean();
     try (Cluster cluster = Cluster.of(root, NODES, 2)) {
       Thread seller = Thread.startVirtualThread(() -> sell(cluster, ends));

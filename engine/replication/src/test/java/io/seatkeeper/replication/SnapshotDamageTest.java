@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.seatkeeper.replication.node.Node;
+import io.seatkeeper.testsupport.TestSeed;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -48,7 +49,7 @@ class SnapshotDamageTest {
 
   @Test
   void shouldRefuseEveryFlippedByteWithFileAndPlace() throws IOException {
-    long seed = Long.getLong("seed", System.nanoTime());
+    long seed = TestSeed.orRandom();
     Random random = new Random(seed);
     int length = (int) Files.size(newest);
     for (int round = 0; round < 50; round++) {
@@ -58,7 +59,7 @@ class SnapshotDamageTest {
 
       assertThatExceptionOfType(NodeStartException.class)
           .as(
-              "byte %d, bits %d, replay with -Dtest=SnapshotDamageTest -Dseed=%d",
+              "byte %d, bits %d, replay with -Dtest=SnapshotDamageTest -Dseatkeeper.seed=%d",
               place, bits, seed)
           .isThrownBy(() -> open(directory))
           .withMessageContaining(newest + " is damaged at byte ");

@@ -6,6 +6,7 @@ import com.microsoft.playwright.Browser;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Chromium;
+import io.seatkeeper.testsupport.TestSeed;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -74,8 +75,7 @@ class BasketMoneyTest {
   private static Browser browser;
   @AutoClose private static RunningHouse house;
 
-  private final Long asked = Long.getLong("seatkeeper.seed");
-  private final long seed = asked == null ? new Random().nextLong() : asked;
+  private final long seed = TestSeed.orRandom();
   private final Random random = new Random(seed);
 
   @BeforeAll

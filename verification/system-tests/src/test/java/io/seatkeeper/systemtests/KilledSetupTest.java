@@ -7,6 +7,7 @@ import io.seatkeeper.replication.cluster.PeerStatus;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.server.http.ApiClient;
 import io.seatkeeper.server.http.TestHouse;
+import io.seatkeeper.testsupport.TestSeed;
 import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -26,8 +27,8 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * A cluster is founded, joined and given events, while whoever does that is killed at random
- * moments and told the same again. {@code -Dseed} repeats a run's moments, {@code -Drounds} makes
- * it longer.
+ * moments and told the same again. {@code -Dseatkeeper.seed} repeats a run's moments, {@code
+ * -Drounds} makes it longer.
  */
 @Isolated
 @Tag("long")
@@ -43,13 +44,14 @@ class KilledSetupTest {
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private Path folder;
 
-  private final long seed = Long.getLong("seed", System.nanoTime());
+  private final long seed = TestSeed.orRandom();
   private final Random random = new Random(seed);
 
   @Test
   void shouldFinishWhatIsToldAgainAfterAKill() throws Exception {
     String replay =
-        "mvn verify -pl verification/system-tests -am -Dtest=KilledSetupTest -Dseed=" + seed;
+        "mvn verify -pl verification/system-tests -am -Dtest=KilledSetupTest -Dseatkeeper.seed="
+            + seed;
     System.out.println(replay);
     List<ClusterNode> nodes = ClusterNode.plan(folder, 3);
     try {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.systemtests.PageHouse.Show;
 import io.seatkeeper.systemtests.PageVisitor.Look;
+import io.seatkeeper.testsupport.TestSeed;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -57,7 +58,7 @@ final class LoneSeatAgreementTest {
 
   @Test
   void shouldAgreeAboutEveryChoice() {
-    long seed = Long.getLong("seed", System.nanoTime());
+    long seed = TestSeed.orRandom();
     Random random = new Random(seed);
     Show show = pages.show("'purchaseLimit':0,'refuseLoneSeats':true");
     try (PageVisitor buyer = show.visit(Look.DARK)) {

@@ -9,6 +9,7 @@ import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.server.http.TestHouse;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Chromium;
+import io.seatkeeper.testsupport.TestSeed;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Whoever watched a house while thousands of its places changed sees what a newcomer sees, pixel by
  * pixel.
  *
- * <p>{@code -Dseatkeeper.storm.seed=N} repeats a storm.
+ * <p>{@code -Dseatkeeper.seed=N} repeats a storm.
  */
 @Tag("slow")
 class MapStormTest {
@@ -134,8 +135,8 @@ class MapStormTest {
 
   @Test
   void shouldShowAfterAStormWhatANewcomerSees() {
-    long seed = Long.getLong("seatkeeper.storm.seed", System.nanoTime());
-    System.out.println("[map] storm: -Dseatkeeper.storm.seed=" + seed);
+    long seed = TestSeed.orRandom();
+    System.out.println("[map] storm: -Dseatkeeper.seed=" + seed);
     SeatStorm storm = new SeatStorm(house, "storm", seats(), List.of("GA1", "GA2"), seed);
     List<Watcher> watchers =
         List.of(

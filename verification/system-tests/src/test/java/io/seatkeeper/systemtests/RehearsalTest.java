@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.testsupport.RequiredProgram;
+import io.seatkeeper.testsupport.TestSeed;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
@@ -16,13 +17,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
- * A short rehearsal as an operator runs it. {@code -Dseed} repeats another one's faults, {@code
- * -Dseconds} makes it longer.
+ * A short rehearsal as an operator runs it. {@code -Dseatkeeper.seed} repeats another one's faults,
+ * {@code -Dseconds} makes it longer.
  */
 @Isolated
 @Timeout(300)
 class RehearsalTest {
-  private static final long SEED = Long.getLong("seed", 1);
+  private static final long SEED = TestSeed.orElse(1);
   private static final long SECONDS = Long.getLong("seconds", 40);
   private static final Duration PATIENCE = Duration.ofSeconds(SECONDS + 220);
 

@@ -18,6 +18,7 @@ import io.seatkeeper.replication.archive.ArchiveStore;
 import io.seatkeeper.replication.state.AppliedShard;
 import io.seatkeeper.replication.state.SeatEngineStateMachine;
 import io.seatkeeper.replication.state.SnapshotContents;
+import io.seatkeeper.testsupport.TestSeed;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -199,7 +200,7 @@ class ShardAuditLogsTest {
 
   @Test
   void shouldRefuseEveryFlippedByteWithFileAndPlace() throws IOException {
-    long seed = Long.getLong("seed", System.nanoTime());
+    long seed = TestSeed.orRandom();
     Random random = new Random(seed);
     for (int flip = 0; flip < FLIPS; flip++) {
       Path file = segments().get(random.nextInt(segments().size()));
@@ -210,7 +211,7 @@ class ShardAuditLogsTest {
       Files.write(file, changed);
 
       refused()
-          .as("byte %d, again with -Dtest=ShardAuditLogsTest -Dseed=%d", place, seed)
+          .as("byte %d, again with -Dtest=ShardAuditLogsTest -Dseatkeeper.seed=%d", place, seed)
           .withMessageContaining(file + " is damaged at byte ");
       Files.write(file, original);
     }

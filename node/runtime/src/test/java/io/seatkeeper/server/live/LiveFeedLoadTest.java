@@ -6,6 +6,7 @@ import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.http.SharedConnection;
 import io.seatkeeper.server.live.SseClient.Message;
+import io.seatkeeper.testsupport.TestSeed;
 import io.seatkeeper.testsupport.Until;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
@@ -31,7 +32,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated
 @Tag("integration")
 class LiveFeedLoadTest {
-  private static final long SEED = Long.getLong("seatkeeper.seed", System.nanoTime());
+  private static final long SEED = TestSeed.orRandom();
   private static final String REPLAY =
       "replay with: JAVA_TOOL_OPTIONS=-Dseatkeeper.seed=" + SEED + " ./try LiveFeedLoadTest";
 

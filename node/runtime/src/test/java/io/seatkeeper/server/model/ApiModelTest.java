@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.model.Scenario.Operation;
 import io.seatkeeper.server.model.Scenario.Step;
+import io.seatkeeper.testsupport.TestSeed;
 import io.vertx.core.http.HttpMethod;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,7 +16,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -53,7 +53,7 @@ class ApiModelTest {
 
   @Test
   void shouldAgreeWithTheLedger() {
-    long first = Long.getLong("seatkeeper.seed", new Random().nextInt(1_000_000_000));
+    long first = TestSeed.orRandom();
     int seeds = Integer.getInteger("seatkeeper.model.seeds", 5);
     Map<String, String> broken = new LinkedHashMap<>();
 

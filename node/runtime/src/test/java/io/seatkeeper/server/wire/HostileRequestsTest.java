@@ -11,6 +11,7 @@ import io.seatkeeper.server.http.TestPost;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.wire.Connection.Reply;
+import io.seatkeeper.testsupport.TestSeed;
 import java.io.IOException;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
@@ -39,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Order(2)
 @Tag("integration")
 class HostileRequestsTest {
-  private static final long SEED = Long.getLong("seatkeeper.seed", 1);
+  private static final long SEED = TestSeed.orElse(1);
   private static final int REQUESTS = Integer.getInteger("seatkeeper.requests", 7000);
   private static final Set<String> CODES =
       Stream.concat(

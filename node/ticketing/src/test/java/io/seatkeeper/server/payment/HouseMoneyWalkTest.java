@@ -14,6 +14,7 @@ import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.payment.OfflinePayment.Way;
 import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.testsupport.TestSeed;
 import io.seatkeeper.testsupport.Until;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -35,7 +36,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("integration")
 class HouseMoneyWalkTest {
-  private static final long SEED = Long.getLong("seatkeeper.seed", 1);
+  private static final long SEED = TestSeed.orElse(1);
   private static final int WALKS = 2_000;
   private static final long TIME_TO_PAY = 7 * 24 * 3_600_000L;
   private static final Card CARD = new Card("4242424242424242");

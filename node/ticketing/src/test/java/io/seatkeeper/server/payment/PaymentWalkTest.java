@@ -18,6 +18,7 @@ import io.seatkeeper.server.payment.Standing.Returned;
 import io.seatkeeper.server.payment.Standing.Taken;
 import io.seatkeeper.server.payment.Standing.Unknown;
 import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.testsupport.TestSeed;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
@@ -32,7 +33,7 @@ import org.junit.jupiter.api.Test;
  * <p>{@code -Dseatkeeper.seed} chooses other walks.
  */
 class PaymentWalkTest {
-  private static final long SEED = Long.getLong("seatkeeper.seed", 1);
+  private static final long SEED = TestSeed.orElse(1);
   private static final int WALKS = 3_000;
   private static final Card CARD = new Card("4242424242424242");
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.fail;
 
 import io.seatkeeper.simulation.cluster.SimulatedCluster.Options;
 import io.seatkeeper.simulation.cluster.SimulatedCluster.Result;
+import io.seatkeeper.testsupport.TestSeed;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("integration")
 class SimulatedClusterTest {
-  private static final long FIRST = Long.getLong("seatkeeper.seed", 1);
+  private static final long FIRST = TestSeed.orElse(1);
   private static final int SEEDS =
       Integer.getInteger(
           "seatkeeper.seeds", System.getProperty("seatkeeper.seed") == null ? 24 : 1);

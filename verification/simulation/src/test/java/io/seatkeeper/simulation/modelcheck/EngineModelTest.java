@@ -3,6 +3,7 @@ package io.seatkeeper.simulation.modelcheck;
 import static org.assertj.core.api.Assertions.fail;
 
 import io.seatkeeper.simulation.modelcheck.ParallelSeedRunner.FailedSeed;
+import io.seatkeeper.testsupport.TestSeed;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 @Tag("integration")
 class EngineModelTest {
   private static final int COMMANDS = Integer.getInteger("seatkeeper.commands", 2000);
-  private static final long FIRST = Long.getLong("seatkeeper.seed", 1);
+  private static final long FIRST = TestSeed.orElse(1);
   private static final int SEEDS =
       Integer.getInteger(
           "seatkeeper.seeds", System.getProperty("seatkeeper.seed") == null ? 24 : 1);

@@ -7,6 +7,7 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.command.TokenLease;
 import io.seatkeeper.core.state.HoldTokenTableSnapshot;
+import io.seatkeeper.testsupport.TestSeed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.Test;
 @Tag("integration")
 class MovingGroupTest {
   private static final int COMMANDS = Integer.getInteger("seatkeeper.commands", 1000);
-  private static final long FIRST = Long.getLong("seatkeeper.seed", 1);
+  private static final long FIRST = TestSeed.orElse(1);
   private static final int SEEDS =
       Integer.getInteger(
           "seatkeeper.seeds", System.getProperty("seatkeeper.seed") == null ? 12 : 1);

@@ -15,6 +15,7 @@ import io.seatkeeper.testbed.stripe.FakeStripeCard;
 import io.seatkeeper.testbed.stripe.FakeStripeServer;
 import io.seatkeeper.testbed.stripe.FakeStripeServer.Delivery;
 import io.seatkeeper.testbed.stripe.FakeStripeServer.Mood;
+import io.seatkeeper.testsupport.TestSeed;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
 import java.time.Duration;
@@ -40,7 +41,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("integration")
 class StripeWalkTest {
-  private static final long SEED = Long.getLong("seatkeeper.seed", 1);
+  private static final long SEED = TestSeed.orElse(1);
   private static final int WALKS = Integer.getInteger("seatkeeper.walks", 150);
   private static final int TOTAL = 5000;
   private static final List<FakeStripeCard> CARDS = List.of(FakeStripeCard.values());

@@ -2,6 +2,7 @@ package io.seatkeeper.testbed.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.testsupport.TestSeed;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("integration")
 class SearchAgainstNaiveTest {
   private static final int HISTORIES = Integer.getInteger("seatkeeper.histories", 3_000);
-  private static final long SEED = Long.getLong("seatkeeper.seed", 1);
+  private static final long SEED = TestSeed.orElse(1);
 
   @TempDir private Path folder;
 

@@ -8,6 +8,7 @@ import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.server.http.ServerConfig;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.testsupport.TestSeed;
 import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -133,7 +134,7 @@ class BuyerIndexTest {
 
   @Test
   void shouldLeaveNoTraceOfErasedBuyersInItsFiles() {
-    long seed = Long.getLong("seatkeeper.seed", System.nanoTime());
+    long seed = TestSeed.orRandom();
     List<Integer> all = new ArrayList<>(IntStream.range(0, BUYERS).boxed().toList());
     change(all, number -> store(number, name(number)));
     Until.holds("all are on disk", () -> onDisk().containsAll(traces(all)));

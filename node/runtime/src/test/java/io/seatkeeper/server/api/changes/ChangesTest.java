@@ -10,6 +10,7 @@ import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.ticketing.ticket.Scan;
 import io.seatkeeper.server.ticketing.ticket.TicketCode;
+import io.seatkeeper.testsupport.TestSeed;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;
@@ -172,7 +173,7 @@ class ChangesTest {
 
   @Test
   void shouldTellEachChangeOnceAndInOrderWhileEventsMove() throws InterruptedException {
-    long seed = Long.getLong("seatkeeper.seed", 1);
+    long seed = TestSeed.orElse(1);
     Random random = new Random(seed);
     List<String> events = List.of("one", "two", "three");
     events.forEach(server::createEvent);

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
+import io.seatkeeper.testsupport.TestSeed;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -185,7 +186,7 @@ class ExportStylesTest {
   @ParameterizedTest
   @EnumSource
   void shouldImportAnAudienceExactlyOrAsk(Style style) {
-    long first = Long.getLong("seatkeeper.seed", new Random().nextInt(1_000_000_000));
+    long first = TestSeed.orRandom();
     for (int audience = 0; audience < AUDIENCES; audience++) {
       Random random = new Random(first + audience);
       List<Ticket> tickets = audience(style, random);

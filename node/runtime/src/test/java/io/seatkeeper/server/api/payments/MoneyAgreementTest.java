@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
+import io.seatkeeper.testsupport.TestSeed;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -38,8 +39,7 @@ class MoneyAgreementTest {
 
   private static TestServer server;
 
-  private final Long asked = Long.getLong("seatkeeper.seed");
-  private final long seed = asked == null ? new Random().nextLong() : asked;
+  private final long seed = TestSeed.orRandom();
   private final Random random = new Random(seed);
 
   /** What an event's money must be, in minor units, kept by hand. */

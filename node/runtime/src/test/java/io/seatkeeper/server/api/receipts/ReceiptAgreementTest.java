@@ -8,6 +8,7 @@ import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
+import io.seatkeeper.testsupport.TestSeed;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,8 +34,7 @@ class ReceiptAgreementTest {
 
   private static TestServer server;
 
-  private final Long asked = Long.getLong("seatkeeper.seed");
-  private final long seed = asked == null ? new Random().nextLong() : asked;
+  private final long seed = TestSeed.orRandom();
   private final Random random = new Random(seed);
   private final List<String> free = new ArrayList<>();
 

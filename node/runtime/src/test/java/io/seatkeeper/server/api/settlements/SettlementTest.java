@@ -7,13 +7,13 @@ import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
+import io.seatkeeper.testsupport.TestSeed;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -226,9 +226,7 @@ class SettlementTest {
 
   @RepeatedTest(4)
   void shouldAgreeWithReceiptsAndTillsToTheCent() {
-    long seed =
-        Objects.requireNonNullElseGet(
-            Long.getLong("seatkeeper.seed"), () -> new Random().nextLong());
+    long seed = TestSeed.orRandom();
     Random random = new Random(seed);
     for (int seat = 1; seat < 16; seat += 2) {
       sellAndChange(random, "Stalls-" + (seat < 8 ? "A-" : "B-"), seat % 8);

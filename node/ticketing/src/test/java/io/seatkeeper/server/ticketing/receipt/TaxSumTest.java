@@ -3,6 +3,7 @@ package io.seatkeeper.server.ticketing.receipt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.ticketing.receipt.TaxedPriceComponent.Kind;
+import io.seatkeeper.testsupport.TestSeed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -14,8 +15,7 @@ class TaxSumTest {
   private static final List<String> PERCENTS =
       List.of("0", "5.5", "7", "8.1", "8.875", "14.975", "19");
 
-  private final Long asked = Long.getLong("seatkeeper.seed");
-  private final long seed = asked == null ? new Random().nextLong() : asked;
+  private final long seed = TestSeed.orRandom();
   private final Random random = new Random(seed);
 
   private static TaxedPriceComponent charge(String percent, long each, int quantity) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.zxing.WriterException;
 import com.google.zxing.qrcode.decoder.ErrorCorrectionLevel;
 import com.google.zxing.qrcode.encoder.Encoder;
+import io.seatkeeper.testsupport.TestSeed;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,7 +20,7 @@ class QrMasksTest {
   @ParameterizedTest
   @ValueSource(strings = {"0123456789", "0", "https://tickets.example.org/door#AZaz09-_"})
   void shouldEncodeExactlyAsTheLibraryDoes(String alphabet) throws WriterException {
-    long seed = Long.getLong("seed", System.nanoTime());
+    long seed = TestSeed.orRandom();
     Random random = new Random(seed);
     for (int code = 0; code < CODES; code++) {
       StringBuilder text = new StringBuilder();
@@ -33,7 +34,7 @@ class QrMasksTest {
 
   @Test
   void shouldEncodeTicketsAsTheLibraryDoesBeforeAndAfterTheTableIsBuilt() throws WriterException {
-    long seed = Long.getLong("seed", System.nanoTime());
+    long seed = TestSeed.orRandom();
     Random random = new Random(seed);
     for (int code = 0; code < QrMasks.TICKETS_BEFORE_TABLE + CODES; code++) {
       StringBuilder text = new StringBuilder("1");
@@ -44,7 +45,7 @@ class QrMasksTest {
 
   private static void assertEncodedAsByTheLibrary(String text, long seed) throws WriterException {
     assertThat(QrMasks.encode(text).toString())
-        .as("%s, again with -Dseed=%d", text, seed)
+        .as("%s, again with -Dseatkeeper.seed=%d", text, seed)
         .isEqualTo(Encoder.encode(text, ErrorCorrectionLevel.M).getMatrix().toString());
   }
 }
