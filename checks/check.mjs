@@ -20,7 +20,7 @@ for (const file of fresh) {
 complaints.forEach((complaint) => console.error(complaint));
 
 const read = [...fresh, ...find('examples'), ...find('checks'), ...find('verification/system-tests/src/test'),
-  ...find('verification/orchestrators'), ...find('deploy/k6')];
+  ...find('verification/orchestrators'), ...find('deploy/k6'), ...find('.ci')];
 // A name that nothing has is a fault in older modules, too: only somebody who opens that very page would meet it.
 const named = run('eslint', '--no-config-lookup', '--config', 'checks/names.config.js', ...older);
 const well = [named, run('eslint', '--config', 'checks/eslint.config.js', ...read), run('tsc', '--project', 'checks'),

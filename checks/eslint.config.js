@@ -14,7 +14,7 @@ export default [
     },
   },
   { files: ['**/resources/page/**'], languageOptions: { globals: { ...globals.browser, ...globals.worker } } },
-  { files: ['examples/**', 'checks/**', 'verification/orchestrators/**', '**/*.test.js'], languageOptions: { globals: globals.node } },
+  { files: ['.ci/**', 'examples/**', 'checks/**', 'verification/orchestrators/**', '**/*.test.js'], languageOptions: { globals: globals.node } },
   { files: ['deploy/k6/**'], languageOptions: { globals: { __ENV: 'readonly', console: 'readonly', crypto: 'readonly' } } },
   { files: ['examples/**/public/**'], languageOptions: { globals: globals.browser } },
   // What a reader of an example is to fill in names what it will get.
