@@ -56,7 +56,7 @@ class WaitingPicturesTest {
   @Test
   void shouldShowTheTimeBeforeTheDoors() {
     Show show = pages.draft();
-    show.put("/waiting-room", "{'on':true,'opensBeforeMillis':3600000,'drawBeforeMillis':2000}");
+    show.put("/waiting-room", "{'on':true,'opensBeforeMillis':3600000,'drawBeforeMillis':200}");
     try (PageVisitor desktop = join(show, Look.DARK);
         PageVisitor phone = join(show, PHONE)) {
       phone.awaitText("The queue is not open yet");
