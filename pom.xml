@@ -122,7 +122,7 @@
          Virtual threads are not preempted: with one carrier thread per core, two busy ones would stop the nodes of all other tests. -->
     <seatkeeper.tests.jvm>-XX:TieredStopAtLevel=1 -XX:+UseG1GC -XX:ReservedCodeCacheSize=256m -Djdk.virtualThreadScheduler.parallelism=12</seatkeeper.tests.jvm>
 
-    <!-- More options for integration tests. .ci/run moves their temporary directory to a file system in memory. -->
+    <!-- More options for integration tests. CI moves their temporary directory to a file system in memory. -->
     <seatkeeper.tests.temp>${java.io.tmpdir}</seatkeeper.tests.temp>
     <seatkeeper.tests.integration-jvm>"-Djava.io.tmpdir=${seatkeeper.tests.temp}"</seatkeeper.tests.integration-jvm>
 
