@@ -1,6 +1,7 @@
 package io.seatkeeper.testsupport;
 
 import java.util.Random;
+import org.junit.jupiter.api.RepetitionInfo;
 
 /**
  * The seed of a randomised test, or the first of its seeds. {@code -Dseatkeeper.seed} replays one
@@ -13,6 +14,13 @@ public final class TestSeed {
   /** The requested seed, or else a random one. */
   public static long orRandom() {
     return orElse(new Random().nextInt(1_000_000_000));
+  }
+
+  /**
+   * A different seed for each repetition of a test. The first repetition gets the requested one.
+   */
+  public static long orRandom(RepetitionInfo repetition) {
+    return orRandom() + repetition.getCurrentRepetition() - 1;
   }
 
   /** The requested seed, or else the given one. */

@@ -22,6 +22,7 @@ import org.dhatim.fastexcel.reader.Row;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -225,8 +226,8 @@ class SettlementTest {
   }
 
   @RepeatedTest(4)
-  void shouldAgreeWithReceiptsAndTillsToTheCent() {
-    long seed = TestSeed.orRandom();
+  void shouldAgreeWithReceiptsAndTillsToTheCent(RepetitionInfo repetition) {
+    long seed = TestSeed.orRandom(repetition);
     Random random = new Random(seed);
     for (int seat = 1; seat < 16; seat += 2) {
       sellAndChange(random, "Stalls-" + (seat < 8 ? "A-" : "B-"), seat % 8);

@@ -6,8 +6,9 @@ import io.seatkeeper.server.ticketing.receipt.TaxedPriceComponent.Kind;
 import io.seatkeeper.testsupport.TestSeed;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;
 
 /** Sums that add up to the cent. A failure names its seed; {@code -Dseatkeeper.seed} repeats it. */
@@ -15,14 +16,11 @@ class TaxSumTest {
   private static final List<String> PERCENTS =
       List.of("0", "5.5", "7", "8.1", "8.875", "14.975", "19");
 
-  private final long seed = TestSeed.orRandom();
-  private final Random random = new Random(seed);
-
   private static TaxedPriceComponent charge(String percent, long each, int quantity) {
     return new TaxedPriceComponent(Kind.TICKET, null, TaxRate.of(percent, ""), each, quantity);
   }
 
-  private List<TaxedPriceComponent> charges() {
+  private List<TaxedPriceComponent> charges(SplittableRandom random) {
     List<TaxedPriceComponent> charges = new ArrayList<>();
     for (int count = 1 + random.nextInt(12); count > 0; count--) {
       String percent = PERCENTS.get(random.nextInt(PERCENTS.size()));
@@ -41,8 +39,10 @@ class TaxSumTest {
   }
 
   @RepeatedTest(200)
-  void shouldAddUpToWhatIsPaid() {
-    List<TaxedPriceComponent> charges = charges();
+  void shouldAddUpToWhatIsPaid(RepetitionInfo repetition) {
+    long seed = TestSeed.orRandom(repetition);
+    SplittableRandom random = new SplittableRandom(seed);
+    List<TaxedPriceComponent> charges = charges(random);
 
     for (boolean included : new boolean[] {true, false}) {
       List<TaxSum> sums = TaxSum.of(charges, included);
@@ -63,7 +63,9 @@ class TaxSumTest {
   }
 
   @RepeatedTest(200)
-  void shouldGetBackTheNetPriceThatWasTyped() {
+  void shouldGetBackTheNetPriceThatWasTyped(RepetitionInfo repetition) {
+    long seed = TestSeed.orRandom(repetition);
+    SplittableRandom random = new SplittableRandom(seed);
     TaxRate rate = TaxRate.of(PERCENTS.get(random.nextInt(PERCENTS.size())), "");
     long net = random.nextLong(10_000_000);
     long gross = net + Math.round(net * rate.thousandths() / 100_000.0);
