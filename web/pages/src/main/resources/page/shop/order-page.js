@@ -15,7 +15,7 @@ import { retryAfterMillis, waitMillis } from './patience.js';
 import { money } from './price-list.js';
 import { countdown, inZone } from './sale-clock.js';
 import './ticket-list.js';
-import { summaryOf } from './show-details.js';
+import { summaryOf } from './show-summary.js';
 import { texts, textsOf } from './texts.js';
 
 const text = textsOf('order');

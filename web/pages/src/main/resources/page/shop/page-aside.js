@@ -1,10 +1,8 @@
 // @ts-check
 import { html, nothing } from 'lit';
 import './language-choice.js';
-import './legal-links.js';
 import { renderChosen, renderHeld } from './page-basket.js';
 import { renderChoice } from './page-choice.js';
-import { renderFigures } from './page-figures.js';
 import { listsTickets, renderNext } from './page-next.js';
 import { STATES } from './purchase-states.js';
 import { countdown } from './sale-clock.js';
@@ -22,7 +20,7 @@ export function renderAside(page) {
   const looking = state === 'looking';
   // The list stays where it is while somebody chooses from it.
   const below = listing && state === 'choosing';
-  const figures = page.rivals > 0 && known ? renderFigures(page) : nothing;
+  const figures = page.rivals > 0 && known ? page.needRest()?.renderFigures(page) : nothing;
   const types = known && !page.calledOff && listsTickets(page);
   const own = types ? page.needRest()?.renderTicketTypes(page) : known ? renderOwn(page, shows) : nothing;
   return html`<aside data-state=${state} data-shows=${shows.join(' ')} class=${listing ? 'listing' : ''} aria-label=${page.admission ? text('tickets') : text('seatsAndBasket')}>

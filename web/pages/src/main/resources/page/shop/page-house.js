@@ -1,6 +1,5 @@
 import { html, nothing, svg } from 'lit';
 import './show-about.js';
-import { number } from './formats.js';
 import { namesOf } from './map-words.js';
 import { renderDoors } from './page-doors.js';
 import { takeAgain } from './shop-offer.js';
@@ -15,13 +14,12 @@ export function renderHouse(page) {
     ${page.known ? nothing : renderWaiting(page)}
     <header>
       <div><h1>${page.title}</h1><show-about .event=${page.event} .house=${page.admission ? '' : page.chart?.name ?? ''} ?brief=${page.admission} @about=${({ detail }) => page.takeAbout(detail)}
-       
-        .closed=${page.known && page.shop.sale.state === 'closed'} @called-off=${() => (page.calledOff = true)}></show-about></div>
-      ${page.rivals > 0 ? renderPulse(page) : nothing}
+        .later=${page.rest} .closed=${page.known && page.shop.sale.state === 'closed'} @called-off=${() => (page.calledOff = true)}></show-about></div>
+      ${page.rivals > 0 ? page.needRest()?.renderPulse(page) : nothing}
     </header>
     <div class="banner" role="status">${page.known ? renderBanner(page) : nothing}</div>
     ${page.known && !page.admission ? html`${renderTools(page)} ${page.calledOff ? nothing : renderLegend('')}` : nothing}
-    ${page.known ? html`${renderDoors(page)} ${renderProof(page)}` : nothing}
+    ${page.known ? html`${renderDoors(page)} ${page.rivals > 0 ? page.needRest()?.renderProof(page) : nothing}` : nothing}
     ${page.admission ? page.needRest()?.renderPoster(page) : nothing}
     ${renderTold(page)}`;
 }
@@ -87,24 +85,6 @@ function renderBanner({ fenced, wait, offline, stale, age, soldOut, counts, shop
 function mapAge(age) {
   const seconds = Math.max(1, Math.round(age / 1000));
   return seconds < 90 ? text('mapOfSeconds', { count: seconds }) : text('mapOfMinutes', { count: Math.round(seconds / 60) });
-}
-
-/** What a demonstration wants to show: nothing is ever sold twice. The node counts, from every change that it hears of. */
-function renderProof({ rivals, shop }) {
-  return rivals > 0 && shop.terms.soldTwice !== null
-    ? html`<footer id="proof" class=${shop.terms.soldTwice > 0 ? 'broken' : ''}>${text('soldTwice')} <b>${number(shop.terms.soldTwice)}</b></footer>`
-    : nothing;
-}
-
-function renderPulse({ age, live, fenced, stale, offline }) {
-  const known = Number.isFinite(age);
-  const seconds = Math.max(1, Math.round(age / 1000));
-  const old = age < 950 ? text('newMap') : seconds < 90 ? text('oldMap', { count: seconds }) : text('olderMap', { count: Math.round(seconds / 60) });
-  const away = known ? text('reconnecting') : text('connecting');
-  const well = live && !stale && !offline;
-  const word = fenced ? text('stopped') : offline ? text('away') : well ? text('live') : away;
-  return html`<div class="pulse ${well && !fenced ? '' : 'lost'}"
-    title=${text('howOld')}><i></i><b>${word}</b>${known ? html`<span>${old}</span>` : nothing}</div>`;
 }
 
 function renderTools(page) {

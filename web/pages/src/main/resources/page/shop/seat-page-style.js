@@ -16,12 +16,6 @@ export const style = css`
   h1 { margin: 0; font-size: 25px; line-height: 1.15; font-weight: 680; letter-spacing: -.022em; text-wrap: balance;
     text-shadow: 0 1px 18px var(--page); }
   header p { margin: 3px 0 0; color: var(--muted); font-size: 13.5px; }
-  .pulse { margin-left: auto; display: flex; align-items: center; gap: 8px; padding: 7px 13px 7px 11px; white-space: nowrap;
-    border-radius: 99px; background: color-mix(in srgb, var(--panel) 96%, transparent);
-    box-shadow: 0 0 0 1px var(--line); font-size: 12.5px; color: var(--muted); font-variant-numeric: tabular-nums; }
-  .pulse b { color: var(--text); font-weight: 600; }
-  .pulse i { width: 8px; height: 8px; border-radius: 50%; background: var(--good); box-shadow: 0 0 10px var(--good); }
-  .pulse.lost i { background: var(--warn); box-shadow: none; border-radius: 2px; }
 
   .tools { position: absolute; left: 24px; bottom: 24px; display: flex; flex-direction: column; overflow: hidden;
     border-radius: 12px; background: color-mix(in srgb, var(--panel) 96%, transparent); box-shadow: 0 0 0 1px var(--line); }
@@ -37,13 +31,7 @@ export const style = css`
   .legend span { white-space: nowrap; display: flex; align-items: center; gap: 7px; }
   .legend svg { width: 13px; height: 13px; }
 
-  #proof { position: absolute; left: 84px; bottom: 24px; padding: 9px 16px; font-size: 12.5px; border-radius: 99px; color: var(--muted);
-    background: color-mix(in srgb, var(--panel) 96%, transparent); box-shadow: 0 0 0 1px var(--line); }
-  #proof b { margin-left: 6px; color: var(--text); font-variant-numeric: tabular-nums; }
-  #proof.broken { color: var(--warn); box-shadow: 0 0 0 2px var(--warn); }
-
   @media screen and (min-width: 861px) { .house:has(show-about[dated]) seatkeeper-map { top: 36px; } }
-  @media (max-width: 1300px) { #proof { bottom: 96px; } }
 
   .legend.inline { display: none; }
   aside { display: flex; flex-direction: column; min-height: 0; background: var(--panel); box-shadow: -1px 0 0 var(--line); }
@@ -61,22 +49,6 @@ export const style = css`
   .onward p + .go { flex: none; min-width: 128px; }
   .onward :is(#best, .order, .other) { padding: 0 10px; }
   .onward .other { line-height: 1.2; white-space: normal; }
-
-  .left { display: flex; align-items: baseline; gap: 9px; }
-  .left b { font-size: 44px; line-height: 1; font-weight: 700; letter-spacing: -.035em; font-variant-numeric: tabular-nums; }
-  .left span { color: var(--muted); }
-  .bar { display: flex; height: 7px; margin: 16px 0 10px; border-radius: 4px; overflow: hidden; background: var(--raised); }
-  .bar i { transition: width .4s; }
-  .bar .free { background: linear-gradient(90deg, var(--accent), color-mix(in srgb, var(--accent) 65%, #fff)); }
-  .bar .held { background: repeating-linear-gradient(115deg, var(--accent) 0 2px, transparent 2px 5px); }
-  .parts { display: flex; justify-content: space-between; font-size: 13px; color: var(--muted);
-    font-variant-numeric: tabular-nums; }
-  .parts b { color: var(--text); font-weight: 600; }
-  .beat { display: block; width: 100%; height: 44px; margin-top: 16px; }
-  .beat rect { fill: var(--accent); opacity: .82; }
-  .beat rect.now { opacity: 1; }
-  .rate { display: flex; justify-content: space-between; margin-top: 5px; font-size: 12px; color: var(--faint);
-    font-variant-numeric: tabular-nums; }
 
   .kinds { display: grid; gap: 2px; margin: 0 -12px; }
   .kinds button { display: grid; grid-template-columns: 12px 1fr auto; gap: 0 11px; align-items: center; text-align: left; min-height: 48px;
@@ -239,7 +211,6 @@ export const style = css`
     header { left: 16px; right: 16px; top: 14px; }
     header::before { inset: -14px -16px -34px; }
     h1 { font-size: 19px; }
-    #proof { left: 14px; bottom: 14px; }
     .tools { left: auto; right: 14px; bottom: 14px; }
     .legend.inline { position: static; display: flex; flex-wrap: wrap; gap: 8px 16px; margin-top: 14px; padding: 0; border-radius: 0;
       background: none; box-shadow: none; max-width: none; }

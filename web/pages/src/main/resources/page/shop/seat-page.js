@@ -204,7 +204,7 @@ export class SeatPage extends LitElement {
   }
 
   takeRest() {
-    this.shadowRoot?.adoptedStyleSheets.push(...[rest.parts?.restStyle, rest.parts?.admissionStyle].flatMap((each) => each?.styleSheet ?? []));
+    this.shadowRoot?.adoptedStyleSheets.push(...[rest.parts?.restStyle, rest.parts?.admissionStyle, rest.parts?.figuresStyle].flatMap((each) => each?.styleSheet ?? []));
     this.requestUpdate();
   }
 

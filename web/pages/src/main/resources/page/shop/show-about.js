@@ -2,7 +2,8 @@
 import { LitElement, css, html, nothing } from 'lit';
 import { fetchEarly } from './early-answers.js';
 import { timeAt } from './formats.js';
-import { renderDetails, summaryOf } from './show-details.js';
+import { rest } from './page-parts.js';
+import { summaryOf } from './show-summary.js';
 import { textsOf } from './texts.js';
 
 const text = textsOf('shop');
@@ -26,28 +27,14 @@ export class ShowAbout extends LitElement {
     button, #waiting-list { padding: 0 2px; border: 0; background: none; color: var(--accent); font: inherit; cursor: pointer; pointer-events: auto;
       text-decoration: underline; text-underline-offset: 3px; }
     :is(button, a):focus-visible { outline: 2px solid var(--accent); outline-offset: 2px; border-radius: 4px; }
-    dialog { box-sizing: border-box; width: min(560px, calc(100vw - 32px)); max-height: calc(100dvh - 48px); overflow: auto; padding: 24px; border: 0;
-      border-radius: 18px; background: var(--panel); color: var(--text); font-size: 15px; line-height: 1.5; box-shadow: var(--shadow); overflow-wrap: anywhere; }
-    dialog::backdrop { background: #000a; }
-    dialog img { display: block; max-width: 100%; max-height: 60dvh; margin: 0 auto 16px; border-radius: 12px; }
-    dialog h2 { margin: 0 0 6px; font-size: 17px; }
-    dialog ul { margin: 0 0 12px; padding-left: 22px; }
-    dialog .house { display: flex; gap: 10px; align-items: center; font-weight: 620; }
-    dialog .house img { width: auto; max-width: 140px; height: 36px; margin: 0; border-radius: 4px; background: #fff; object-fit: contain; }
     .dates { display: flex; flex-wrap: wrap; gap: 6px; align-items: center; margin-top: 7px; }
     .dates a { padding: 4px 11px; border-radius: 99px; background: var(--panel); color: var(--text); box-shadow: 0 0 0 1px var(--line-strong);
       text-decoration: none; white-space: nowrap; pointer-events: auto; }
-    dialog .dates { margin: 0 0 16px; white-space: normal; }
     @media (max-width: 860px) { :host > .dates { display: none; } }
     @media (min-width: 861px) { #other-dates { display: none; } }
     :host([brief]) #about { display: none; }
     @media print { button, .dates { display: none; } }
-    dialog p { margin: 0 0 12px; white-space: pre-line; }
-    dl { display: grid; grid-template-columns: auto minmax(0, 1fr); gap: 6px 16px; margin: 0 0 16px; }
-    dt { color: var(--muted); }
-    dd { margin: 0; }
     a { color: var(--accent); }
-    dialog button { min-height: 42px; padding: 0 18px; border-radius: 11px; background: var(--accent); color: var(--accent-text); font-weight: 620; text-decoration: none; }
   `;
 
   constructor() {
@@ -64,6 +51,8 @@ export class ShowAbout extends LitElement {
     this.opened = false;
     /** Who sells, and the show's other dates. @type {{house?: string, logo?: string, otherDates?: OtherDate[], waitingList?: boolean}} */
     this.around = {};
+    /** Loads the dialog. @type {import('./later-module.js').LaterModule | null} */
+    this.later = null;
   }
 
   /** @param {Map<string, unknown>} changed */
@@ -102,7 +91,7 @@ export class ShowAbout extends LitElement {
       ${dates.length > 0 ? html`<button id="other-dates" @click=${this.open}>${text('otherDates')}</button>` : nothing}
       ${this.around.waitingList ? html`<a id="waiting-list" href="/e/${encodeURIComponent(this.event)}/waiting-list">${text('waitingList')}</a>` : nothing}</p>
       ${this.renderDates(dates.slice(0, MOST_DATES), dates.length > MOST_DATES ? html`<button @click=${this.open}>${text('allDates')}</button>` : nothing)}
-      ${this.opened ? this.renderMore() : nothing}`;
+      ${this.opened ? rest.parts?.renderDialog(this) : nothing}`;
   }
 
   /**
@@ -116,6 +105,12 @@ export class ShowAbout extends LitElement {
   }
 
   async open() {
+    this.later?.need();
+    await this.later?.load();
+    const sheet = rest.parts?.dialogStyle.styleSheet;
+    if (sheet && !this.opened) {
+      this.shadowRoot?.adoptedStyleSheets.push(sheet);
+    }
     this.opened = true;
     await this.updateComplete;
     this.renderRoot.querySelector('dialog')?.showModal();
@@ -124,16 +119,6 @@ export class ShowAbout extends LitElement {
   get hasMore() {
     const { startsAt, text: about, picture, access, organiser } = this.show;
     return Boolean(startsAt || about || picture || access || organiser);
-  }
-
-  renderMore() {
-    const { show, around: { house, logo, otherDates = [] } } = this;
-    return html`<dialog aria-label=${text('aboutShow')}>
-      ${house || logo ? html`<p class="house">${logo ? html`<img src="/v1/pictures/${logo}" alt="">` : nothing}${house}</p>` : nothing}
-      ${this.renderDates(otherDates)}
-      ${show.picture ? html`<img src="/v1/pictures/${show.picture}" alt="">` : nothing}
-      ${renderDetails(show, this.event)}
-      <form method="dialog"><button>${text('showClose')}</button></form></dialog>`;
   }
 }
 

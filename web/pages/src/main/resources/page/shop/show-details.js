@@ -18,17 +18,6 @@ const text = textsOf('shop');
 /** Countries whose addresses have the postcode after the town. */
 const TOWN_FIRST = ['GB', 'IE', 'US', 'CA', 'AU', 'NZ', 'IN', 'ZA'];
 
-/**
- * When and where an event is, and its minimum age, in one line.
- * @param {Show} show
- * @param {string} house stands in for the venue
- */
-export function summaryOf({ startsAt, timeZone, place, ageLimit }, house = '') {
-  const when = startsAt ? timeAt(startsAt, timeZone || 'UTC', { weekday: 'short', day: 'numeric', month: 'long', year: 'numeric', hour: 'numeric', minute: '2-digit' }) : '';
-  const where = place ? [place.name, place.town].filter(Boolean).join(', ') : house;
-  return [when, where, ageLimit ? text('showFromAge', { count: ageLimit }) : ''].filter(Boolean).join(' · ');
-}
-
 /** @param {Place} place */
 function addressOf({ name, street, postalCode, town, country = '' }) {
   const locality = TOWN_FIRST.includes(country) ? [town, postalCode] : [postalCode, town];

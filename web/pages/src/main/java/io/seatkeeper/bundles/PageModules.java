@@ -106,7 +106,7 @@ final class PageModules {
     if (known != null) {
       return known;
     }
-    String code = own.containsKey(name) ? own.get(name) : library(name);
+    String code = own.containsKey(name) ? CssTemplates.minify(own.get(name)) : library(name);
     List<String> imports = new ArrayList<>();
     String named =
         IMPORT

@@ -1,0 +1,16 @@
+// @ts-check
+import { timeAt } from './formats.js';
+import { textsOf } from './texts.js';
+
+const text = textsOf('shop');
+
+/**
+ * When and where an event is, and its minimum age, in one line.
+ * @param {import('./show-details.js').Show} show
+ * @param {string} house stands in for the venue
+ */
+export function summaryOf({ startsAt, timeZone, place, ageLimit }, house = '') {
+  const when = startsAt ? timeAt(startsAt, timeZone || 'UTC', { weekday: 'short', day: 'numeric', month: 'long', year: 'numeric', hour: 'numeric', minute: '2-digit' }) : '';
+  const where = place ? [place.name, place.town].filter(Boolean).join(', ') : house;
+  return [when, where, ageLimit ? text('showFromAge', { count: ageLimit }) : ''].filter(Boolean).join(' · ');
+}
