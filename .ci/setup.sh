@@ -50,11 +50,10 @@ start() {
   export JAVA_HOME=$jdk
 
   # Spares integration tests the wait for fsync, if /dev/shm has 4 GiB free and may hold programs.
-  local options=()
   if [[ -w /dev/shm && $(findmnt -no OPTIONS -T /dev/shm) != *noexec* ]] &&
     (($(df --output=avail -B1G /dev/shm | tail -n 1) >= 4)); then
-    options=(-Dseatkeeper.tests.temp=/dev/shm)
+    export CI_TEMP=/dev/shm
   fi
 
-  CI_SETUP_SECONDS=$SECONDS exec node "$1" "${options[@]}" "${@:2}"
+  CI_SETUP_SECONDS=$SECONDS exec node "$@"
 }

@@ -1,5 +1,5 @@
 // @ts-check
-// The program behind .ci/run. `--plan` only prints the plan; other arguments go to Maven.
+// The program behind .ci/run. With `--plan` it prints the plan and checks the limits; without, it runs the plan.
 import { basename } from 'node:path';
 import { batches, planGate, staleRows, stalenessLimit, totalSeconds } from './plan.mjs';
 import { GATE_DEADLINE_SECONDS, GATE_SECONDS } from './policy.mjs';
@@ -19,19 +19,23 @@ const OPTIONAL_BATCH_SECONDS = 120;
 const MAX_NAMED_SOURCES = 800;
 
 await main(async () => {
-  const words = process.argv.slice(2);
-  const { rows, hasHistory } = readRows();
+  const rows = readRows();
   const plan = planGate(rows, modules().flatMap(javaSources));
-  if (!words.includes('--plan')) {
-    return run(plan, new Runner(words));
+  if (!process.argv.includes('--plan')) {
+    return run(plan, new Runner([]));
   }
 
   print(plan);
-  if (!hasHistory) {
-    console.log(`Git lacks the commits that ${RECORD} names, so changed classes and stale rows are unknown. Fetch the whole history.`);
-    return true;
+  const failed = rows.filter((row) => row.failedSeed !== undefined);
+  const unknown = rows.filter((row) => row.passed && !row.changes);
+  if (failed.length > 0) {
+    console.log(`WARNING: these rows failed in the rotation and need a fix: ${names(failed)}.`);
   }
-  const problems = [...staleness(rows), ...overBudget(plan)];
+  if (unknown.length > 0) {
+    console.log(`WARNING: the history lacks the commits at which these rows passed, so their age is unknown: ${names(unknown)}.`);
+  }
+  // In a shallow clone, no rotation could shorten the lint.
+  const problems = [...staleness(rows), ...unknown.some(({ name }) => name === 'lint') ? [] : overBudget(plan)];
   problems.forEach((problem) => console.error(problem));
   return problems.length === 0;
 });
@@ -54,11 +58,15 @@ function print(plan) {
 }
 
 /** @param {Row[]} rows */
+function names(rows) {
+  return rows.slice(0, 10).map(({ name }) => name).join(', ') + (rows.length > 10 ? ` and ${rows.length - 10} more` : '');
+}
+
+/** @param {Row[]} rows */
 function staleness(rows) {
   const stale = staleRows(rows);
-  const names = stale.slice(0, 5).map(({ name }) => name).join(', ');
   return stale.length === 0 ? [] : [
-    `${stale.length} rows have not passed in the last ${stalenessLimit(rows)} days of work: ${names}${stale.length > 5 ? ', ...' : ''}.
+    `${stale.length} rows have not passed in the last ${stalenessLimit(rows)} days of work: ${names(stale)}.
 They take ${minutes(totalSeconds(stale))} minutes. Run .ci/rotate until they have passed, and commit ${RECORD}.`];
 }
 
@@ -66,7 +74,7 @@ They take ${minutes(totalSeconds(stale))} minutes. Run .ci/rotate until they hav
 function overBudget({ mandatorySeconds, seconds }) {
   const remedy = mandatorySeconds - seconds.changed - seconds.lint > GATE_SECONDS
     ? 'Tag slow unit tests "integration", or shorten the fixed set in .ci/lib/policy.mjs. Then run .ci/rotate unit'
-    : 'Commit your changes, run .ci/rotate, which takes changed classes and overdue lint first';
+    : 'Commit your changes, run .ci/rotate --changed';
   return mandatorySeconds <= GATE_SECONDS ? [] : [
     `The mandatory part takes ${minutes(mandatorySeconds)} minutes, but the budget is ${minutes(GATE_SECONDS)}.
 ${remedy}, and commit ${RECORD}.`];
@@ -80,8 +88,8 @@ function lintOptions(sources) {
   if (sources.length > MAX_NAMED_SOURCES) {
     return ['-Plint'];
   }
-  const names = sources.map((source) => basename(source, '.java')).join('|');
-  return sources.length === 0 ? [] : ['-Plint', `-Dlint.excluded=(?!.*/src/.*/(${names})[.]java$).*|.*/target/generated-.*`, `-Dformat.files=${sources.join()}`];
+  const classes = sources.map((source) => basename(source, '.java')).join('|');
+  return sources.length === 0 ? [] : ['-Plint', `-Dlint.excluded=(?!.*/src/.*/(${classes})[.]java$).*|.*/target/generated-.*`, `-Dformat.files=${sources.join()}`];
 }
 
 /**

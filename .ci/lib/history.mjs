@@ -25,10 +25,6 @@ export function head() {
   return git('rev-parse', 'HEAD')?.[0].slice(0, 12);
 }
 
-export function isShallow() {
-  return git('rev-parse', '--is-shallow-repository')?.[0] !== 'false';
-}
-
 /**
  * @param {string} commit
  * @returns {Changes | undefined} nothing unless the commit is HEAD or one of its ancestors
@@ -37,7 +33,7 @@ export function changesSince(commit) {
   if (!git('merge-base', '--is-ancestor', commit, 'HEAD')) {
     return undefined;
   }
-  const times = git('log', '--format=%ct', `${commit}..HEAD`) ?? [];
+  const times = git('log', '--first-parent', '--format=%ct', `${commit}..HEAD`) ?? [];
   const untracked = git('ls-files', '--others', '--exclude-standard') ?? [];
   return {
     commits: times.length,

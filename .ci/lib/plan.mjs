@@ -66,9 +66,8 @@ export function planGate(rows, sources) {
   };
   const mandatorySeconds = Object.values(seconds).reduce((sum, each) => sum + each);
 
-  // Long tests find the least per second, and a known failure is the rotation's to report.
-  const candidates = rows.filter((row) => row.test?.long === false && !row.unproven && !fixed.includes(row)
-    && row.failedSeed === undefined).sort(stalestFirst);
+  // Long tests find the least per second.
+  const candidates = rows.filter((row) => row.test?.long === false && !row.unproven && !fixed.includes(row)).sort(stalestFirst);
   const latest = rows.filter((row) => row.changes).sort(stalestFirst).at(-1)?.changes?.files ?? sources;
   const spare = GATE_SECONDS - mandatorySeconds;
   const queues = [ruleQueues(candidates, () => latest), ruleQueues(candidates, (row) => row.changes?.files ?? sources)];
@@ -117,21 +116,13 @@ function fill(earlier, queues, budget) {
   return [...chosen];
 }
 
-/**
- * Failed rows, then those that burden the gate, then all others by age.
- * @param {Row[]} rows
- */
-export function rotationOrder(rows) {
-  return [...rows].sort((one, other) => urgency(other) - urgency(one) || stalestFirst(one, other));
-}
-
 /** @param {Row} row */
 function urgency(row) {
   if (row.failedSeed !== undefined) {
     return 2;
   }
   const sources = row.changes?.files.filter((file) => file.endsWith('.java')).length ?? 0;
-  return Number(row.unproven || (row.name === 'lint' && (row.changes?.lintRules === true || sources > MANY_SOURCES)));
+  return Number(row.unproven || (row.name === 'lint' && (row.changes?.lintRules !== false || sources > MANY_SOURCES)));
 }
 
 /**
@@ -172,7 +163,24 @@ export function batches(rows, seconds, standing = () => '') {
   return all;
 }
 
-/** @param {Row[]} order from `rotationOrder` */
-export function rotationBatches(order) {
+/**
+ * Failed rows, then those that burden the gate, then all others by age.
+ * @param {Row[]} rows
+ */
+export function rotationBatches(rows) {
+  const order = [...rows].sort((one, other) => urgency(other) - urgency(one) || stalestFirst(one, other));
   return batches(order, 5 * 60, (row) => `${urgency(row)} ${row.passed} ${row.failedSeed}`);
+}
+
+/**
+ * The number of batches that a daily rotation runs however long they take, which is what `stalenessLimit` relies on.
+ * @param {Row[][]} waiting from `rotationBatches`
+ */
+export function dailyBatches(waiting) {
+  let progress = 0;
+  let count = 0;
+  for (; count < waiting.length && progress < ROTATION_MIN_PROGRESS_SECONDS; count++) {
+    progress += totalSeconds(waiting[count].filter((row) => urgency(row) === 0));
+  }
+  return count;
 }

@@ -9,7 +9,7 @@ export const GATE_DEADLINE_SECONDS = 28 * 60;
 
 export const ROTATION_SECONDS = 25 * 60;
 
-/** The part of a rotation that is left after the build, on a machine that is half as fast as recorded. */
+/** A daily rotation runs at least this much of the stalest rows. A machine half as fast as recorded manages it in time. */
 export const ROTATION_MIN_PROGRESS_SECONDS = 9 * 60;
 
 /** The rows that guard the main promises. The gate always runs them. */
@@ -59,13 +59,15 @@ export const PATH_RULES = [
   [/^web\/pages\/.*\/(purchase|shop|shows)\//, /system-tests\/.*(Purchase|Page)Test\.java/],
   [/^web\/pages\/.*\/(base|text)\//, /\/(PageTexts|Language|TranslatedPage|PageStates)Test\.java/],
   [/^deploy\/helm\//, /\/(Chart\w*|SpoiltManifest|GatewayScaling)Test\.java/],
-  [/^deploy\/(bin|compose|image|nomad|systemd)\/|^distribution\//, /deployment-tests\/.*\/(?!Chart)\w+Test\.java/],
+  [/^deploy\/(bin|compose|image|nomad|systemd)\/|^(distribution|verification\/deployment-tests)\//, /deployment-tests\/.*\/(?!Chart)\w+Test\.java/],
   [/^deploy\/haproxy\//, /\/Haproxy\w*Test\.java/],
   [/^deploy\/monitoring\//, /\/monitoring\/|\/Monitor\w+Test\.java/],
   [/^deploy\/k6\//, /\/K6\w+Test\.java/],
   [/^(clients|examples)\//, /"(clients|examples)\//],
   [/^(seatkeeper|format|try|\.mvn\/.*)$/, /\/(Launcher|FormatScript)Test\.java/],
   [/^benchmarks\//, /^benchmarks\//],
+  [/^docs\//, /"docs\//],
+  [/^pom\.xml$|^verification\/(system-tests|test-support)\/(?!.*\.java$)/, /^verification\/system-tests\//],
 ];
 
 /**

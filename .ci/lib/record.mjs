@@ -1,7 +1,7 @@
 // @ts-check
 // Reads and writes .ci/tests.tsv, which has a row for everything that the rotation runs.
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
-import { changesSince, isShallow } from './history.mjs';
+import { changesSince } from './history.mjs';
 import { SEED_BLOCKS, SIMULATOR_BLOCKS } from './policy.mjs';
 import { testClasses } from './sources.mjs';
 
@@ -10,6 +10,7 @@ import { testClasses } from './sources.mjs';
  * @property {string} name
  * @property {number} [seconds] its share of the wall time of a batch
  * @property {string} [passed] the commit at which it last passed
+ * @property {string} [hash] of its class's source at that commit
  * @property {number} [failedSeed] the seed of its last run, if that failed
  * @property {import('./sources.mjs').TestClass} [test]
  * @property {import('./history.mjs').Changes} [changes] since it passed, if Git knows that commit
@@ -18,8 +19,8 @@ import { testClasses } from './sources.mjs';
 
 export const RECORD = '.ci/tests.tsv';
 
-const HEADER = 'row\tseconds\tpassed\tfailed seed';
-const LINE = /^(\S+)\t(\d+|-)\t([0-9a-f]{7,40}|-)\t(\d+|-)$/;
+const HEADER = 'row\tseconds\tpassed\tsource\tfailed seed';
+const LINE = /^(\S+)\t(\d+|-)\t([0-9a-f]{7,40}|-)\t([0-9a-f]+|-)\t(\d+|-)$/;
 const STEPS = ['unit', 'package', 'scripts', 'lint'];
 
 /** A mistake that the reader can correct. It is printed without a stack trace. */
@@ -27,14 +28,12 @@ export class UsageError extends Error {}
 
 /**
  * A row for every step and test class of the checkout, with what the record and Git know of it.
- * @returns {{ rows: Row[], hasHistory: boolean }}
+ * @returns {Row[]}
  */
 export function readRows() {
   const recorded = readRecord();
   const commits = new Set([...recorded.values()].flatMap(({ passed }) => passed ?? []));
   const changesByCommit = new Map([...commits].map((commit) => [commit, changesSince(commit)]));
-  const known = [...changesByCommit.values()].filter(Boolean).length;
-  const hasHistory = known === commits.size || (known > 0 && !isShallow());
 
   const steps = [...STEPS, ...SIMULATOR_BLOCKS, ...SEED_BLOCKS.map(({ name }) => name)];
   const all = [...steps.map((name) => ({ name, test: undefined })), ...testClasses().map((test) => ({ name: test.name, test }))];
@@ -43,13 +42,10 @@ export function readRows() {
     throw new UsageError(`Two test classes would both be the row ${twice.name}. Rename one.`);
   }
 
-  const rows = all.map(({ name, test }) => {
+  return all.map(({ name, test }) => {
     const entry = recorded.get(name);
-    const changes = changesByCommit.get(entry?.passed ?? '');
-    const unproven = changes ? test !== undefined && changes.files.includes(test.path) : hasHistory || !entry?.passed;
-    return { name, test, ...entry, changes, unproven };
+    return { name, test, ...entry, changes: changesByCommit.get(entry?.passed ?? ''), unproven: !entry?.passed || entry.hash !== test?.hash };
   });
-  return { rows, hasHistory };
 }
 
 function readRecord() {
@@ -60,8 +56,8 @@ function readRecord() {
     if (!fields) {
       throw new UsageError(`${RECORD} has a line that is not a row: "${line}". After a merge conflict, keep either side.`);
     }
-    const [, name, seconds, passed, failedSeed] = fields;
-    return [name, { seconds: number(seconds), passed, failedSeed: number(failedSeed) }];
+    const [, name, seconds, passed, hash, failedSeed] = fields;
+    return [name, { seconds: number(seconds), passed, hash, failedSeed: number(failedSeed) }];
   }));
 }
 
@@ -75,7 +71,7 @@ function number(field) {
  * @param {Row[]} rows
  */
 export function writeRows(rows) {
-  const lines = rows.map((row) => [row.name, row.seconds, row.passed, row.failedSeed].map((field) => field ?? '-').join('\t'));
+  const lines = rows.map((row) => [row.name, row.seconds, row.passed, row.hash, row.failedSeed].map((field) => field ?? '-').join('\t'));
   writeFileSync(`${RECORD}.new`, `${[HEADER, ...lines.sort()].join('\n')}\n`);
   renameSync(`${RECORD}.new`, RECORD);
 }
@@ -88,5 +84,5 @@ export function writeRows(rows) {
  */
 export function recordPass(row, seconds, commit) {
   const most = row.seconds === undefined || row.unproven ? Infinity : row.seconds * 1.25;
-  Object.assign(row, { seconds: Math.ceil(Math.min(Math.max(seconds, 1), most)), passed: commit, failedSeed: undefined });
+  Object.assign(row, { seconds: Math.ceil(Math.min(Math.max(seconds, 1), most)), passed: commit, hash: row.test?.hash, failedSeed: undefined });
 }

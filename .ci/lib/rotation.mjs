@@ -6,7 +6,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { changesSince, head } from './history.mjs';
-import { rotationBatches, rotationOrder, rowNamed, totalSeconds } from './plan.mjs';
+import { dailyBatches, rotationBatches, rowNamed, totalSeconds } from './plan.mjs';
 import { ROTATION_SECONDS, SEED_BLOCKS, SIMULATOR_BLOCKS, SIMULATOR_SEEDS } from './policy.mjs';
 import { RECORD, UsageError, readRows, recordPass, writeRows } from './record.mjs';
 import { LOG, Runner, elapsed, main, minutes } from './runner.mjs';
@@ -18,32 +18,36 @@ const BUILT = 'target/ci-built';
 
 await main(async () => {
   const words = process.argv.slice(2);
-  const mavenOptions = words.filter((word) => /^-[^-]/.test(word));
-  const commit = cleanCommit();
-  const { rows } = readRows();
-  const { selected, seconds } = select(rows, words.filter((word) => !mavenOptions.includes(word)));
+  const firstOption = words.findIndex((word) => /^-(?!h$|-(help|all|changed|long)$)/.test(word));
+  const mavenOptions = firstOption < 0 ? [] : words.splice(firstOption);
+  const rows = readRows();
+  const selected = select(rows, words);
   const runner = new Runner(mavenOptions);
+  const commit = mavenOptions.length === 0 ? cleanCommit() : undefined;
   if (!commit) {
-    console.log('The work tree has uncommitted changes, so nothing will be recorded.');
+    console.log('Nothing is recorded with uncommitted changes or options for Maven.');
   }
 
   /** @type {(outcomes: import('./runner.mjs').RowOutcome[], seed: number) => void} */
   const record = (outcomes, seed) => {
-    for (const { row, ok, seconds: taken } of outcomes) {
+    if (commit && commit !== cleanCommit()) {
+      throw new UsageError('The work tree changed, so this batch is not recorded. Rotate in a work tree of its own.');
+    }
+    for (const { row, ok, seconds } of outcomes) {
       if (ok) {
-        recordPass(row, taken, commit ?? '');
+        recordPass(row, seconds, commit ?? '');
       } else {
         row.failedSeed = seed;
         console.error(`FAILED: ${row.name}, with SEATKEEPER_FIRST_SEED=${seed}`);
       }
     }
-    if (commit && commit === cleanCommit()) {
+    if (commit) {
       writeRows(rows);
     }
   };
 
   const packages = rowNamed(rows, 'package');
-  if (selected.includes(packages) || !existsSync(BUILT) || !isCurrent(changesSince(readFileSync(BUILT, 'utf8')))) {
+  if (selected.includes(packages) || !isBuilt()) {
     console.log(`== ${minutes(elapsed())} build`);
     const compiled = await runner.maven(['clean', 'test', '-DskipTests'], 1);
     const built = compiled.ok ? await runner.package(['-Dseatkeeper.coverage.skip']) : compiled;
@@ -54,10 +58,12 @@ await main(async () => {
     writeFileSync(BUILT, commit ?? '');
   }
 
-  const waiting = rotationBatches(rotationOrder(selected.filter((row) => row !== packages)));
-  let done = 0;
+  const waiting = rotationBatches(selected.filter((row) => row !== packages));
+  const limit = words.length === 0 ? ROTATION_SECONDS : Number(words[0]) * 60;
   // The first batch always runs, so that a row longer than the whole rotation still gets its turn.
-  for (; done < waiting.length && (done === 0 || elapsed() + totalSeconds(waiting[done]) / 2 < seconds); done++) {
+  const least = words.length === 0 ? dailyBatches(waiting) : 1;
+  let done = 0;
+  for (; done < waiting.length && (done < least || Number.isNaN(limit) || elapsed() + totalSeconds(waiting[done]) / 2 < limit); done++) {
     const batch = waiting[done];
     // A fresh seed could hide a failure.
     const seed = batch[0].failedSeed ?? randomInt(2, 1_000_000_000);
@@ -86,27 +92,32 @@ function cleanCommit() {
   return isCurrent(changesSince('HEAD')) ? head() : undefined;
 }
 
+/** Whether the packages are those of this commit, and no other build has touched the classes since. */
+function isBuilt() {
+  return existsSync(BUILT) && isCurrent(changesSince(readFileSync(BUILT, 'utf8')))
+    && execFileSync('find', ['.', '-path', '*/target/*classes/*', '-newer', BUILT, '-print', '-quit']).length === 0;
+}
+
 /**
  * @param {Row[]} rows
  * @param {string[]} words
  */
 function select(rows, words) {
-  const due = rows.filter((row) => !isCurrent(row.changes) || row.failedSeed !== undefined);
   const argument = words.join(' ');
-  if (/^\d*$/.test(argument)) {
-    return { selected: due, seconds: argument === '' ? ROTATION_SECONDS : Number(argument) * 60 };
+  if (/^(\d*|--all)$/.test(argument)) {
+    return rows.filter((row) => !isCurrent(row.changes) || row.failedSeed !== undefined);
   }
-  if (argument === '--all') {
-    return { selected: due, seconds: Infinity };
+  if (argument === '--changed') {
+    return rows.filter((row) => row.unproven || row.name === 'lint');
   }
   if (argument === '--long') {
-    return { selected: rows.filter((row) => row.test?.long || row.name.startsWith('seeds/')), seconds: Infinity };
+    return rows.filter((row) => row.test?.long || row.name.startsWith('seeds/'));
   }
   const unknown = words.find((word) => !rows.some(({ name }) => name === word));
   if (unknown !== undefined) {
-    throw new UsageError(`${unknown} is not a row of ${RECORD}.\nusage: .ci/rotate [MINUTES | --all | --long | ROW...] [-Dproperty=value...]`);
+    throw new UsageError(`${unknown} is not a row of ${RECORD}.\nusage: .ci/rotate [MINUTES | --all | --changed | --long | ROW...] [-Dproperty=value...]`);
   }
-  return { selected: rows.filter(({ name }) => words.includes(name)), seconds: Infinity };
+  return rows.filter(({ name }) => words.includes(name));
 }
 
 /**

@@ -25,7 +25,7 @@ export class Runner {
 
   /** @param {string[]} options for every call of Maven */
   constructor(options) {
-    this.#options = options;
+    this.#options = [...process.env.CI_TEMP ? [`-Dseatkeeper.tests.temp=${process.env.CI_TEMP}`] : [], ...options];
     rmSync(LOG, { force: true });
     for (const signal of /** @type {const} */ (['SIGINT', 'SIGTERM', 'SIGHUP'])) {
       process.on(signal, () => {

@@ -1,11 +1,12 @@
 // @ts-check
 // Finds the checkout's Java sources, and the test classes that `mvn test` leaves out. It needs no build.
+import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { basename } from 'node:path';
 
 /**
  * One tier of a test class: its `long` tests, or its other integration tests.
- * @typedef {{ name: string, module: string, className: string, path: string, source: string, long: boolean }} TestClass
+ * @typedef {{ name: string, module: string, className: string, path: string, source: string, hash: string, long: boolean }} TestClass
  */
 
 export function modules() {
@@ -29,14 +30,16 @@ export function testClasses() {
       const source = readFileSync(path, 'utf8');
       const className = path.slice(folder.length, -'.java'.length).replaceAll('/', '.');
       const name = `${basename(module)}/${basename(path, '.java')}`;
+      const hash = createHash('sha256').update(source).digest('hex').slice(0, 8);
       return tiers(source, untaggedToo).map((tier) => (
-        { name: tier === 'long' ? `${name}:long` : name, module, className, path, source, long: tier === 'long' }));
+        { name: tier === 'long' ? `${name}:long` : name, module, className, path, source, hash, long: tier === 'long' }));
     });
   });
 }
 
 /**
  * The tiers that a class has tests in. The formatter indents a method's annotations, but not a class's.
+ * SourceRulesTest forbids the other ways to tag a test.
  * @param {string} source
  * @param {boolean} untaggedToo whether the module runs its untagged tests as integration tests
  * @returns {('integration' | 'long')[]}

@@ -101,7 +101,7 @@ it('should refuse a mandatory part above the budget and name the remedy', async 
   const grown = await project.run('gate', ['--plan']);
 
   assert.deepEqual([changed.status, grown.status], [1, 1]);
-  assert.match(changed.output, /budget is 25:00.\nCommit your changes, run .ci\/rotate/);
+  assert.match(changed.output, /budget is 25:00.\nCommit your changes, run .ci\/rotate --changed/);
   assert.match(grown.output, /budget is 25:00.\nTag slow unit tests/);
 });
 
@@ -119,14 +119,23 @@ it('should count staleness in days of work, not in idle days or commits', async 
   assert.match(output, /rows have not passed in the last 2 days of work.*\n.*Run .ci\/rotate/);
 });
 
-it('should lint everything and pass in a checkout without history', async (test) => {
+it('should lint everything and still find changed classes without history', async (test) => {
   const project = new Project(test, [CHART]);
+  project.writeClass(CHART, 'changed');
   rmSync(`${project.folder}/.git`, { recursive: true });
 
   const { status, output } = await project.run('gate', ['--plan']);
 
   assert.equal(status, 0);
-  assert.match(output, new RegExp(`lint of ${project.classes} [^]*Fetch the whole history`));
+  assert.match(output, new RegExp(`lint of ${project.classes} [^]*changed classes\\n.*ChartTest[^]*the history lacks`));
+});
+
+it('should name a row that failed in the rotation, and still run it for its paths', async (test) => {
+  const project = new Project(test, [CHART]);
+  project.write('.ci/tests.tsv', project.read('.ci/tests.tsv').replace(/(ChartTest.*)-$/m, '$17'));
+  project.write('deploy/helm/values.yaml', 'changed');
+
+  assert.match((await project.run('gate', ['--plan'])).output, /changed paths.*\n.*ChartTest[^]*need a fix: deployment-tests\/ChartTest/);
 });
 
 it('should name a damaged line of the record', async (test) => {

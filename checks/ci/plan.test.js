@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { it } from 'node:test';
 import { fileURLToPath } from 'node:url';
-import { planGate, rotationBatches, rotationOrder, staleRows, totalSeconds } from '../../.ci/lib/plan.mjs';
-import { FIXED_SET, GATE_SECONDS, PATH_RULES, ROTATION_MIN_PROGRESS_SECONDS, SEED_BLOCKS } from '../../.ci/lib/policy.mjs';
+import { dailyBatches, planGate, rotationBatches, staleRows, totalSeconds } from '../../.ci/lib/plan.mjs';
+import { FIXED_SET, GATE_SECONDS, PATH_RULES, SEED_BLOCKS } from '../../.ci/lib/policy.mjs';
 import { recordPass } from '../../.ci/lib/record.mjs';
 import { shareTime } from '../../.ci/lib/reports.mjs';
 import { testClasses, tiers } from '../../.ci/lib/sources.mjs';
@@ -27,17 +27,14 @@ for (const copies of [1, 10]) {
     assert.ok(seconds <= GATE_SECONDS && seconds > GATE_SECONDS - 20, `${seconds} s`);
   });
 
-  it(`should keep ${copies} times the tests fresh with one rotation a day`, () => {
+  it(`should keep ${copies} times the tests fresh with one rotation a day, whatever changes`, () => {
     const rows = rowsAfter([], copies);
 
     for (let day = 1; day <= 25 * copies; day++) {
-      let seconds = 0;
-      for (const batch of rotationBatches(rotationOrder(rows))) {
-        if (seconds >= ROTATION_MIN_PROGRESS_SECONDS) {
-          break;
-        }
-        seconds += totalSeconds(batch);
-        batch.forEach((row) => Object.assign(row, { passed: `day ${day}`, changes: { ...row.changes, commits: 0, days: 0 } }));
+      rows.slice(-50).forEach((row) => Object.assign(row, { unproven: true }));
+      const waiting = rotationBatches(rows);
+      for (const row of waiting.slice(0, dailyBatches(waiting)).flat()) {
+        Object.assign(row, { passed: `day ${day}`, unproven: false, changes: { ...row.changes, commits: 0, days: 0 } });
       }
       rows.forEach(({ changes }) => Object.assign(changes, { commits: changes.commits + 100, days: changes.days + 1 }));
       assert.deepEqual(staleRows(rows).map(({ name }) => name), [], `day ${day}`);

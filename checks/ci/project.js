@@ -1,5 +1,6 @@
 // A small Git repository for the CI scripts to run in, with a Maven that only writes test reports.
 import { execFileSync, spawn } from 'node:child_process';
+import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -24,6 +25,7 @@ for class in $classes; do
   case $(cat $source) in
     *CRASHES*) continue ;;
     *HANGS*) echo hanging; exec tail -f /dev/null ;;
+    *EDITS*) echo edited >notes.txt ;;
     *FAILS*) result='<failure message="wrong"/>' ;;
     *) result='<system-out><![CDATA[<error>]]></system-out>' ;;
   esac
@@ -36,6 +38,7 @@ done
 export class Project {
   folder = mkdtempSync(join(tmpdir(), 'ci-test-'));
   day = 0;
+  hashes = new Map();
 
   /** Every row has passed in a second, on the commit before HEAD. */
   constructor(test, classes = []) {
@@ -53,7 +56,7 @@ export class Project {
 
     const commit = this.commit();
     const rows = ['unit', 'package', 'scripts', 'lint', ...SIMULATOR_BLOCKS, ...SEED_BLOCKS.map(({ name }) => name), ...classRows];
-    this.write('.ci/tests.tsv', rows.map((row) => `${row}\t1\t${commit}\t-\n`).join(''));
+    this.write('.ci/tests.tsv', rows.map((row) => `${row}\t1\t${commit}\t${this.hashes.get(row) ?? '-'}\t-\n`).join(''));
     this.commit();
   }
 
@@ -68,7 +71,9 @@ export class Project {
 
   writeClass(row, text = '') {
     const [module, name, tier = 'integration'] = row.split(/[/:]/);
-    this.write(`${MODULES.find((each) => each.endsWith(module))}/src/test/java/${name}.java`, `@Tag("${tier}")\nclass ${name} {${text}}\n`);
+    const source = `@Tag("${tier}")\nclass ${name} {${text}}\n`;
+    this.write(`${MODULES.find((each) => each.endsWith(module))}/src/test/java/${name}.java`, source);
+    this.hashes.set(row, createHash('sha256').update(source).digest('hex').slice(0, 8));
   }
 
   git(...words) {
@@ -84,7 +89,7 @@ export class Project {
   }
 
   row(name) {
-    const [, seconds, passed, failedSeed] = this.read('.ci/tests.tsv').split('\n').find((line) => line.startsWith(`${name}\t`)).split('\t');
+    const [, seconds, passed, , failedSeed] = this.read('.ci/tests.tsv').split('\n').find((line) => line.startsWith(`${name}\t`)).split('\t');
     return { seconds, passed, failedSeed };
   }
 

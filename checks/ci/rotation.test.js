@@ -21,7 +21,7 @@ it('should pass every row on one commit with --all, and repeat none', async (tes
   await project.run('rotation', ['--all']);
 
   assert.equal(status, 0, output);
-  assert.deepEqual(new Set(project.read('.ci/tests.tsv').match(/\t\w{12}\t-$/gm)), new Set([`\t${commit}\t-`]));
+  assert.deepEqual(new Set(project.read('.ci/tests.tsv').match(/(?<=\t\d+\t)[\w-]+(?=\t.*\t)/g)), new Set([commit]));
   assert.deepEqual(project.calls(), []);
 });
 
@@ -78,6 +78,42 @@ it('should record nothing for uncommitted changes', async (test) => {
 
   assert.equal((await project.run('rotation', [CHART])).status, 0);
   assert.equal(project.read('.ci/tests.tsv'), before);
+});
+
+it('should record nothing with options for Maven', async (test) => {
+  const { project } = changedProject(test, { [CHART]: 'changed' });
+  const before = project.read('.ci/tests.tsv');
+
+  assert.equal((await project.run('rotation', ['unit', '-DskipTests'])).status, 0);
+  assert.equal(project.read('.ci/tests.tsv'), before);
+});
+
+it('should stop when the work tree changes under it', async (test) => {
+  const { project } = changedProject(test, { [CHART]: 'EDITS' });
+  const before = project.row(CHART);
+
+  assert.equal((await project.run('rotation')).status, 2);
+  assert.deepEqual(project.row(CHART), before);
+});
+
+it('should build again only after another build has touched the classes', async (test) => {
+  const project = new Project(test);
+  const builds = async () => {
+    await project.run('rotation', ['scripts']);
+    return project.calls().filter((call) => call.includes(' clean ')).length;
+  };
+
+  assert.deepEqual([await builds(), await builds()], [1, 0]);
+  project.write('node/runtime/target/classes/Other.class', '');
+  assert.equal(await builds(), 1);
+});
+
+it('should run lint and the changed classes with --changed', async (test) => {
+  const { project } = changedProject(test, { [CHART]: 'changed' });
+
+  const { output } = await project.run('rotation', ['--changed']);
+
+  assert.deepEqual(output.match(/(?<=seed \d+: ).*/g), [CHART, 'lint']);
 });
 
 it('should run long tests and seed blocks with --long, and pass options to Maven', async (test) => {

@@ -77,6 +77,12 @@ class SourceRulesTest {
           "new (?:Splittable)?Random\\((?:\\)|System\\.)|(?i:seed)"
               + " =[^;]*System\\.(?:nanoTime|current)");
 
+  /** Tags that {@code .ci/lib/sources.mjs} would misread: grouped, computed, or inherited. */
+  private static final Pattern INDIRECT_TAG =
+      Pattern.compile(
+          "@Tag(?:s\\b|\\((?!\"(?:integration|slow|long)\"\\)\\n"
+              + "(?! *@Tag)))|class \\w+ extends \\w+Test\\b");
+
   private static final Pattern ALONE =
       Pattern.compile("^@(?:Isolated|ResourceLock)\\b", Pattern.MULTILINE);
 
@@ -167,6 +173,19 @@ class SourceRulesTest {
     assertThat(sources("src/test/java"))
         .allSatisfy(
             source -> assertThat(read(source)).as("%s", source).doesNotContainPattern(DISABLED));
+  }
+
+  @Test
+  void shouldTagTestsSoThatCiFindsThem() {
+    assertThat(sources("src"))
+        .filteredOn(source -> !source.endsWith("SourceRulesTest.java"))
+        .allSatisfy(
+            source -> {
+              assertThat(read(source)).as("%s", source).doesNotContainPattern(INDIRECT_TAG);
+              if (!source.toString().endsWith("Test.java")) {
+                assertThat(read(source)).as("%s", source).doesNotContain("@Tag(");
+              }
+            });
   }
 
   @Test
