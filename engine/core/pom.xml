@@ -156,6 +156,12 @@
       </properties>
     </profile>
     <profile>
+      <id>after-package</id>
+      <properties>
+        <seatkeeper.coverage.skip>true</seatkeeper.coverage.skip>
+      </properties>
+    </profile>
+    <profile>
       <id>long-only</id>
       <properties>
         <seatkeeper.coverage.skip>true</seatkeeper.coverage.skip>
