@@ -149,7 +149,10 @@ class TimeAdvanceTest {
     receiver.createContext(
         "/",
         exchange -> {
-          exchange.sendResponseHeaders(attempts.incrementAndGet() > failures ? 204 : 500, -1);
+          exchange.getRequestBody().readAllBytes();
+          synchronized (attempts) {
+            exchange.sendResponseHeaders(attempts.incrementAndGet() > failures ? 204 : 500, -1);
+          }
           exchange.close();
         });
     receiver.start();
@@ -162,10 +165,20 @@ class TimeAdvanceTest {
               .formatted(receiver.getAddress().getPort()));
       sound(server.post("/v1/events/gala/bookings", "{\"objects\":[\"" + SEAT + "\"]}"));
 
-      server.advanceUntil(
-          "it is delivered",
-          Duration.ofMinutes(5),
-          () -> server.get("/v1/webhooks").body().contains("\"delivered\""));
+      // Time stands still from the last attempt on. A jump could expire the write that records the
+      // delivery, and the webhook would rightly be sent again.
+      Until.holds(
+          "the last attempt arrives",
+          () -> {
+            synchronized (attempts) {
+              if (attempts.get() <= failures) {
+                server.advance(Duration.ofMinutes(5));
+              }
+              return attempts.get() > failures;
+            }
+          });
+      Until.holds(
+          "it is delivered", () -> server.get("/v1/webhooks").body().contains("\"delivered\""));
       assertThat(attempts).hasValue(failures + 1);
     } finally {
       receiver.stop(0);
