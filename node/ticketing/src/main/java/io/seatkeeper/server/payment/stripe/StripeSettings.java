@@ -32,6 +32,9 @@ public record StripeSettings(
   private static final Duration SWEEP_EVERY = Duration.ofMinutes(1);
   private static final Duration EVENTS_EVERY = Duration.ofMinutes(5);
 
+  /** A fake does not charge for reads, and a rehearsal waits for them. */
+  private static final Duration STAND_IN_EVENTS_EVERY = Duration.ofSeconds(15);
+
   /** Settings for Stripe itself, with the rate limit that every account has. */
   public static StripeSettings of(StripeKeys keys) {
     return new StripeSettings(keys, API, SCRIPT, CALLS_PER_SECOND, SWEEP_EVERY, EVENTS_EVERY);
@@ -63,7 +66,9 @@ public record StripeSettings(
 
   /** A copy that uses a fake in place of Stripe; unchanged for an empty URL. */
   public StripeSettings answeredBy(String standIn) {
-    return standIn.isEmpty() ? this : at(standIn, standIn + "/stripe.js");
+    return standIn.isEmpty()
+        ? this
+        : at(standIn, standIn + "/stripe.js").readingEvents(STAND_IN_EVENTS_EVERY);
   }
 
   /** A copy with other URLs, such as those of a fake in tests. */
