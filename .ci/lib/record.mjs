@@ -44,7 +44,8 @@ export function readRows() {
 
   return all.map(({ name, test }) => {
     const entry = recorded.get(name);
-    return { name, test, ...entry, changes: changesByCommit.get(entry?.passed ?? ''), unproven: !entry?.passed || entry.hash !== test?.hash };
+    const unproven = test ? entry?.hash !== test.hash : !entry?.passed;
+    return { name, test, ...entry, changes: changesByCommit.get(entry?.passed ?? ''), unproven };
   });
 }
 
