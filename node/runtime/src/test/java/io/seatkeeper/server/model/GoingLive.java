@@ -25,10 +25,11 @@ final class GoingLive {
     Event event = run.ledger.events.getFirst();
     run.eventually(() -> MailChecks.all(run));
     Map<Order, Integer> mails = new HashMap<>();
-    run.ledger.orders.forEach(order -> mails.put(order, MailChecks.received(run, order).size()));
     run.trial = new Trial(trial, OrderChecks.doorPass(run, event), event.key, mails);
     JsonObject started =
         run.change(trial.owner(), "POST /v1/real-workspace", JsonObject.of("endTrial", true));
+    // Counted only now: until the response, the trial may still send mails.
+    run.ledger.orders.forEach(order -> mails.put(order, MailChecks.received(run, order).size()));
     Workspace live =
         run.node.withRoles("live", started.getString("secretKey"), started.getString("publicKey"));
     run.node.workspaces.set(0, live);
