@@ -26,6 +26,15 @@ export function head() {
 }
 
 /**
+ * The latest commit that added a text to a file, or removed it.
+ * @param {string} text
+ * @param {string} file
+ */
+export function commitThatAdded(text, file) {
+  return git('log', '-1', '--format=%H', `-S${text}`, '--', file)?.[0];
+}
+
+/**
  * @param {string} commit
  * @returns {Changes | undefined} nothing unless the commit is HEAD or one of its ancestors
  */

@@ -42,7 +42,7 @@ export function stalenessLimit(rows) {
  */
 export function staleRows(rows) {
   const limit = stalenessLimit(rows);
-  return rows.filter((row) => (row.unproven ? !row.test : (row.changes?.days ?? 0) > limit));
+  return rows.filter((row) => (row.days ?? 0) > limit);
 }
 
 /**

@@ -1,7 +1,7 @@
 // @ts-check
 // Reads and writes .ci/tests.tsv, which has a row for everything that the rotation runs.
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
-import { changesSince } from './history.mjs';
+import { changesSince, commitThatAdded } from './history.mjs';
 import { SEED_BLOCKS, SIMULATOR_BLOCKS } from './policy.mjs';
 import { testClasses } from './sources.mjs';
 
@@ -14,6 +14,7 @@ import { testClasses } from './sources.mjs';
  * @property {number} [failedSeed] the seed of its last run, if that failed
  * @property {import('./sources.mjs').TestClass} [test]
  * @property {import('./history.mjs').Changes} [changes] since it passed, if Git knows that commit
+ * @property {number} [days] of work since it passed or, if it never has, since it came into the record
  * @property {boolean} unproven whether it is new, or its class has changed since it passed
  */
 
@@ -45,7 +46,9 @@ export function readRows() {
   return all.map(({ name, test }) => {
     const entry = recorded.get(name);
     const unproven = test ? entry?.hash !== test.hash : !entry?.passed;
-    return { name, test, ...entry, changes: changesByCommit.get(entry?.passed ?? ''), unproven };
+    const changes = changesByCommit.get(entry?.passed ?? '');
+    const added = entry && !entry.passed && commitThatAdded(`${name}\t`, RECORD);
+    return { name, test, ...entry, changes, days: (added ? changesSince(added) : changes)?.days, unproven };
   });
 }
 

@@ -119,6 +119,19 @@ it('should count staleness in days of work, not in idle days or commits', async 
   assert.match(output, /rows have not passed in the last 2 days of work.*\n.*Run .ci\/rotate/);
 });
 
+it('should count a row that has never passed as stale from the day it was added', async (test) => {
+  const project = new Project(test);
+  project.write('.ci/tests.tsv', project.read('.ci/tests.tsv').replace(/^scripts.*/m, 'scripts\t-\t-\t-\t7'));
+  project.commit();
+  assert.equal((await project.run('gate', ['--plan'])).status, 0);
+
+  for (project.day = 1; project.day <= 3; project.day++) {
+    project.commit();
+  }
+
+  assert.match((await project.run('gate', ['--plan'])).output, /days of work: unit, package, scripts,/);
+});
+
 it('should lint everything and still find changed classes without history', async (test) => {
   const project = new Project(test, [CHART]);
   project.writeClass(CHART, 'changed');

@@ -13,7 +13,7 @@ const API = 'node/api/src/main/java/Api.java';
 
 /** The project's own classes, some times over, after a change to some files. */
 function rowsAfter(files, copies = 1) {
-  const row = (name, seconds, test) => ({ name, seconds, test, passed: 'start', unproven: false, changes: { commits: 1, days: 0, files, lintRules: false } });
+  const row = (name, seconds, test) => ({ name, seconds, test, passed: 'start', unproven: false, days: 0, changes: { commits: 1, files, lintRules: false } });
   const classes = Array.from({ length: copies }, (_, copy) => CLASSES.map((test, index) => (
     row(`${test.name}${copy || ''}`, test.long ? 30 + index % 300 : 1 + index % 20, test))));
   return [...['unit', 'package', 'scripts', 'lint'].map((name) => row(name, 300)), ...classes.flat()];
@@ -34,9 +34,9 @@ for (const copies of [1, 10]) {
       rows.slice(-50).forEach((row) => Object.assign(row, { unproven: true }));
       const waiting = rotationBatches(rows);
       for (const row of waiting.slice(0, dailyBatches(waiting)).flat()) {
-        Object.assign(row, { passed: `day ${day}`, unproven: false, changes: { ...row.changes, commits: 0, days: 0 } });
+        Object.assign(row, { passed: `day ${day}`, unproven: false, days: 0, changes: { ...row.changes, commits: 0 } });
       }
-      rows.forEach(({ changes }) => Object.assign(changes, { commits: changes.commits + 100, days: changes.days + 1 }));
+      rows.forEach((row) => Object.assign(row, { days: row.days + 1, changes: { ...row.changes, commits: row.changes.commits + 100 } }));
       assert.deepEqual(staleRows(rows).map(({ name }) => name), [], `day ${day}`);
     }
   });
