@@ -85,11 +85,15 @@ ${remedy}, and commit ${RECORD}.`];
  * @param {string[]} sources
  */
 function lintOptions(sources) {
-  if (sources.length > MAX_NAMED_SOURCES) {
-    return ['-Plint'];
+  if (sources.length === 0 || sources.length > MAX_NAMED_SOURCES) {
+    return sources.length === 0 ? [] : ['-Plint'];
   }
-  const classes = sources.map((source) => basename(source, '.java')).join('|');
-  return sources.length === 0 ? [] : ['-Plint', `-Dlint.excluded=(?!.*/src/.*/(${classes})[.]java$).*|.*/target/generated-.*`, `-Dformat.files=${sources.join()}`];
+  // Error Prone only takes an RE2 pattern of exclusions, without lookahead. It gets the shortest prefix of each other file's name.
+  const prefixes = (/** @type {string} */ source) => [...basename(source)].map((_, last, name) => name.slice(0, last + 1).join(''));
+  const kept = new Set(sources.flatMap(prefixes));
+  const others = new Set(modules().flatMap(javaSources).flatMap((source) => prefixes(source).find((prefix) => !kept.has(prefix)) ?? []));
+  const excluded = [...others].map((prefix) => prefix.replace('.', '[.]')).join('|');
+  return ['-Plint', `-Dlint.excluded=.*/target/generated-.*|.*/(${excluded})[^/]*`, `-Dformat.files=${sources.join()}`];
 }
 
 /**

@@ -67,13 +67,18 @@ it('should pass without the optional classes on a slow machine', async (test) =>
 
 it('should lint the changed sources and no others', async (test) => {
   const project = new Project(test);
+  ['Change', 'ChangedNot'].forEach((name) => project.write(`node/runtime/src/main/java/${name}.java`, ''));
+  project.commit();
+  await project.run('rotation', ['lint']);
+  project.calls();
   project.write('node/runtime/src/main/java/Changed.java', '');
 
   await project.run('gate');
 
   const [, excluded, formatted] = /-Plint -Dlint.excluded=(\S+) -Dformat.files=(\S+)/.exec(project.calls()[0]);
-  const files = ['src/main/java/Changed', 'src/main/java/NotChanged', 'target/generated-sources/Changed'];
-  assert.deepEqual(files.map((file) => new RegExp(`^(${excluded})$`).test(`/src/node/runtime/${file}.java`)), [false, true, true]);
+  const files = ['src/main/java/Changed', 'src/main/java/Change', 'src/main/java/ChangedNot', 'target/generated-sources/Changed'];
+  assert.deepEqual(files.map((file) => new RegExp(`^(${excluded})$`).test(`/src/node/runtime/${file}.java`)), [false, true, true, true]);
+  assert.doesNotMatch(excluded, /\(\?/, 'RE2 has no lookaround');
   assert.equal(formatted, 'node/runtime/src/main/java/Changed.java');
 });
 
