@@ -33,6 +33,7 @@ public final class Venue {
   private final int[] areaOfObject;
   private final int[] objectOfArea;
   private final Object2IntHashMap<String> objectByLabel;
+  private final long seatCount;
 
   Venue(
       String name,
@@ -74,6 +75,7 @@ public final class Venue {
       }
     }
     this.objectOfArea = Arrays.copyOf(areas, areaCount);
+    this.seatCount = countSeats(this.objects);
   }
 
   private static int[] spots(int[] objectOfSpot, int objects) {
@@ -239,6 +241,10 @@ public final class Venue {
 
   /** Places for people: objects that are no areas count 1 each, areas their capacity. */
   public long seatCount() {
+    return seatCount;
+  }
+
+  private static long countSeats(VenueObject[] objects) {
     long seats = 0;
     for (VenueObject object : objects) {
       seats += object.kind() == ObjectKind.AREA ? object.capacity() : object.isGone() ? 0 : 1;
