@@ -81,6 +81,7 @@ public final class AdaptiveAdmission {
   private long quickestSinceNanos;
   private long fullNanos;
   private int expected;
+  private int overbooking;
   private long expectedSinceNanos;
   private long preparedNanos;
   private int staleInARow;
@@ -220,6 +221,7 @@ public final class AdaptiveAdmission {
       staleInARow = 0;
     } else if (nowNanos - preparedNanos < CROWD_NANOS && ++staleInARow >= SMALLEST_GROUP) {
       queuedUpstream = true;
+      overbooking = 0;
       fullNanos = nowNanos;
       // Its arrival must not make room for another token.
       expected++;
@@ -229,7 +231,7 @@ public final class AdaptiveAdmission {
   synchronized int secondsToPrepare(long nowNanos, long waitedNanos) {
     look(nowNanos);
     boolean crowded = waitedNanos > UNREAD_NANOS || nowNanos - fullNanos < CROWD_NANOS;
-    if (crowded && inside + expected >= (int) places) {
+    if (crowded && isFullyReserved()) {
       full = true;
       return secondsToReturn(nowNanos);
     }
@@ -298,6 +300,7 @@ public final class AdaptiveAdmission {
 
   private void look(long nowNanos) {
     if (nowNanos - expectedSinceNanos > EXPECTED_NANOS) {
+      overbooking = nextOverbooking(nowNanos);
       expectedSinceNanos = nowNanos;
       expected = 0;
     }
@@ -318,6 +321,25 @@ public final class AdaptiveAdmission {
       quickestNanos = Long.MAX_VALUE;
       quickestSinceNanos = nowNanos;
     }
+  }
+
+  private boolean isFullyReserved() {
+    return inside + expected >= (int) places + overbooking;
+  }
+
+  /**
+   * How many tokens to issue beyond the limit. If unused tokens reserve every slot, too few buyers
+   * get in to fill a cohort, so the limit itself would never rise.
+   */
+  private int nextOverbooking(long nowNanos) {
+    if (nowNanos - preparedNanos >= CROWD_NANOS) {
+      return 0;
+    }
+    boolean starved = !group.closed && nowNanos - group.beganNanos > EXPECTED_NANOS;
+    if (starved && isCrowded(nowNanos) && isFullyReserved() && expected > inside) {
+      return overbooking + (int) (expected * MAX_MORE);
+    }
+    return Math.min(overbooking, 2 * expected);
   }
 
   private void decide() {
@@ -349,7 +371,7 @@ public final class AdaptiveAdmission {
   /** Whether there is a place for another one besides those who are expected. */
   synchronized boolean hasPlace(long nowNanos) {
     look(nowNanos);
-    if (inside + expected < (int) places) {
+    if (inside < (int) places && !isFullyReserved()) {
       return true;
     }
     full = true;

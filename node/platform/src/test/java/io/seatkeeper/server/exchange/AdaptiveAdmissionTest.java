@@ -112,6 +112,63 @@ class AdaptiveAdmissionTest {
   }
 
   @Test
+  void shouldStopRejectingWhileAScriptTakesTokensThatItNeverUses() {
+    AdaptiveAdmission admission = new AdaptiveAdmission(0);
+    admission.secondsAway(0);
+
+    assertThat(requestTokens(admission, 0, 1)).as("at first").isLessThan(100);
+    requestTokens(admission, 1, 10);
+
+    assertThat(requestTokens(admission, 10, 11)).isEqualTo(1000);
+  }
+
+  @Test
+  void shouldNotAdmitMoreHoldsBecauseOfUnusedTokens() {
+    AdaptiveAdmission admission = new AdaptiveAdmission(0);
+    int places = admission.places();
+    admission.secondsAway(0);
+
+    requestTokens(admission, 0, 60);
+
+    assertThat(admission.places()).isEqualTo(places);
+  }
+
+  @Test
+  void shouldNotOverbookACrowdThatComesAfterAScript() {
+    AdaptiveAdmission admission = new AdaptiveAdmission(0);
+    admission.secondsAway(0);
+    requestTokens(admission, 0, 20);
+
+    admission.secondsAway(30_000_000_000L);
+
+    assertThat(requestTokens(admission, 30, 31)).isEqualTo(admission.places());
+  }
+
+  @Test
+  void shouldIssueNoTokensWhileUnansweredHoldsTakeEverySlot() {
+    AdaptiveAdmission admission = new AdaptiveAdmission(0);
+    admission.secondsAway(0);
+    requestTokens(admission, 0, 20);
+
+    for (int hold = admission.places(); hold >= 0; hold--) {
+      admission.tryToEnter(20_000_000_000L);
+    }
+
+    assertThat(requestTokens(admission, 20, 30)).isZero();
+  }
+
+  /** Requests a token every millisecond as the admission queue does, and counts those issued. */
+  private static int requestTokens(AdaptiveAdmission admission, long fromSecond, long toSecond) {
+    int issued = 0;
+    for (long millis = fromSecond * 1000; millis < toSecond * 1000; millis++) {
+      long nanos = millis * 1_000_000;
+      boolean passes = !admission.isCrowded(nanos) || admission.hasPlace(nanos);
+      issued += passes && admission.secondsToPrepare(nanos, 0) == 0 ? 1 : 0;
+    }
+    return issued;
+  }
+
+  @Test
   void shouldNotTakeForLateWhoeverEntersAfterTheTimeThatSomebodyElseTells() {
     AdaptiveAdmission admission = new AdaptiveAdmission(0);
     int places = admission.places();
