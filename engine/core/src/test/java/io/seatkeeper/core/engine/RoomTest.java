@@ -62,6 +62,22 @@ class RoomTest {
   }
 
   @Test
+  void shouldCloseAnOverdueDrawBeforeItsGroupMoves() {
+    MoveFixture shards = new MoveFixture();
+    RoomFixture source = new RoomFixture(shards.here);
+    RoomFixture target = new RoomFixture(shards.there);
+    int event = source.scheduled(MoveFixture.GROUP + ".show");
+    source.join(event, 7);
+    shards.here.done(new ScheduleSale(event, new SaleSchedule(source.wall() + 1000, List.of())));
+    assertThat(source.room(event).draw().closed()).isFalse();
+
+    shards.move(2);
+
+    assertThat(target.room(event).draw().closed()).isTrue();
+    assertThat(target.room(event).draw().people()).isEqualTo(7);
+  }
+
+  @Test
   void shouldSellToNobodyWhoHasNotComeIn() {
     int event = room.scheduled("show");
     Joined joined = room.join(event, 2);

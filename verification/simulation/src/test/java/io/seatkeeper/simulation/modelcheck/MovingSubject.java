@@ -87,7 +87,9 @@ class MovingSubject implements SystemUnderTest {
       while (owner == away) {
         move(request);
       }
-    } else if (dice.chance(MOVES_IN_A_HUNDRED) && !ofTheCatalogue) {
+    } else if (dice.chance(MOVES_IN_A_HUNDRED)
+        && !ofTheCatalogue
+        && !OneGroupWorld.hasOverdueDraw(owner.engine.view())) {
       move(request);
     }
     index = Math.max(index, atIndex);

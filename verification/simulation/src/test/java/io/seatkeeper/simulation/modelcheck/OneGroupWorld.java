@@ -19,6 +19,7 @@ import io.seatkeeper.core.command.RoomCommand.Enter;
 import io.seatkeeper.core.command.RoomCommand.LetIn;
 import io.seatkeeper.core.command.TokenLease;
 import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.TokenLifecycle;
 import io.seatkeeper.core.state.TokenView;
 import io.seatkeeper.core.state.WaitingRoomView;
@@ -59,16 +60,26 @@ final class OneGroupWorld {
     while (steps.size() < commands) {
       SimulationStep wished = world.next();
       Command command = inOneGroup(wished.request().command());
-      steps.add(
-          new SimulationStep(
-              wished.index(),
-              wished.logMillis(),
-              wished.wallMillis(),
-              new Request(command, wished.request().key())));
-      SimulationStep step = steps.getLast();
-      model.apply(step.index(), step.logMillis(), step.wallMillis(), step.request());
+      steps.add(apply(wished, new Request(command, wished.request().key())));
+      if (hasOverdueDraw(model)) {
+        // The next command might force a move.
+        steps.add(apply(wished, Request.unkeyed(new Tick())));
+      }
     }
     return steps;
+  }
+
+  private SimulationStep apply(SimulationStep at, Request request) {
+    model.apply(at.index(), at.logMillis(), at.wallMillis(), request);
+    return new SimulationStep(at.index(), at.logMillis(), at.wallMillis(), request);
+  }
+
+  /**
+   * Whether the last command scheduled a draw in the past. The next command closes that draw, so it
+   * must not belong to a move, which the model never sees.
+   */
+  static boolean hasOverdueDraw(ShardView shard) {
+    return shard.nextOpeningWallMillis() <= shard.wallMillis();
   }
 
   private Command inOneGroup(Command command) {
