@@ -2,14 +2,18 @@ package io.seatkeeper.systemtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.replication.peer.FreePort;
+import io.seatkeeper.server.http.ApiClient;
 import io.seatkeeper.server.http.TestHouse;
 import io.seatkeeper.systemtests.lab.LoopbackClient;
 import io.seatkeeper.systemtests.lab.LoopbackClient.Heard;
+import io.seatkeeper.testbed.cluster.KeysFile;
+import io.seatkeeper.testsupport.Repository;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -42,6 +46,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Timeout(240)
 class SharedAddressTest {
   private static final int BUYERS = 300;
+  private static final int WARM_UP_TURNS = 7;
   private static final int TURNS = 5;
   private static final int SCRIPT_CONNECTIONS = 32;
   private static final int ARRIVAL_MILLIS = 2_000;
@@ -56,20 +61,35 @@ class SharedAddressTest {
   private final ExecutorService people = Executors.newVirtualThreadPerTaskExecutor();
   private final AtomicInteger tooOften = new AtomicInteger();
   private final AtomicInteger busy = new AtomicInteger();
-  private RunningHouse house;
-  private int port;
+  private final int port = FreePort.any();
+  private Program node;
+  private String publicKey;
+  private String secretKey;
 
+  /** The launcher gives the node a production JVM. The tests' JVM has no optimising compiler. */
   @BeforeEach
   void start() throws IOException {
-    house = new RunningHouse(folder.resolve("house"), Mode.LIVE);
-    house.putOnSale("night", "A night", HOUSE.drawing(), "'purchaseLimit':20");
-    port = URI.create(house.url("")).getPort();
+    Path config = Files.writeString(folder.resolve("seatkeeper.yaml"), "workspace: {mode: live}");
+    Path keys = folder.resolve("keys");
+    String[] options = {
+      "--config", config.toString(),
+      "--data", folder.resolve("data").toString(),
+      "--keys-file", keys.toString(),
+      "--port", String.valueOf(port)
+    };
+    node = Program.run(List.of(Repository.path("seatkeeper").toString(), "serve"), folder, options);
+    node.awaitReady();
+    publicKey = KeysFile.publicKey(keys);
+    secretKey = KeysFile.secretKey(keys);
+    try (ApiClient client = new ApiClient(URI.create("http://127.0.0.1:" + port), secretKey)) {
+      client.putOnSale("night", "A night", HOUSE.drawing(), "'purchaseLimit':20");
+    }
   }
 
   @AfterEach
   void stop() {
     people.shutdownNow();
-    house.close();
+    node.close();
   }
 
   /**
@@ -86,7 +106,13 @@ class SharedAddressTest {
   void shouldSellToACrowdBehindOneAddressAsFastAsToAnyOther() throws Exception {
     IntFunction<InetAddress> own =
         buyer -> InetAddress.ofLiteral("127.1." + buyer / 250 + "." + (1 + buyer % 250));
-    crowd(own);
+    // Until the node's code is compiled, the JIT takes the CPU time that is being compared.
+    List<Crowd> cold = new ArrayList<>();
+    for (int turn = 0; turn < WARM_UP_TURNS; turn++) {
+      cold.add(besideScript(this::grab));
+      crowd(own);
+      besideScript(this::grabAnew);
+    }
     List<Crowd> apart = new ArrayList<>();
     List<Crowd> together = new ArrayList<>();
     List<Crowd> besideScript = new ArrayList<>();
@@ -98,10 +124,12 @@ class SharedAddressTest {
       besideNewcomers.add(besideScript(this::grabAnew));
     }
 
+    print("during the warm-up, beside a script", cold);
     print(BUYERS + " addresses", apart);
     print("one address", together);
     print("one address, beside a script", besideScript);
     print("one address, beside a script that connects anew each time", besideNewcomers);
+    assertThat(cold).allMatch(crowd -> crowd.tooOften() == 0);
     assertThat(together).allMatch(crowd -> crowd.tooOften() == 0);
     assertThat(besideScript).allMatch(crowd -> crowd.tooOften() == 0);
     assertThat(millis(together)).isLessThan(millis(apart) * 5 / 4);
@@ -151,15 +179,15 @@ class SharedAddressTest {
         insist(browser, "GET", EVENT + path, "", "");
       }
       Thread.sleep(THOUGHT_MILLIS);
-      String made = insist(browser, "POST", "/v1/hold-tokens", house.publicKey(), "{}");
+      String made = insist(browser, "POST", "/v1/hold-tokens", publicKey, "{}");
       String token = new JsonObject(made).getString("holdToken");
       String best = "{\"holdToken\":\"%s\",\"bestAvailable\":{\"count\":1}}".formatted(token);
-      insist(browser, "POST", EVENT + "/holds", house.publicKey(), best);
-      String held = insist(browser, "GET", "/v1/hold-tokens/" + token, house.publicKey(), "");
+      insist(browser, "POST", EVENT + "/holds", publicKey, best);
+      String held = insist(browser, "GET", "/v1/hold-tokens/" + token, publicKey, "");
       String label =
           new JsonObject(held).getJsonArray("objects").getJsonObject(0).getString("label");
       String booking = "{\"holdToken\":\"%s\",\"objects\":[\"%s\"]}".formatted(token, label);
-      insist(browser, "POST", EVENT + "/bookings", house.secretKey(), booking);
+      insist(browser, "POST", EVENT + "/bookings", secretKey, booking);
     }
   }
 
@@ -208,7 +236,7 @@ class SharedAddressTest {
     int asked = 0;
     while (!over.get()) {
       try (LoopbackClient client = new LoopbackClient(GATEWAY, port)) {
-        var _ = client.ask("POST", "/v1/hold-tokens", house.publicKey(), "{}");
+        var _ = client.ask("POST", "/v1/hold-tokens", publicKey, "{}");
         asked++;
       }
     }
@@ -220,12 +248,12 @@ class SharedAddressTest {
     String token = "";
     try (LoopbackClient client = new LoopbackClient(GATEWAY, port)) {
       while (!over.get()) {
-        Heard made = client.ask("POST", "/v1/hold-tokens", house.publicKey(), "{}");
+        Heard made = client.ask("POST", "/v1/hold-tokens", publicKey, "{}");
         if (made.status() == 201) {
           token = new JsonObject(made.body()).getString("holdToken");
         }
         String hold = "{\"holdToken\":\"%s\",\"objects\":[\"R200-100\"]}".formatted(token);
-        var _ = client.ask("POST", EVENT + "/holds", house.publicKey(), hold);
+        var _ = client.ask("POST", EVENT + "/holds", publicKey, hold);
         asked += 2;
       }
     }

@@ -28,6 +28,7 @@ public final class LoopbackClient implements AutoCloseable {
    * An answer.
    *
    * @param retrySeconds after how long it asks to be asked again; 0 for nothing
+   * @param body empty if it was compressed: decoding charts would take the CPU from the node
    */
   public record Heard(int status, int retrySeconds, String body) {}
 
@@ -53,6 +54,7 @@ public final class LoopbackClient implements AutoCloseable {
     byte[] body = json.getBytes(UTF_8);
     StringBuilder head = new StringBuilder(300);
     head.append(method).append(' ').append(path).append(" HTTP/1.1\r\nhost: shop\r\n");
+    head.append("accept-encoding: gzip\r\n");
     if (!key.isEmpty()) {
       head.append("authorization: Bearer ").append(key).append("\r\n");
     }
@@ -72,15 +74,19 @@ public final class LoopbackClient implements AutoCloseable {
     int status = Integer.parseInt(line().split(" ", -1)[1]);
     int length = 0;
     int retrySeconds = 0;
+    boolean compressed = false;
     for (String header = line(); !header.isEmpty(); header = line()) {
       String name = header.toLowerCase(Locale.ROOT);
       if (name.startsWith(LENGTH)) {
         length = Integer.parseInt(header.substring(LENGTH.length()).strip());
       } else if (name.startsWith(RETRY_AFTER)) {
         retrySeconds = Integer.parseInt(header.substring(RETRY_AFTER.length()).strip());
+      } else if (name.startsWith("content-encoding:")) {
+        compressed = true;
       }
     }
-    return new Heard(status, retrySeconds, new String(in.readNBytes(length), UTF_8));
+    byte[] body = in.readNBytes(length);
+    return new Heard(status, retrySeconds, compressed ? "" : new String(body, UTF_8));
   }
 
   private String line() throws IOException {
