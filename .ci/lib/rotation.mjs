@@ -49,7 +49,9 @@ await main(async () => {
   const packages = rowNamed(rows, 'package');
   if (selected.includes(packages) || !isBuilt()) {
     console.log(`== ${minutes(elapsed())} build`);
-    const compiled = await runner.maven(['clean', 'test', '-DskipTests'], 1);
+    // Any output would recreate the log in a folder that Maven is deleting, and fail the clean.
+    const cleaned = await runner.maven(['clean', '--quiet'], 1);
+    const compiled = cleaned.ok ? await runner.maven(['test', '-DskipTests'], 1) : cleaned;
     const built = compiled.ok ? await runner.package(['-Dseatkeeper.coverage.skip']) : compiled;
     record([{ row: packages, ...built }], 1);
     if (!built.ok) {

@@ -17,6 +17,7 @@ echo "$SEATKEEPER_FIRST_SEED $*" >>calls
 for word; do
   case $word in
     -Dit.test=*) classes=$(echo "\${word#*=}" | sed 's/#.*//' | tr , ' ') ;;
+    clean) case $* in *--quiet*) ;; *) echo "[ERROR] Failed to delete target: its log is in use"; exit 1 ;; esac ;;
     test) ! grep -rq DOES_NOT_COMPILE --include=*.java . || exit 1 ;;
   esac
 done
