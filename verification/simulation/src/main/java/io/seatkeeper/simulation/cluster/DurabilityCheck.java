@@ -70,7 +70,7 @@ final class DurabilityCheck {
               ? null
               : ClientClusterView.view(clientClusterView.ownerOf(event.group()))
                   .order(confirm.event(), confirm.order());
-      for (OrderLine line : order == null ? List.<OrderLine>of() : order.lines()) {
+      for (OrderLine line : told.shard().witness.linesConfirmedAt(told.position())) {
         compare(line.event(), line.object(), confirm.order(), step);
       }
       if (order == null && !trace.wasGivenUp(confirm.event(), 0, confirm.order(), step)) {

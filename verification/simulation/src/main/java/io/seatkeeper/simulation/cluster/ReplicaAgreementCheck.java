@@ -3,11 +3,15 @@ package io.seatkeeper.simulation.cluster;
 import static java.util.Objects.requireNonNull;
 
 import io.seatkeeper.core.command.Command.ActivateGroupChunk;
+import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
 import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Outcome.GroupActivated;
+import io.seatkeeper.core.outcome.Outcome.OrderConfirmed;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.simulation.check.InvariantChecker;
 import io.seatkeeper.simulation.check.ViewComparison;
@@ -19,7 +23,9 @@ import io.seatkeeper.simulation.modelcheck.RecentIdentifiers;
 import io.seatkeeper.simulation.workload.SimulationStep;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +47,7 @@ final class ReplicaAgreementCheck {
   private final InvariantChecker invariants = new InvariantChecker();
   private final RecentIdentifiers names = new RecentIdentifiers();
   private final List<ApplyResult> answers = new ArrayList<>();
+  private final Map<Integer, List<OrderLine>> confirmedLines = new HashMap<>();
   private long[] hashes = new long[1024];
   private int[] steps = new int[1024];
   private @Nullable SimulatedEntry entry;
@@ -86,6 +93,11 @@ final class ReplicaAgreementCheck {
   /** The step of the world that a command was. */
   int stepAt(int position) {
     return steps[position];
+  }
+
+  /** An order's lines when a command confirmed it. A correction or restore may replace them. */
+  List<OrderLine> linesConfirmedAt(int position) {
+    return confirmedLines.getOrDefault(position, List.of());
   }
 
   void before(SimulatedEntry applied) {
@@ -153,6 +165,12 @@ final class ReplicaAgreementCheck {
     try {
       boolean everything = trace.everything || position % EVERYTHING == 0;
       check(request, answer, view, faults);
+      if (request.command() instanceof ConfirmOrder confirm
+          && answer.outcome() instanceof OrderConfirmed
+          && !answer.repeated()) {
+        OrderView order = requireNonNull(view.order(confirm.event(), confirm.order()));
+        confirmedLines.put(position, List.copyOf(order.lines()));
+      }
       // No change tells of archives, so everything is compared when they come or go.
       boolean transferred = countArchives(view, answer);
       compareWithModel(step, answer, replica, everything || transferred, faults);

@@ -73,6 +73,12 @@ class SimulatedClusterTest {
     assertThat(SimulatedCluster.run(Options.USUAL.withoutArchives(), 1542).faults()).isEmpty();
   }
 
+  /** A restore replaces a confirmed order with an older, cancelled version that has other seats. */
+  @Test
+  void shouldCheckTheSeatsThatAnOrderHadWhenItWasConfirmed() {
+    assertThat(SimulatedCluster.run(Options.USUAL, 39_158_931).faults()).isEmpty();
+  }
+
   @Test
   void shouldRunOnOneMachineAndOnFive() {
     assertThat(SimulatedCluster.run(new Options(600, 1, 200), 1).faults()).isEmpty();
