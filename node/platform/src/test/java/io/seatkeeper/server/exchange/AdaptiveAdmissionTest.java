@@ -145,6 +145,22 @@ class AdaptiveAdmissionTest {
   }
 
   @Test
+  void shouldStopOverbookingWhenTokensTurnOutToBeQueuedUpstream() {
+    AdaptiveAdmission admission = new AdaptiveAdmission(0);
+    admission.secondsAway(0);
+    requestTokens(admission, 0, 19);
+    assertThat(requestTokens(admission, 19, 20)).isEqualTo(1000);
+
+    for (int hold = 0; hold < 10; hold++) {
+      admission.enter(20_000_000_000L);
+      admission.sawToken(20_000_000_000L, 9_000, 10_000);
+      admission.leave(20_000_000_000L, 20_000_000_000L, 0, Ended.ANSWERED);
+    }
+
+    assertThat(requestTokens(admission, 20, 21)).isLessThanOrEqualTo(admission.places());
+  }
+
+  @Test
   void shouldIssueNoTokensWhileUnansweredHoldsTakeEverySlot() {
     AdaptiveAdmission admission = new AdaptiveAdmission(0);
     admission.secondsAway(0);
