@@ -122,6 +122,9 @@
          Virtual threads are not preempted: with one carrier thread per core, two busy ones would stop the nodes of all other tests. -->
     <seatkeeper.tests.jvm>-XX:TieredStopAtLevel=1 -XX:+UseG1GC -XX:ReservedCodeCacheSize=256m -Djdk.virtualThreadScheduler.parallelism=12</seatkeeper.tests.jvm>
 
+    <!-- For modules whose tests never wait. Their unit tests end before C2 has repaid its CPU time. -->
+    <seatkeeper.tests.cpu-bound-jvm>-XX:TieredStopAtLevel=1 -XX:+UseParallelGC -XX:ReservedCodeCacheSize=256m</seatkeeper.tests.cpu-bound-jvm>
+
     <!-- More options for integration tests. CI moves their temporary directory to a file system in memory. -->
     <seatkeeper.tests.temp>${java.io.tmpdir}</seatkeeper.tests.temp>
     <seatkeeper.tests.integration-jvm>"-Djava.io.tmpdir=${seatkeeper.tests.temp}"</seatkeeper.tests.integration-jvm>

@@ -14,8 +14,7 @@
   <description>The deterministic engine: commands in, outcomes and changes out.</description>
 
   <properties>
-    <!-- These tests reckon. -->
-    <seatkeeper.tests.jvm>-XX:+UseParallelGC</seatkeeper.tests.jvm>
+    <seatkeeper.tests.jvm>${seatkeeper.tests.cpu-bound-jvm}</seatkeeper.tests.jvm>
 
     <!-- How many lines and branches of a hundred core's own tests must reach. -->
     <seatkeeper.coverage.lines>97</seatkeeper.coverage.lines>
@@ -94,6 +93,10 @@
               <propertyName>seatkeeper.coverage.agent</propertyName>
               <append>false</append>
               <formats>HTML,CSV</formats>
+              <!-- The agent would also instrument every library. -->
+              <includes>
+                <include>io/seatkeeper/core/**</include>
+              </includes>
               <!-- The protobuf compiler's work. -->
               <excludes>
                 <exclude>io/seatkeeper/core/codec/wire/**</exclude>

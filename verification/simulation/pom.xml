@@ -14,11 +14,11 @@
   <description>The seeded world that the engine is checked in.</description>
 
   <properties>
-    <!-- Its tests reckon all the time. -->
-    <seatkeeper.tests.jvm>-XX:+UseParallelGC</seatkeeper.tests.jvm>
+    <seatkeeper.tests.jvm>${seatkeeper.tests.cpu-bound-jvm}</seatkeeper.tests.jvm>
     <!-- These tests run beside the clusters of replication, and leave them a processor. -->
     <seatkeeper.tests.at-once>1</seatkeeper.tests.at-once>
-    <seatkeeper.tests.integration-jvm>-XX:ActiveProcessorCount=1</seatkeeper.tests.integration-jvm>
+    <!-- The integration tests run long enough to gain from C2. -->
+    <seatkeeper.tests.integration-jvm>-XX:ActiveProcessorCount=1 -XX:TieredStopAtLevel=4</seatkeeper.tests.integration-jvm>
     <seatkeeper.tests.timeout>15 m</seatkeeper.tests.timeout>
   </properties>
 
