@@ -115,9 +115,9 @@ async function run(plan, runner) {
   };
   /** @type {(name: string, planned: number, work: () => Promise<import('./runner.mjs').Outcome>) => Promise<boolean>} */
   const step = async (name, planned, work) => {
-    const { ok, completed } = await stage(name, planned, work);
+    const { ok } = await stage(name, planned, work);
     failed.push(...ok ? [] : [name]);
-    return completed;
+    return ok;
   };
   /** @param {Row[]} rows */
   const classes = async (rows) => {

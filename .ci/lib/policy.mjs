@@ -32,6 +32,8 @@ export const FIXED_SET = [
   // Structure
   'system-tests/ModuleArrowsTest',
   'system-tests/DependenciesTest',
+  // The Helm chart, which no unit test renders
+  'deployment-tests/ChartMeaningTest',
   // A newcomer's first steps, and a purchase in a browser
   'system-tests/DemoTest',
   'system-tests/FirstTicketTest',

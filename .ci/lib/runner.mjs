@@ -11,7 +11,7 @@ import { missedSpeedTargets, readReports, shareTime } from './reports.mjs';
 
 /**
  * @typedef {import('./record.mjs').Row} Row
- * @typedef {{ ok: boolean, completed: boolean, seconds: number, reports: import('./reports.mjs').Report[] }} Outcome
+ * @typedef {{ ok: boolean, seconds: number, reports: import('./reports.mjs').Report[] }} Outcome
  * @typedef {{ row: Row, ok: boolean, seconds: number }} RowOutcome
  */
 
@@ -71,7 +71,7 @@ export class Runner {
     }
     missedSpeedTargets(start).forEach((line) => console.log(line));
     const ok = status === 0 && !errors && reports.every(({ failed }) => failed === 0);
-    return { ok, completed: status === 0, seconds: (Date.now() - start) / 1000, reports };
+    return { ok, seconds: (Date.now() - start) / 1000, reports };
   }
 
   /**

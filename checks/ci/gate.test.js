@@ -97,6 +97,14 @@ it('should stop when the sources do not compile', async (test) => {
   assert.equal(project.calls().length, 1);
 });
 
+it('should stop after mvn test when a unit test fails', async (test) => {
+  const project = new Project(test);
+  project.write('node/runtime/src/main/java/Changed.java', 'BREAKS_A_UNIT_TEST');
+
+  assert.equal((await project.run('gate')).status, 1);
+  assert.equal(project.calls().length, 1);
+});
+
 it('should refuse a mandatory part above the budget and name the remedy', async (test) => {
   const project = new Project(test, [CHART]);
   project.setSeconds(CHART, 1500);

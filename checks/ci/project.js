@@ -18,7 +18,9 @@ for word; do
   case $word in
     -Dit.test=*) classes=$(echo "\${word#*=}" | sed 's/#.*//' | tr , ' ') ;;
     clean) case $* in *--quiet*) ;; *) echo "[ERROR] Failed to delete target: its log is in use"; exit 1 ;; esac ;;
-    test) ! grep -rq DOES_NOT_COMPILE --include=*.java . || exit 1 ;;
+    test)
+      ! grep -rq DOES_NOT_COMPILE --include=*.java . || exit 1
+      ! grep -rq BREAKS_A_UNIT_TEST --include=*.java . || echo "[ERROR] There are test failures." ;;
   esac
 done
 for class in $classes; do
