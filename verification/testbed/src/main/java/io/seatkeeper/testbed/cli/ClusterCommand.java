@@ -6,6 +6,7 @@ import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.server.cli.NumberBounds;
 import io.seatkeeper.server.cli.ProgramClasspath;
 import io.seatkeeper.testbed.cluster.AlertReceiver;
+import io.seatkeeper.testbed.cluster.ClusterProcessFactory;
 import io.seatkeeper.testbed.cluster.ClusterStatusFormatter;
 import io.seatkeeper.testbed.cluster.LocalCluster;
 import io.seatkeeper.testbed.cluster.LocalClusterStatus;
@@ -115,6 +116,7 @@ public final class ClusterCommand implements Callable<Integer> {
               LocalCluster.in(
                   new LocalCluster.Options(
                       nodes, shards, true, port, folder, Backoff.atLeast(restartAfter * 1000L)),
+                  ClusterProcessFactory.forNodes(nodes),
                   System.out::println));
       if (build != null) {
         cluster.runs(ProgramClasspath.at(build));

@@ -25,6 +25,25 @@ public interface ClusterProcessFactory {
   /** The real ones. */
   ClusterProcessFactory PROCESSES = processes(SHARED_MACHINE);
 
+  /**
+   * Real processes for so many nodes. Without a core each, a JVM that sizes its event loops and its
+   * garbage collector for the whole machine only adds context switches.
+   */
+  static ClusterProcessFactory forNodes(int nodes) {
+    int cores = Runtime.getRuntime().availableProcessors();
+    if (nodes <= cores) {
+      return PROCESSES;
+    }
+    String options =
+        "-XX:TieredStopAtLevel=1 -XX:ActiveProcessorCount=1 -Xmn256m"
+            + " -Djdk.virtualThreadScheduler.parallelism="
+            + cores
+            + ("Linux".equals(System.getProperty("os.name"))
+                ? " -XX:+UseTransparentHugePages"
+                : "");
+    return processes(new NodeProcess.Surroundings(List.of(), Map.of("JDK_JAVA_OPTIONS", options)));
+  }
+
   /** Real processes in other surroundings. */
   static ClusterProcessFactory processes(NodeProcess.Surroundings surroundings) {
     return new ClusterProcessFactory() {
