@@ -5,6 +5,7 @@ import static org.sqlite.SQLiteErrorCode.SQLITE_CORRUPT;
 import static org.sqlite.SQLiteErrorCode.SQLITE_ERROR;
 import static org.sqlite.SQLiteErrorCode.SQLITE_NOTADB;
 
+import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
@@ -52,6 +53,9 @@ public final class Database {
   /** A rebuild on a full disk would compete with the log for the remaining space. */
   private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(30);
 
+  /** Keeps a defective query from causing one rebuild after another. */
+  private static final Duration TRUST_AFTER_REBUILD = Duration.ofHours(1);
+
   /** Bounds the lag during a long rush, which the next query has to make up. */
   private static final Duration MAX_REFRESH_PAUSE = Duration.ofMinutes(1);
 
@@ -71,6 +75,7 @@ public final class Database {
   private volatile long caughtUpNanos;
   private @Nullable Sql connection;
   private long pausedUntilNanos;
+  private long trustedUntilNanos;
 
   /** Reads from the database. It runs on the database's thread, so it should only read rows. */
   @FunctionalInterface
@@ -84,6 +89,7 @@ public final class Database {
     this.stamp = stamp;
     this.time = time;
     this.pausedUntilNanos = time.nanos();
+    this.trustedUntilNanos = time.nanos();
     this.caughtUpNanos = time.nanos();
     // A native call would occupy one of the few carriers of virtual threads.
     this.thread =
@@ -159,14 +165,27 @@ public final class Database {
           commit(sql);
         }
         return result;
-      } catch (IOException | SQLException e) {
-        if (e instanceof SQLiteException invalid && codeOf(invalid) == SQLITE_ERROR.code) {
+      } catch (CancellationException | ProblemException | ShardException e) {
+        // These come from the node or the request, not from the file.
+        throw e;
+      } catch (IOException | SQLException | RuntimeException e) {
+        if (!isAmbiguous(e)) {
+          discard(e, first && isDamage(e));
+        } else if (time.nanos() - trustedUntilNanos >= 0) {
+          trustedUntilNanos = time.nanos() + TRUST_AFTER_REBUILD.toNanos();
+          discard(e, true);
+        } else {
           disconnect();
-          throw new IllegalStateException("invalid statement for the read model " + name, e);
+          throw new IllegalStateException("the read model " + name + " fails after a rebuild", e);
         }
-        discard(e, first && isDamage(e));
       }
     }
+  }
+
+  /** Whether a failure may be a defect as well as damage, such as to FTS5's settings or a value. */
+  private static boolean isAmbiguous(Exception failure) {
+    return failure instanceof RuntimeException
+        || (failure instanceof SQLiteException e && codeOf(e) == SQLITE_ERROR.code);
   }
 
   private Sql catchUp(Runnable checkpoint) throws IOException, SQLException {
@@ -208,7 +227,11 @@ public final class Database {
 
   /** Deletes the file, which also frees its space and leaves no erased data behind. */
   private void discard(Exception cause, boolean rebuildNow) {
-    LOG.warn("The read model {} failed and will be rebuilt: {}", name, cause.toString());
+    LOG.warn(
+        "The read model {} failed and will be rebuilt: {}",
+        name,
+        // An unchecked exception may quote personal data.
+        cause instanceof RuntimeException ? cause.getClass().getName() : cause.toString());
     disconnect();
     try {
       file.delete();

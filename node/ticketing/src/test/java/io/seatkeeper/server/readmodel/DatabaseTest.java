@@ -1,9 +1,11 @@
 package io.seatkeeper.server.readmodel;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.seatkeeper.replication.time.AdjustableTime;
 import io.seatkeeper.server.metrics.MetricRegistry;
+import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.scheduling.BackgroundBudget;
 import io.seatkeeper.testsupport.Until;
 import java.nio.file.Path;
@@ -85,6 +87,48 @@ class DatabaseTest {
     database.query(_ -> true);
 
     assertThat(database.lagSeconds()).isLessThan(60);
+  }
+
+  @Test
+  void shouldRebuildAfterAGenericError() {
+    run("ALTER TABLE numbers RENAME TO numbfrs");
+    written = 0;
+
+    assertThat(count()).isEqualTo(ROWS);
+  }
+
+  @Test
+  void shouldRebuildWhenAValueCannotBeDecoded() {
+    run("INSERT INTO numbers VALUES (1 << 40)");
+
+    int sum =
+        database.query(
+            sql -> Math.toIntExact(sql.number("SELECT coalesce(sum(number), 0) FROM numbers")));
+
+    assertThat(sum).isZero();
+  }
+
+  @Test
+  void shouldRebuildOnlyOnceForADefectiveQuery() {
+    assertThatThrownBy(() -> run("nonsense")).isInstanceOf(ProblemException.class);
+    run("INSERT INTO numbers VALUES (7)");
+
+    assertThatThrownBy(() -> run("nonsense")).isInstanceOf(ProblemException.class);
+
+    assertThat(count()).isEqualTo(1);
+  }
+
+  private long count() {
+    return database.query(sql -> sql.number("SELECT count(*) FROM numbers"));
+  }
+
+  private void run(String statement) {
+    database.query(
+        sql -> {
+          sql.update(statement);
+          sql.commit();
+          return true;
+        });
   }
 
   private void refreshDuringARush() {
