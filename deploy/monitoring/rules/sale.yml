@@ -199,6 +199,17 @@ groups:
           action: 'Read what it answers in the log of the nodes, or in the orders of these buyers: a full quota or an unverified sender, for one.'
           runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeepermailputoff'
 
+      # A limit per second lifts by itself, well within this time.
+      - alert: SeatkeeperMailThrottled
+        expr: max by (cluster) (seatkeeper_mail_throttled) > 0
+        for: 5m
+        labels:
+          severity: ticket
+        annotations:
+          summary: 'The mail account of {{ $labels.cluster }} has reached its sending limit, so all email is paused.'
+          action: 'Ask the provider for a higher limit, or connect another mail server. No email is lost.'
+          runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeepermailthrottled'
+
       # Each node counts the orders of the whole cluster, hence the maximum.
       - alert: SeatkeeperRefundFailed
         expr: max by (cluster) (seatkeeper_refunds_failed) > 0

@@ -413,6 +413,24 @@ tests:
               runbook_url: 'https://wiki.example/operations#seatkeepermailputoff'
       - {eval_time: 80m, alertname: SeatkeeperMailPutOff, exp_alerts: []}
 
+  # A brief rate limit, and later the daily quota.
+  - interval: 1m
+    external_labels: {runbooks: 'https://wiki.example/operations'}
+    input_series:
+      - series: 'seatkeeper_mail_throttled{cluster="main", instance="n1"}'
+        values: '1x2 0x5 1x20 0x5'
+    alert_rule_test:
+      - {eval_time: 10m, alertname: SeatkeeperMailThrottled, exp_alerts: []}
+      - eval_time: 20m
+        alertname: SeatkeeperMailThrottled
+        exp_alerts:
+          - exp_labels: {cluster: main, severity: ticket}
+            exp_annotations:
+              summary: 'The mail account of main has reached its sending limit, so all email is paused.'
+              action: 'Ask the provider for a higher limit, or connect another mail server. No email is lost.'
+              runbook_url: 'https://wiki.example/operations#seatkeepermailthrottled'
+      - {eval_time: 33m, alertname: SeatkeeperMailThrottled, exp_alerts: []}
+
   # Two refunds come back, and a person returns the money otherwise. One node hears of it later.
   - interval: 1m
     external_labels: {runbooks: 'https://wiki.example/operations'}

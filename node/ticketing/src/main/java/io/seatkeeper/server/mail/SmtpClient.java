@@ -131,7 +131,12 @@ public final class SmtpClient implements AutoCloseable {
    *
    * @param reason empty when it was sent
    */
-  public record Answer(Delivery delivery, String reason) {}
+  public record Answer(Delivery delivery, String reason) {
+    /** Whether the account has reached a sending limit. */
+    public boolean isThrottled() {
+      return SmtpRejection.isSendingLimit(reason);
+    }
+  }
 
   /** Hands a letter to the server and waits for its word. */
   public Answer send(EmailMessage email) throws InterruptedException {

@@ -32,6 +32,18 @@ final class SmtpRejection {
           Pattern.CASE_INSENSITIVE);
 
   private static final Pattern TOO_LARGE = Pattern.compile("^552|\\b5\\.3\\.4\\b");
+
+  /** Providers word their sending limits freely, and not all of them use a temporary code. */
+  private static final Pattern SENDING_LIMIT =
+      Pattern.compile(
+          "^421|\\b5\\.(4\\.5|1\\.90)\\b|throttl|rate.?limit|too many"
+              + " (messages|e?-?mails|connections|requests)|credits exceeded"
+              + "|(daily|hourly|monthly|sending|submission).{0,30}(quota|limit|rate)",
+          Pattern.CASE_INSENSITIVE);
+
+  private static final Pattern MAILBOX_LIMIT =
+      Pattern.compile("\\b[45]\\.2\\.[123]\\b|receiving", Pattern.CASE_INSENSITIVE);
+
   private static final Pattern ADDRESS = Pattern.compile("\\S*@\\S*");
 
   private SmtpRejection() {}
@@ -49,10 +61,17 @@ final class SmtpRejection {
     }
     boolean forGood =
         said.isPermanent()
+            && !isSendingLimit(words)
             && !OUR_FAULT.matcher(words).find()
             && (NO_SUCH_ADDRESS.matcher(words).find()
                 || (ofRecipient && !NOT_THE_ADDRESS.matcher(words).find()));
     return forGood ? Delivery.REFUSED : Delivery.LATER;
+  }
+
+  /** Whether a reply is about the sender's quota or rate, and so holds for every email. */
+  static boolean isSendingLimit(String reply) {
+    String words = ADDRESS.matcher(reply).replaceAll("");
+    return SENDING_LIMIT.matcher(words).find() && !MAILBOX_LIMIT.matcher(words).find();
   }
 
   /** All that the server said, with its codes. */

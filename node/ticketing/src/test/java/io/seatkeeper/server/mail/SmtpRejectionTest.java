@@ -6,6 +6,7 @@ import io.seatkeeper.server.mail.SmtpClient.Delivery;
 import io.vertx.ext.mail.SMTPException;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SmtpRejectionTest {
@@ -16,6 +17,22 @@ class SmtpRejectionTest {
             Integer.parseInt(reply.substring(0, 3)),
             List.of(reply),
             true));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "454 Throttling failure: Daily message quota exceeded, true",
+    "454 Throttling failure: Maximum sending rate exceeded, true",
+    "550 5.4.5 Daily user sending limit exceeded, true",
+    "554 5.2.0 SubmissionQuotaExceededException, true",
+    "421 4.7.0 Try again later, true",
+    "550 Too many messages, true",
+    "452 4.2.2 The recipient is over quota, false",
+    "450 4.2.1 This mailbox has reached its hourly limit, false",
+    "550 5.1.1 <throttle@example.org> is unknown, false"
+  })
+  void shouldTellTheSendersLimitsFromTheRecipients(String reply, boolean ofSender) {
+    assertThat(SmtpRejection.isSendingLimit(reply)).isEqualTo(ofSender);
   }
 
   @ParameterizedTest

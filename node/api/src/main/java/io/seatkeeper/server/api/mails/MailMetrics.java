@@ -18,6 +18,10 @@ final class MailMetrics {
         "mail.put.off",
         "Mails that wait because the mail server refuses them for now, each for itself",
         listing::deferred);
+    metricRegistry.gauge(
+        "mail.throttled",
+        "1 while the mail provider's quota or rate limit pauses the outbox",
+        () -> outboxSender.isThrottled() ? 1 : 0);
     metricRegistry.counter("mail.sent", "Mails that the mail server has taken", outboxSender::sent);
     metricRegistry.counter(
         "mail.refused",

@@ -63,6 +63,7 @@ public final class OutboxSender implements AutoCloseable {
   private MailTransport.@Nullable Way tried;
   private volatile long leadsSinceNanos;
   private volatile boolean leads;
+  private volatile boolean throttled;
   private final AtomicLong sent = new AtomicLong();
   private final AtomicLong refused = new AtomicLong();
   private final AtomicLong tooMany = new AtomicLong();
@@ -194,6 +195,10 @@ public final class OutboxSender implements AutoCloseable {
     if (way == null || !mailOutbox.waits(mail)) {
       return Delay.NONE;
     }
+    if (!all.isOver(time.nanos())) {
+      // The outbox was paused while this email waited for a connection.
+      return before;
+    }
     EmailMessage email =
         transport.serves(mail.workspace()) ? budget.charge(() -> way.writer().write(mail)) : null;
     if (email == null || !limiter.permits(email.counts(), identity(email, mail), time.millis())) {
@@ -201,6 +206,10 @@ public final class OutboxSender implements AutoCloseable {
       return null;
     }
     Answer answer = way.server().send(email);
+    throttled = answer.isThrottled();
+    if (answer.isThrottled()) {
+      pause(answer.reason());
+    }
     switch (answer.delivery()) {
       case SENT -> {
         all = Delay.NONE;
@@ -249,6 +258,11 @@ public final class OutboxSender implements AutoCloseable {
 
   OutboxListing listing() {
     return listing;
+  }
+
+  /** Whether emails wait because the provider's last response was about a sending limit. */
+  boolean isThrottled() {
+    return throttled && listing.waiting() > 0;
   }
 
   public long sent() {

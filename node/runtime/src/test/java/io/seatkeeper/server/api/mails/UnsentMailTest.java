@@ -149,6 +149,26 @@ class UnsentMailTest {
     }
   }
 
+  @Test
+  void shouldReportASendingLimitUntilItLifts() throws IOException {
+    try (TestPost post = TestPost.open();
+        HinderedPost hindered = new HinderedPost(post);
+        TestServer server = TestServer.start(config(hindered.port()))) {
+      hindered.refuseLetters(MAIL, "454 Throttling failure: Daily message quota exceeded");
+      bought(TestShop.open(server, "throttled"), "Stalls-A-1", MAIL);
+      Until.holds(
+          "it is reported",
+          () -> server.get("/metrics").body().contains("\nseatkeeper_mail_throttled 1"));
+
+      hindered.refuseLetters("nobody", "");
+
+      server.advanceUntil("it is there", Duration.ofSeconds(1), () -> post.letters().size() == 1);
+      Until.holds(
+          "it is over",
+          () -> server.get("/metrics").body().contains("\nseatkeeper_mail_throttled 0"));
+    }
+  }
+
   private static boolean isPutOff(TestServer server) {
     return server.get("/metrics").body().contains("seatkeeper_mail_put_off 1");
   }
