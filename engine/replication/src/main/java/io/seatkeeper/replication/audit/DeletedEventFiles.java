@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -40,12 +39,25 @@ final class DeletedEventFiles {
   private final Map<Integer, Name> names = new ConcurrentSkipListMap<>(Comparator.reverseOrder());
 
   DeletedEventFiles(Path trailsRoot) throws IOException {
-    this.root = trailsRoot.resolve("deleted");
+    this.root = folder(trailsRoot);
     for (Part part : parts()) {
       if (part.first) {
         names.put(part.event.number(), part.event);
       }
     }
+  }
+
+  static Path folder(Path trailsRoot) {
+    return trailsRoot.resolve("deleted");
+  }
+
+  /** The files of some events: those that exist, and those with the given names. */
+  List<Path> files(IntPredicate wanted, List<String> expected) throws IOException {
+    return Stream.concat(parts().stream(), expected.stream().map(root::resolve).flatMap(Part::of))
+        .filter(part -> wanted.test(part.event.number()))
+        .map(Part::file)
+        .distinct()
+        .toList();
   }
 
   /** Writes an event's files. */
@@ -78,23 +90,26 @@ final class DeletedEventFiles {
   }
 
   /** A file of an event; each event has one that is its first. */
-  private record Part(Path file, Name event, boolean first) {}
+  private record Part(Path file, Name event, boolean first) {
+    static Stream<Part> of(Path file) {
+      String[] words = String.valueOf(file.getFileName()).split(BETWEEN, -1);
+      return words.length == 4
+          ? Stream.of(
+              new Part(
+                  file,
+                  new Name(words[0], words[1], Integer.parseInt(words[2])),
+                  words[3].equals("0")))
+          : Stream.empty();
+    }
+  }
 
   private List<Part> parts() throws IOException {
     if (!Files.isDirectory(root)) {
       return List.of();
     }
-    List<Part> parts = new ArrayList<>();
     try (Stream<Path> files = Files.list(root)) {
-      for (Path file : files.toList()) {
-        String[] words = String.valueOf(file.getFileName()).split(BETWEEN, -1);
-        if (words.length == 4) {
-          Name event = new Name(words[0], words[1], Integer.parseInt(words[2]));
-          parts.add(new Part(file, event, words[3].equals("0")));
-        }
-      }
+      return files.flatMap(Part::of).toList();
     }
-    return parts;
   }
 
   /** Reads the files, after waiting for those that are still to be written. */

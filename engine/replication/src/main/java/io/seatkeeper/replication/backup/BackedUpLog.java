@@ -9,21 +9,18 @@ import io.seatkeeper.replication.state.OfflineState;
 import io.seatkeeper.replication.state.ReplicatedState;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A backed-up state with the contiguous log entries that follow it.
  *
+ * @param node whose state and audit logs it has
  * @param state null where the log's first entry is there
- * @param beginWallMillis the first moment that it shows for sure
+ * @param ranges the entries, from any node's backup
  */
-record BackedUpLog(
-    LogBackupFolder folder, long incarnation, @Nullable State state, long beginWallMillis) {
+record BackedUpLog(NodeLogBackup node, @Nullable State state, List<EntryRange> ranges) {
   private static final SnapshotId NOTHING = new SnapshotId(0, -1);
 
   /** Takes an entry; false to have no more. */
@@ -32,22 +29,18 @@ record BackedUpLog(
     boolean take(Entry entry) throws IOException, InterruptedException;
   }
 
-  /** What a node has copied of a log, the newest state first. */
-  static List<BackedUpLog> in(LogBackupFolder folder, long incarnation) throws IOException {
-    List<BackedUpLog> copies = new ArrayList<>();
-    for (State state : folder.states().reversed()) {
-      copies.add(new BackedUpLog(folder, incarnation, state, state.wallMillis()));
-    }
-    TreeMap<Long, Path> entries = folder.entries();
-    if (!entries.isEmpty() && entries.firstKey() == 0) {
-      copies.add(new BackedUpLog(folder, incarnation, null, 0));
-    }
-    return copies;
+  LogBackupFolder folder() {
+    return node.folder();
+  }
+
+  /** The first moment that it shows for sure. */
+  long beginWallMillis() {
+    return state == null ? 0 : state.wallMillis();
   }
 
   /** The first moment that it shows; of a log without a state, when it got its first commands. */
   long firstWallMillis() throws IOException, InterruptedException {
-    long[] first = {beginWallMillis};
+    long[] first = {beginWallMillis()};
     if (state == null) {
       each(
           entry -> {
@@ -58,48 +51,26 @@ record BackedUpLog(
     return first[0];
   }
 
-  private SnapshotId begin() {
+  SnapshotId begin() {
     return state == null ? NOTHING : state.after();
   }
 
-  /** Has entries taken in order, until there is a gap or nobody wants more. */
+  /** Passes on the entries in order, until the taker wants no more. */
   void each(Taker taker) throws IOException, InterruptedException {
     long next = begin().index() + 1;
-    TreeMap<Long, Path> entries = folder.entries();
-    Long first = entries.floorKey(next);
-    if (first == null) {
-      return;
-    }
-    for (Map.Entry<Long, Path> file : entries.tailMap(first).entrySet()) {
-      if (file.getKey() > next) {
+    for (EntryRange range : ranges) {
+      if (!range.each(next, taker)) {
         return;
       }
-      try (BackupSegment.Reader reader = new BackupSegment.Reader(file.getValue(), incarnation)) {
-        for (Entry entry = reader.next(); entry != null; entry = reader.next()) {
-          if (entry.place().index() == next) {
-            next++;
-            if (!taker.take(entry)) {
-              return;
-            }
-          }
-        }
-      }
+      next = range.last().index() + 1;
     }
   }
 
-  /**
-   * Up to when it goes, by the log's wall time, or to a moment if it goes so far.
-   *
-   * @param enough the moment
-   */
-  long reach(long enough) throws IOException, InterruptedException {
-    long[] reached = {beginWallMillis};
-    each(
-        entry -> {
-          reached[0] = Math.max(reached[0], entry.wallMillis());
-          return reached[0] < enough;
-        });
-    return reached[0];
+  /** Up to when it goes, by the log's wall time. */
+  long reach() {
+    return ranges.stream()
+        .mapToLong(range -> range.last().wallMillis())
+        .reduce(beginWallMillis(), Math::max);
   }
 
   /**
@@ -112,9 +83,9 @@ record BackedUpLog(
     return OfflineState.from(
         state == null ? null : state.file(),
         begin(),
-        incarnation,
+        node.incarnation(),
         states,
-        trailsRoot == null ? folder.trails() : trailsRoot,
+        trailsRoot == null ? folder().trails() : trailsRoot,
         trailsRoot != null);
   }
 

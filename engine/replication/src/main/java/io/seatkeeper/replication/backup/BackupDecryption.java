@@ -19,13 +19,16 @@ import java.nio.channels.Channels;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Makes a plain copy of a backup that {@link BackupEncryption} has encrypted. */
 public final class BackupDecryption {
@@ -33,6 +36,8 @@ public final class BackupDecryption {
   private static final String PRIVATE_KEY = "AGE-SECRET-KEY-1";
 
   private final List<RecipientStanzaReader> identities = new ArrayList<>();
+  private @Nullable StorageException firstFailure;
+  private boolean decryptedAny;
 
   /**
    * Reads the private keys in a file that age-keygen wrote.
@@ -46,13 +51,16 @@ public final class BackupDecryption {
         Pattern.compile(PRIVATE_KEY + "[0-9A-Z]*").matcher(text).results().toList()) {
       try {
         identities.add(X25519RecipientStanzaReaderFactory.newRecipientStanzaReader(key.group()));
-      } catch (GeneralSecurityException | IllegalArgumentException _) {
+      } catch (GeneralSecurityException | RuntimeException _) {
         throw new StorageException(identityFile + " has an incomplete or mistyped private key.");
       }
     }
     if (identities.isEmpty()) {
       throw new StorageException(
-          identityFile + " has no private key. Such a key begins with " + PRIVATE_KEY + ".");
+          identityFile
+              + " has no private key of the supported kind, X25519, which begins with "
+              + PRIVATE_KEY
+              + ".");
     }
   }
 
@@ -78,9 +86,10 @@ public final class BackupDecryption {
   }
 
   /**
-   * Copies a backup. Nodes may be writing to it meanwhile.
+   * Copies a backup. Nodes may be writing to it meanwhile. In a continuous backup, a file that
+   * cannot be decrypted is copied as it is: it then counts as damaged, and may not be needed.
    *
-   * @throws StorageException when a file is damaged, or none of the keys decrypts it
+   * @throws StorageException when a file of a full backup cannot be decrypted, or no file can
    */
   public void copy(Path backup, Path target) throws IOException {
     List<ClusterBackupFolder> clusters = ClusterBackupFolder.in(backup);
@@ -89,6 +98,9 @@ public final class BackupDecryption {
     }
     for (ClusterBackupFolder cluster : clusters) {
       copyTree(cluster.place(), target.resolve(String.valueOf(cluster.place().getFileName())));
+    }
+    if (firstFailure != null && (clusters.isEmpty() || !decryptedAny)) {
+      throw firstFailure;
     }
   }
 
@@ -124,6 +136,9 @@ public final class BackupDecryption {
       } else {
         in.transferTo(out);
       }
+    } catch (StorageException e) {
+      firstFailure = Objects.requireNonNullElse(firstFailure, e);
+      Files.copy(from, to, StandardCopyOption.REPLACE_EXISTING);
     }
   }
 
@@ -133,10 +148,12 @@ public final class BackupDecryption {
             new StandardDecryptingChannelFactory()
                 .newDecryptingChannel(Channels.newChannel(in), identities))) {
       plain.transferTo(out);
+      decryptedAny = true;
     } catch (UnsupportedRecipientStanzaException e) {
       throw new StorageException(
           file + " was encrypted for another key. Add that private key to the identity file.", e);
-    } catch (GeneralSecurityException | PayloadException e) {
+    } catch (GeneralSecurityException | PayloadException | RuntimeException e) {
+      // Jagged reports some malformed headers with unchecked exceptions.
       throw new StorageException(file + " is damaged and cannot be decrypted.", e);
     }
   }

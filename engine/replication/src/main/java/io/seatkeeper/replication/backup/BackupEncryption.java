@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.LongUnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -36,6 +37,9 @@ public record BackupEncryption(List<String> recipients) {
   /** Marks the name of a node's encrypted backup folder. */
   static final String FOLDER_MARK = ".age-";
 
+  /** Bech32 data has no 1, so a second one ends a longer prefix such as age1pq. */
+  private static final Pattern OTHER_KIND = Pattern.compile("age1[a-z0-9-]+1|ssh-");
+
   private static final int CHUNK_BYTES = 64 * 1024;
   private static final int TAG_BYTES = 16;
 
@@ -48,9 +52,14 @@ public record BackupEncryption(List<String> recipients) {
   }
 
   private static RecipientStanzaWriter writer(String recipient) {
+    if (OTHER_KIND.matcher(recipient).lookingAt()) {
+      throw new IllegalArgumentException(
+          "must be an X25519 key from 'age-keygen -pq=false', not a post-quantum, plugin or SSH"
+              + " key");
+    }
     try {
       return X25519RecipientStanzaWriterFactory.newRecipientStanzaWriter(recipient);
-    } catch (GeneralSecurityException | IllegalArgumentException _) {
+    } catch (GeneralSecurityException | RuntimeException _) {
       // Without the value or the cause: it may be a private key.
       throw new IllegalArgumentException(
           "must be a public key from age-keygen, which begins with age1");

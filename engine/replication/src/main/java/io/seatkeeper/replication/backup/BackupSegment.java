@@ -5,12 +5,8 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import io.seatkeeper.replication.entry.EntryFormat;
 import io.seatkeeper.replication.snapshot.SnapshotId;
 import io.seatkeeper.replication.storage.DurableFiles;
-import io.seatkeeper.replication.storage.StorageException;
-import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
-import java.io.DataInputStream;
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -43,11 +39,12 @@ import org.jspecify.annotations.Nullable;
  * the whole batch as an age file. So a node can continue a backup that it cannot decrypt.
  */
 final class BackupSegment {
+  static final int HEAD_BYTES = 16;
+  static final int PLACE_BYTES = 16;
+  static final int BUFFER_BYTES = 256 * 1024;
+
   private static final byte[] MAGIC = "SKCOPY01".getBytes(US_ASCII);
   private static final byte[] ENCRYPTED = "SKCOPY02".getBytes(US_ASCII);
-  private static final int PLACE_BYTES = 16;
-  private static final int BUFFER_BYTES = 256 * 1024;
-  private static final int LARGEST_ENTRY_BYTES = 64 * 1024 * 1024;
 
   private BackupSegment() {}
 
@@ -89,7 +86,7 @@ final class BackupSegment {
               StandardOpenOption.CREATE,
               StandardOpenOption.TRUNCATE_EXISTING,
               StandardOpenOption.WRITE);
-      put(ByteBuffer.wrap(head(encryption.isOn() ? ENCRYPTED : MAGIC, incarnation)));
+      put(ByteBuffer.wrap(head(encryption.isOn(), incarnation)));
     }
 
     void add(Entry entry) throws IOException {
@@ -154,82 +151,6 @@ final class BackupSegment {
     }
   }
 
-  /** Reads a file up to the last entry that is whole. */
-  static final class Reader implements Closeable {
-    private final DataInputStream in;
-    private final boolean encrypted;
-    private boolean ended;
-
-    /**
-     * Opens a file.
-     *
-     * @throws StorageException when it is of another history
-     */
-    Reader(Path file, long incarnation) throws IOException {
-      this.in =
-          new DataInputStream(new BufferedInputStream(Files.newInputStream(file), BUFFER_BYTES));
-      byte[] magic = in.readNBytes(MAGIC.length);
-      byte[] written = in.readNBytes(8);
-      ended = written.length < 8;
-      encrypted = Arrays.equals(magic, ENCRYPTED);
-      boolean known = encrypted || Arrays.equals(magic, MAGIC);
-      if (!ended && (!known || ByteBuffer.wrap(written).getLong() != incarnation)) {
-        in.close();
-        throw new StorageException(
-            file
-                + " does not belong here: it is from another history, or is not part of a backup.");
-      }
-    }
-
-    /** The next entry; null after the last. */
-    @Nullable Entry next() throws IOException {
-      if (encrypted) {
-        throw new StorageException("The backup is encrypted. Specify its private key.");
-      }
-      return nextAsWritten();
-    }
-
-    /** The last entry, of which an encrypted file shows only the stamp; null for none. */
-    @Nullable Entry last() throws IOException {
-      Entry last = null;
-      for (Entry entry = nextAsWritten(); entry != null; entry = nextAsWritten()) {
-        last = entry;
-      }
-      return last == null || !encrypted
-          ? last
-          : new Entry(last.place(), Arrays.copyOf(last.bytes(), EntryFormat.HEADER_BYTES));
-    }
-
-    private @Nullable Entry nextAsWritten() throws IOException {
-      if (ended) {
-        return null;
-      }
-      try {
-        int length = in.readInt();
-        int checksum = in.readInt();
-        if (length >= PLACE_BYTES && length <= LARGEST_ENTRY_BYTES) {
-          byte[] place = new byte[PLACE_BYTES];
-          in.readFully(place);
-          byte[] bytes = new byte[length - PLACE_BYTES];
-          in.readFully(bytes);
-          if (checksum(place, bytes) == checksum) {
-            ByteBuffer numbers = ByteBuffer.wrap(place);
-            return new Entry(new SnapshotId(numbers.getLong(), numbers.getLong()), bytes);
-          }
-        }
-      } catch (EOFException _) {
-        // The last one was cut short.
-      }
-      ended = true;
-      return null;
-    }
-
-    @Override
-    public void close() throws IOException {
-      in.close();
-    }
-  }
-
   /** Decrypts one batch. */
   @FunctionalInterface
   interface BatchDecryption {
@@ -238,16 +159,24 @@ final class BackupSegment {
 
   static boolean isEncrypted(Path file) throws IOException {
     byte[] head = head(file);
-    return head.length == MAGIC.length + 8
+    return head.length == HEAD_BYTES
         && Arrays.equals(ENCRYPTED, Arrays.copyOf(head, ENCRYPTED.length));
   }
 
   /** Writes the head of a plain file, and has each batch of an encrypted one appended to it. */
   static void decrypt(Path file, OutputStream plain, BatchDecryption batches) throws IOException {
     long incarnation = ByteBuffer.wrap(head(file)).getLong(MAGIC.length);
-    plain.write(head(MAGIC, incarnation));
-    try (Reader reader = new Reader(file, incarnation)) {
-      for (Entry batch = reader.nextAsWritten(); batch != null; batch = reader.nextAsWritten()) {
+    plain.write(head(false, incarnation));
+    try (BackupSegmentReader reader = new BackupSegmentReader(file, incarnation)) {
+      while (true) {
+        Entry batch = reader.next();
+        if (reader.skippedDamage()) {
+          // An invalid entry, so that the copy is damaged in the same place.
+          plain.write(new byte[8 + PLACE_BYTES]);
+        }
+        if (batch == null) {
+          return;
+        }
         batches.decrypt(
             Arrays.copyOfRange(batch.bytes(), EntryFormat.HEADER_BYTES, batch.bytes().length));
       }
@@ -256,12 +185,15 @@ final class BackupSegment {
 
   private static byte[] head(Path file) throws IOException {
     try (InputStream in = Files.newInputStream(file)) {
-      return in.readNBytes(MAGIC.length + 8);
+      return in.readNBytes(HEAD_BYTES);
     }
   }
 
-  private static byte[] head(byte[] magic, long incarnation) {
-    return ByteBuffer.allocate(magic.length + 8).put(magic).putLong(incarnation).array();
+  static byte[] head(boolean encrypted, long incarnation) {
+    return ByteBuffer.allocate(HEAD_BYTES)
+        .put(encrypted ? ENCRYPTED : MAGIC)
+        .putLong(incarnation)
+        .array();
   }
 
   /** An entry's header: length, checksum, term and index. */
@@ -278,7 +210,7 @@ final class BackupSegment {
         .array();
   }
 
-  private static int checksum(byte[] place, byte[] bytes) {
+  static int checksum(byte[] place, byte[] bytes) {
     CRC32C checksum = new CRC32C();
     checksum.update(place);
     checksum.update(bytes);

@@ -18,6 +18,9 @@ public sealed interface BackupSource permits RestorePoint, FullBackup {
   NodeIdentity restore(Path dataDirectory, DataDirectory.Filling finish)
       throws IOException, InterruptedException;
 
+  /** How far each log reaches, and what is damaged. */
+  BackupCondition condition() throws IOException;
+
   /** The sales as a restore brings them back. */
   BackupContents atRestorePoint() throws IOException, InterruptedException;
 

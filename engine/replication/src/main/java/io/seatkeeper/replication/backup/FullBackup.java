@@ -13,6 +13,7 @@ import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -23,6 +24,17 @@ public record FullBackup(Path directory) implements BackupSource {
   @Override
   public NodeIdentity restore(Path dataDirectory, DataDirectory.Filling finish) throws IOException {
     return ClusterBackup.restore(directory, dataDirectory, finish);
+  }
+
+  /** A full backup has no second copy, so any damage is thrown. */
+  @Override
+  public BackupCondition condition() throws IOException {
+    BackupManifest manifest = BackupManifest.verified(directory);
+    Map<String, Long> reach = new TreeMap<>();
+    for (String log : manifest.snapshots().keySet()) {
+      reach.put(log, read(manifest, log, RestoredLogs.factoryOf(log)).wallMillis());
+    }
+    return new BackupCondition(reach, List.of(), List.of());
   }
 
   @Override

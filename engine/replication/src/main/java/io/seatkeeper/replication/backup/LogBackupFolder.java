@@ -1,5 +1,8 @@
 package io.seatkeeper.replication.backup;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.seatkeeper.replication.snapshot.SnapshotFile;
 import io.seatkeeper.replication.snapshot.SnapshotId;
 import io.seatkeeper.replication.storage.DurableFiles;
 import java.io.IOException;
@@ -21,6 +24,7 @@ import java.util.stream.Stream;
  * @param root the folder of the configuration
  */
 record LogBackupFolder(Path root, Path place) {
+  private static final String INVENTORY = "deleted-events";
   private static final Pattern STATE = Pattern.compile("state-(\\d{19})-(\\d{1,19})-(\\d{1,19})");
   private static final Pattern ENTRIES = Pattern.compile("entries-(\\d{19})");
 
@@ -83,6 +87,32 @@ record LogBackupFolder(Path root, Path place) {
 
   Path trails() {
     return place.resolve("trails");
+  }
+
+  /** Lists the files of deleted events. No state names them, so their loss would go unnoticed. */
+  void writeInventory(List<String> names) throws IOException {
+    Path aside = place.resolve(INVENTORY + LogBackupWriter.UNFINISHED);
+    SnapshotFile.write(
+        aside,
+        sink -> {
+          for (String name : names) {
+            sink.frame(name.getBytes(UTF_8));
+          }
+        });
+    DurableFiles.rename(aside, place.resolve(INVENTORY));
+  }
+
+  /** The listed names; none in a backup of an earlier release. */
+  List<String> inventory() throws IOException {
+    List<String> names = new ArrayList<>();
+    if (Files.exists(place.resolve(INVENTORY))) {
+      try (SnapshotFile.Reader reader = new SnapshotFile.Reader(place.resolve(INVENTORY))) {
+        for (byte[] name = reader.next(); name != null; name = reader.next()) {
+          names.add(new String(name, UTF_8));
+        }
+      }
+    }
+    return names;
   }
 
   private static long number(Matcher name, int group) {

@@ -1,6 +1,7 @@
 package io.seatkeeper.replication.backup;
 
 import io.seatkeeper.replication.archive.ArchiveFolder;
+import io.seatkeeper.replication.audit.AuditVerifier;
 import io.seatkeeper.replication.backup.BackupSegment.Entry;
 import io.seatkeeper.replication.backup.LogBackupFolder.State;
 import io.seatkeeper.replication.cluster.Replica;
@@ -130,7 +131,7 @@ final class LogBackupWriter {
   }
 
   private @Nullable Entry lastOf(Path file) throws IOException {
-    try (BackupSegment.Reader reader = new BackupSegment.Reader(file, incarnation)) {
+    try (BackupSegmentReader reader = new BackupSegmentReader(file, incarnation)) {
       return reader.last();
     }
   }
@@ -239,7 +240,7 @@ final class LogBackupWriter {
       copyTrails();
       Path aside = folder.place().resolve("state" + UNFINISHED);
       encryption.copy(file, aside);
-      verify(encryption.isOn() ? file : aside);
+      SnapshotFile.verify(encryption.isOn() ? file : aside);
       DurableFiles.rename(aside, target);
     }
     stateIndex = newest.index();
@@ -251,14 +252,6 @@ final class LogBackupWriter {
       abandon();
       copied = newest.index();
       durable = copied;
-    }
-  }
-
-  private static void verify(Path snapshot) throws IOException {
-    try (SnapshotFile.Reader reader = new SnapshotFile.Reader(snapshot)) {
-      while (reader.next() != null) {
-        // Each step verifies a frame, the last one the whole file.
-      }
     }
   }
 
@@ -294,6 +287,7 @@ final class LogBackupWriter {
     }
     if (Files.isDirectory(folder.trails())) {
       DurableFiles.syncDirectories(folder.trails());
+      folder.writeInventory(AuditVerifier.deletedEventFiles(trails, files));
     }
   }
 

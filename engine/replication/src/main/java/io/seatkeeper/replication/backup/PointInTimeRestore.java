@@ -2,11 +2,9 @@ package io.seatkeeper.replication.backup;
 
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.replication.personaldata.PersonalDataState;
 import io.seatkeeper.replication.snapshot.SnapshotStore;
 import io.seatkeeper.replication.state.OfflineState;
 import io.seatkeeper.replication.state.ReplicatedState;
-import io.seatkeeper.replication.state.SeatEngineStateMachine;
 import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.replication.storage.DurableFiles;
 import io.seatkeeper.replication.storage.NodeIdentity;
@@ -78,8 +76,7 @@ public final class PointInTimeRestore {
       throws IOException, InterruptedException {
     boolean people = directory.group().equals(NodeIdentity.PEOPLE);
     boolean catalogue = identity.shards() > 1 && directory.group().equals(DataDirectory.MAIN);
-    ReplicatedState.Factory states =
-        people ? PersonalDataState.FACTORY : SeatEngineStateMachine.FACTORY;
+    ReplicatedState.Factory states = RestoredLogs.factoryOf(directory.group());
     DurableFiles.copyTree(copy.folder().trails(), directory.audit());
     try (OfflineState offlineState = copy.replay(states, directory.audit())) {
       copy.each(

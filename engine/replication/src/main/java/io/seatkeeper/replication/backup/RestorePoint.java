@@ -25,13 +25,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A point in time to which a backup can restore a cluster, with one node's backup of each log that
- * reaches that far.
+ * A point in time to which a backup can restore a cluster, with a copy of each log that reaches
+ * that far.
  *
  * @param wallMillis the moment; the logs are brought to it
  */
-public record RestorePoint(
-    ClusterBackupFolder cluster, long wallMillis, Map<String, BackedUpLog> copies)
+public record RestorePoint(VerifiedBackup backup, long wallMillis, Map<String, BackedUpLog> copies)
     implements BackupSource {
   public RestorePoint {
     copies = Map.copyOf(copies);
@@ -48,26 +47,46 @@ public record RestorePoint(
    * @param folder the folder of a configuration, or that of one cluster in it
    * @param untilWallMillis the moment; null for the newest
    * @throws StorageException when it is not there, or several clusters have it
+   * @throws DamagedBackupException when damage ends a log before it
    */
   public static RestorePoint find(Path folder, @Nullable Long untilWallMillis)
       throws IOException, InterruptedException {
-    List<ClusterBackupFolder> clusters = ClusterBackupFolder.in(folder);
+    return find(folder, untilWallMillis, false);
+  }
+
+  /**
+   * The same, optionally in spite of damage.
+   *
+   * @param acceptLoss whether each log may end where it is damaged
+   */
+  public static RestorePoint find(Path folder, @Nullable Long untilWallMillis, boolean acceptLoss)
+      throws IOException, InterruptedException {
+    long needed = Objects.requireNonNullElse(untilWallMillis, Long.MAX_VALUE);
     List<RestorePoint> found = new ArrayList<>();
     List<String> newest = new ArrayList<>();
-    long newestOfFound = 0;
-    for (ClusterBackupFolder cluster : clusters) {
-      long end = newestOf(cluster);
-      newest.add(cluster.place() + " goes up to " + Instant.ofEpochMilli(end));
-      long wanted = untilWallMillis == null ? end : untilWallMillis;
-      Map<String, BackedUpLog> copies = wanted > end ? Map.of() : copiesTo(cluster, wanted);
-      if (!copies.isEmpty()) {
-        found.add(new RestorePoint(cluster, wanted, copies));
-        newestOfFound = end;
+    for (ClusterBackupFolder cluster : ClusterBackupFolder.in(folder)) {
+      VerifiedBackup backup = VerifiedBackup.of(cluster);
+      long wanted = untilWallMillis == null ? backup.reach() : untilWallMillis;
+      Map<String, BackedUpLog> copies = backup.copiesAt(wanted);
+      List<String> damage = backup.condition(List.of()).damage();
+      newest.add(
+          cluster.place()
+              + " goes up to "
+              + Instant.ofEpochMilli(backup.reach())
+              + (damage.isEmpty() ? "" : " (" + damage.getFirst() + ")"));
+      // A damaged backup counts, so that an older cluster's is never restored in its place.
+      if (!copies.isEmpty() || backup.isCutShortBefore(needed)) {
+        found.add(new RestorePoint(backup, wanted, copies));
       }
     }
     if (found.size() == 1) {
       RestorePoint point = found.getFirst();
-      return point.cluster.shards() > 1 ? ConsistentPointFinder.near(point, newestOfFound) : point;
+      if (point.copies.isEmpty() || (!acceptLoss && point.backup.isCutShortBefore(needed))) {
+        throw new DamagedBackupException(point.backup.condition(List.of()));
+      }
+      return point.cluster().shards() > 1
+          ? ConsistentPointFinder.near(point, point.backup.reach())
+          : point;
     }
     throw new StorageException(
         (found.isEmpty()
@@ -76,6 +95,28 @@ public record RestorePoint(
                     + " one: ")
             + String.join("; ", newest)
             + ".");
+  }
+
+  ClusterBackupFolder cluster() {
+    return backup.cluster();
+  }
+
+  @Override
+  public BackupCondition condition() throws IOException {
+    List<String> losses = new ArrayList<>();
+    for (String log : backup.salesLogs()) {
+      if (!backup.log(log).hasIntactAudit(Objects.requireNonNull(copies.get(log)))) {
+        losses.add(
+            "No node's backup of the log %s has all audit logs and archives intact."
+                .formatted(log));
+      }
+      if (toEnd(log).beginWallMillis() > wallMillis) {
+        losses.add(
+            "The log %s has a gap after the restore point. Later sales may lack their history."
+                .formatted(log));
+      }
+    }
+    return backup.condition(losses);
   }
 
   @Override
@@ -87,7 +128,7 @@ public record RestorePoint(
   @Override
   public BackupContents atRestorePoint() throws IOException, InterruptedException {
     Map<String, ShardView> logs = new TreeMap<>();
-    for (String log : logsThatSell(cluster)) {
+    for (String log : backup.salesLogs()) {
       BackedUpLog copy = Objects.requireNonNull(copies.get(log));
       logs.put(log, (ShardView) copy.stateAt(SeatEngineStateMachine.FACTORY, wallMillis, _ -> {}));
     }
@@ -99,10 +140,7 @@ public record RestorePoint(
     Map<String, ShardView> logs = new TreeMap<>();
     List<AuditRecord> changes = new ArrayList<>();
     List<DeletedEvent> purged = new ArrayList<>();
-    long end = Long.MAX_VALUE;
-    for (String log : logsThatSell(cluster)) {
-      Furthest furthest = Objects.requireNonNull(furthest(cluster, log));
-      end = Math.min(end, furthest.endWallMillis);
+    for (String log : backup.salesLogs()) {
       Consumer<AppliedShard.Entry> collect =
           entry -> {
             if (entry.wallMillis() > wallMillis) {
@@ -116,11 +154,11 @@ public record RestorePoint(
                                   entry.index(), entry.logMillis(), entry.wallMillis(), change)));
             }
           };
-      BackedUpLog copy = covering(furthest);
+      BackedUpLog copy = toEnd(log);
       logs.put(
           log, (ShardView) copy.stateAt(SeatEngineStateMachine.FACTORY, Long.MAX_VALUE, collect));
     }
-    return new BackupContents(logs, end, changes, purged);
+    return new BackupContents(logs, backup.reach(), changes, purged);
   }
 
   private static boolean isOfOrder(Change change) {
@@ -128,20 +166,8 @@ public record RestorePoint(
         || (change instanceof ObjectChanged object && !object.order().isEmpty());
   }
 
-  /** The copy that ends where the furthest does, and has most of the time since this point. */
-  private BackedUpLog covering(Furthest furthest) throws IOException, InterruptedException {
-    BackedUpLog best = furthest.log;
-    String log = String.valueOf(furthest.log.folder().place().getFileName());
-    for (Path node : cluster.nodes()) {
-      for (BackedUpLog copy : BackedUpLog.in(cluster.log(node, log), cluster.incarnation())) {
-        if (best.beginWallMillis() > wallMillis
-            && copy.beginWallMillis() < best.beginWallMillis()
-            && copy.reach(furthest.endWallMillis) >= furthest.endWallMillis) {
-          best = copy;
-        }
-      }
-    }
-    return best;
+  private BackedUpLog toEnd(String log) throws IOException {
+    return Objects.requireNonNull(backup.log(log).since(wallMillis));
   }
 
   @Override
@@ -154,79 +180,11 @@ public record RestorePoint(
 
   /** The same cluster at another moment, which must be there. */
   RestorePoint at(long otherWallMillis) throws IOException, InterruptedException {
-    Map<String, BackedUpLog> others = copiesTo(cluster, otherWallMillis);
+    Map<String, BackedUpLog> others = backup.copiesAt(otherWallMillis);
     if (others.isEmpty()) {
       throw new StorageException(
-          cluster.place() + " has no backup for " + Instant.ofEpochMilli(otherWallMillis) + ".");
+          cluster().place() + " has no backup for " + Instant.ofEpochMilli(otherWallMillis) + ".");
     }
-    return new RestorePoint(cluster, otherWallMillis, others);
-  }
-
-  private static List<String> logsThatSell(ClusterBackupFolder cluster) {
-    return NodeIdentity.founder(cluster.shards()).groups();
-  }
-
-  /** Up to when all logs that sell are copied. */
-  private static long newestOf(ClusterBackupFolder cluster)
-      throws IOException, InterruptedException {
-    long newest = Long.MAX_VALUE;
-    for (String group : logsThatSell(cluster)) {
-      Furthest furthest = furthest(cluster, group);
-      newest = Math.min(newest, furthest == null ? 0 : furthest.endWallMillis);
-    }
-    return newest;
-  }
-
-  /** What brings each log to a moment; nothing when one log has not got it. */
-  private static Map<String, BackedUpLog> copiesTo(ClusterBackupFolder cluster, long wallMillis)
-      throws IOException, InterruptedException {
-    Map<String, BackedUpLog> copies = new TreeMap<>();
-    for (String group : logsThatSell(cluster)) {
-      BackedUpLog copy = copyTo(cluster, group, wallMillis);
-      // The others may be empty for long after the cluster was founded.
-      boolean founding = group.equals(DataDirectory.MAIN);
-      if (copy == null || (founding && copy.firstWallMillis() > wallMillis)) {
-        return Map.of();
-      }
-      copies.put(group, copy);
-    }
-    Furthest people = furthest(cluster, NodeIdentity.PEOPLE);
-    if (people != null) {
-      copies.put(NodeIdentity.PEOPLE, people.log);
-    }
-    return copies;
-  }
-
-  private static @Nullable BackedUpLog copyTo(
-      ClusterBackupFolder cluster, String group, long wallMillis)
-      throws IOException, InterruptedException {
-    for (Path node : cluster.nodes()) {
-      for (BackedUpLog copy : BackedUpLog.in(cluster.log(node, group), cluster.incarnation())) {
-        if (copy.beginWallMillis() <= wallMillis && copy.reach(wallMillis) >= wallMillis) {
-          return copy;
-        }
-      }
-    }
-    return null;
-  }
-
-  /** The backup of a log that reaches furthest: a node's ends where that node stopped. */
-  record Furthest(BackedUpLog log, long endWallMillis) {}
-
-  static @Nullable Furthest furthest(ClusterBackupFolder cluster, String group)
-      throws IOException, InterruptedException {
-    Furthest furthest = null;
-    for (Path node : cluster.nodes()) {
-      List<BackedUpLog> copies = BackedUpLog.in(cluster.log(node, group), cluster.incarnation());
-      if (copies.isEmpty()) {
-        continue;
-      }
-      // An older state is followed by the same entries, so it reaches no further.
-      long end = copies.getFirst().reach(Long.MAX_VALUE);
-      if (furthest == null || end > furthest.endWallMillis) {
-        furthest = new Furthest(copies.getFirst(), end);
-      }
-    }
-    return furthest;
+    return new RestorePoint(backup, otherWallMillis, others);
   }
 }

@@ -7,12 +7,16 @@ import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.archive.ArchiveLoader;
 import io.seatkeeper.replication.entry.EntryFormat;
+import io.seatkeeper.replication.personaldata.PersonalDataState;
+import io.seatkeeper.replication.personaldata.PersonalDataView;
 import io.seatkeeper.replication.snapshot.SnapshotId;
 import io.seatkeeper.replication.snapshot.SnapshotStore;
 import io.seatkeeper.replication.state.OfflineState;
+import io.seatkeeper.replication.state.ReplicatedState;
 import io.seatkeeper.replication.state.SeatEngineStateMachine;
 import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.replication.storage.DurableFiles;
+import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.replication.storage.RaftGroupDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,10 +24,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The logs that sell in a restored data directory, before its node first starts. Commands are
- * applied at each log's own time, so nothing expires meanwhile.
+ * The logs in a restored data directory, before its node first starts. Commands are applied at each
+ * log's own time, so nothing expires meanwhile.
  */
 public final class RestoredLogs implements AutoCloseable {
   private final DataDirectory directory;
@@ -37,8 +42,11 @@ public final class RestoredLogs implements AutoCloseable {
   public static RestoredLogs open(DataDirectory directory) throws IOException {
     RestoredLogs logs = new RestoredLogs(directory);
     try {
-      for (String log : directory.identity().groups()) {
+      for (String log : directory.identity().logs()) {
         RaftGroupDirectory files = directory.group(log);
+        if (log.equals(NodeIdentity.PEOPLE) && DurableFiles.isMissingOrEmpty(files.snapshots())) {
+          continue;
+        }
         SnapshotId snapshot = SnapshotStore.in(files.snapshots()).getLast();
         logs.states.put(
             log,
@@ -46,7 +54,7 @@ public final class RestoredLogs implements AutoCloseable {
                 files.snapshots().resolve(snapshot.fileName()),
                 snapshot,
                 directory.identity().incarnation(),
-                SeatEngineStateMachine.FACTORY,
+                factoryOf(log),
                 files.audit(),
                 true));
       }
@@ -57,10 +65,28 @@ public final class RestoredLogs implements AutoCloseable {
     }
   }
 
+  static ReplicatedState.Factory factoryOf(String log) {
+    return log.equals(NodeIdentity.PEOPLE)
+        ? PersonalDataState.FACTORY
+        : SeatEngineStateMachine.FACTORY;
+  }
+
+  private Map<String, OfflineState> sales() {
+    Map<String, OfflineState> sales = new TreeMap<>(states);
+    sales.remove(NodeIdentity.PEOPLE);
+    return sales;
+  }
+
+  /** The personal data; null if the backup has none. */
+  public @Nullable PersonalDataView people() {
+    OfflineState state = states.get(NodeIdentity.PEOPLE);
+    return state == null ? null : (PersonalDataView) state.readLog(view -> view);
+  }
+
   /** Views that follow each command. */
   public BackupContents contents() {
     Map<String, ShardView> logs = new TreeMap<>();
-    states.forEach((log, state) -> logs.put(log, state.read(view -> view)));
+    sales().forEach((log, state) -> logs.put(log, state.read(view -> view)));
     return BackupContents.of(logs);
   }
 
@@ -82,7 +108,7 @@ public final class RestoredLogs implements AutoCloseable {
 
   private static Outcome apply(OfflineState state, Request request) throws IOException {
     byte[] entry =
-        state.read(
+        state.readLog(
             view ->
                 EntryFormat.write(
                     view.logMillis(), view.wallMillis(), List.of(CommandCodec.encode(request))));
@@ -92,12 +118,12 @@ public final class RestoredLogs implements AutoCloseable {
 
   /** Checks all invariants of every log, and throws if one does not hold. */
   public void verify() {
-    states.values().forEach(OfflineState::verify);
+    sales().values().forEach(OfflineState::verify);
   }
 
   /** The names of the archives whose files the backup lacks, or has damaged. */
   public List<String> damagedArchives() {
-    return states.values().stream().flatMap(state -> state.damagedArchives().stream()).toList();
+    return sales().values().stream().flatMap(state -> state.damagedArchives().stream()).toList();
   }
 
   /** Replaces the snapshots that were opened. */
@@ -109,7 +135,7 @@ public final class RestoredLogs implements AutoCloseable {
           .writeTo(
               SnapshotStore.open(snapshots),
               directory.identity().incarnation(),
-              SeatEngineStateMachine.FACTORY);
+              factoryOf(log.getKey()));
     }
   }
 

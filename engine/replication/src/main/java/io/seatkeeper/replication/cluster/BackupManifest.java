@@ -75,7 +75,7 @@ public record BackupManifest(
       throw new StorageException(
           root + " is not a complete backup: it has no manifest. Use a backup that finished.");
     }
-    String text = Files.readString(file, UTF_8);
+    String text = new String(Files.readAllBytes(file), UTF_8);
     int check = text.lastIndexOf("check ");
     if (check < 0
         || !text.substring(check).strip().equals("check " + sha256(text.substring(0, check)))) {

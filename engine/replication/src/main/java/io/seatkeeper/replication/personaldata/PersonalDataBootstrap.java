@@ -43,6 +43,12 @@ public final class PersonalDataBootstrap {
     this.catalogue = catalogue;
   }
 
+  /** Whether a catalogue says that its cluster has a personal data log. */
+  public static boolean isRecordedIn(ShardView catalogue) {
+    return catalogue.workspaces().stream()
+        .anyMatch(each -> catalogue.paper(each.workspace(), NAME) != null);
+  }
+
   /** What the catalogue says of it. */
   private record Found(@Nullable String workspace, long revision, @Nullable String members) {}
 

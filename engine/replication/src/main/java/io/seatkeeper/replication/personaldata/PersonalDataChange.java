@@ -1,6 +1,8 @@
 package io.seatkeeper.replication.personaldata;
 
 import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.Command;
+import java.util.List;
 
 /**
  * A record to store, or to erase if it has no content.
@@ -28,6 +30,11 @@ public record PersonalDataChange(
   public static PersonalDataChange forget(
       String workspace, String kind, String key, long revision) {
     return new PersonalDataChange(workspace, kind, key, revision, 0, Bytes.EMPTY);
+  }
+
+  /** The command that makes this change, for a log without a node. */
+  public Command command() {
+    return new PersonalDataCommand.Change(List.of(this)).request().command();
   }
 
   boolean forgets() {

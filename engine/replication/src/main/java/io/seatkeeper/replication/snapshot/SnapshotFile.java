@@ -55,6 +55,19 @@ public final class SnapshotFile {
     }
   }
 
+  /**
+   * Checks a file's checksums.
+   *
+   * @throws DamagedSnapshotException when one does not match
+   */
+  public static void verify(Path file) throws IOException {
+    try (Reader reader = new Reader(file)) {
+      while (reader.next() != null) {
+        // Each step verifies a frame, the last one the whole file.
+      }
+    }
+  }
+
   private static final class Writer implements FrameWriter.Sink {
     private final FileChannel channel;
     private final MessageDigest digest = sha256();

@@ -6,6 +6,7 @@ import io.seatkeeper.core.log.StateMachineProgressView;
 import io.seatkeeper.core.state.Archive;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.archive.ArchiveStore;
+import io.seatkeeper.replication.audit.AuditHead;
 import io.seatkeeper.replication.audit.ShardAuditLogs;
 import io.seatkeeper.replication.snapshot.SnapshotId;
 import io.seatkeeper.replication.snapshot.SnapshotStore;
@@ -30,6 +31,7 @@ public final class OfflineState implements AutoCloseable {
   private final @Nullable ShardAuditLogs logs;
   private final ArchiveStore archives;
   private final ReplicatedState state;
+  private final List<AuditHead> auditHeads;
   private SnapshotId last;
   private volatile @Nullable IOException broken;
 
@@ -41,6 +43,7 @@ public final class OfflineState implements AutoCloseable {
             : ArchiveStore.readOnly(trailsRoot);
     this.applied = new AppliedShard(begin, archives);
     this.state = begin.state();
+    this.auditHeads = begin.auditHeads();
     this.last = begin.after();
     this.logs =
         !writable
@@ -98,6 +101,11 @@ public final class OfflineState implements AutoCloseable {
       throw failure;
     }
     return done;
+  }
+
+  /** The positions of the audit logs in the snapshot that it began with. */
+  public List<AuditHead> auditHeads() {
+    return auditHeads;
   }
 
   /** The entry applied last. */

@@ -99,6 +99,13 @@ final class BackupEncryptionTest {
         .hasNoCause();
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"age1pq1", "age1yubikey1", "ssh-ed25519 "})
+  void shouldSayWhichKindOfKeyIsSupported(String prefix) {
+    assertThatThrownBy(() -> new BackupEncryption(List.of(prefix + "q".repeat(1950))))
+        .hasMessageContaining("age-keygen -pq=false");
+  }
+
   private Path encryptedFile() throws IOException {
     Path folder = Files.createDirectory(root.resolve("encrypted"));
     encryption.copy(Files.write(root.resolve("file"), new byte[100_000]), folder.resolve("file"));

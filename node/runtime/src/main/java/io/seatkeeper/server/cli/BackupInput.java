@@ -4,17 +4,21 @@ import io.seatkeeper.core.codec.format.UnreadableException;
 import io.seatkeeper.core.failure.StateDivergedException;
 import io.seatkeeper.core.state.InvariantBrokenException;
 import io.seatkeeper.replication.AuditDamagedException;
+import io.seatkeeper.replication.backup.BackupCondition;
 import io.seatkeeper.replication.backup.BackupDecryption;
 import io.seatkeeper.replication.backup.BackupSource;
+import io.seatkeeper.replication.backup.DamagedBackupException;
 import io.seatkeeper.replication.backup.FullBackup;
 import io.seatkeeper.replication.backup.RestorePoint;
 import io.seatkeeper.replication.storage.DurableFiles;
 import io.seatkeeper.replication.storage.StorageException;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -36,10 +40,18 @@ final class BackupInput {
               + " temporary directory in $TMPDIR.")
   private @Nullable Path identity;
 
+  @Option(
+      names = "--accept-loss",
+      description =
+          "If a log is damaged in every node's backup: uses it up to the damage, instead of"
+              + " failing.")
+  private boolean acceptLoss;
+
   /** Works with a backup. */
   @FunctionalInterface
   interface Use {
-    int run(BackupSource source) throws IOException, InterruptedException;
+    int run(BackupSource source, BackupCondition condition)
+        throws IOException, InterruptedException;
   }
 
   /** Works in a directory. */
@@ -85,14 +97,14 @@ final class BackupInput {
     Path backup = Objects.requireNonNull(from);
     try {
       if (!BackupDecryption.isNeeded(backup)) {
-        return use.run(source(backup, wanted, noTime));
+        return read(backup, wanted, noTime, use);
       }
       BackupDecryption decryption = new BackupDecryption(identityFile());
       return inScratch(
           plain -> {
             decryption.copy(backup, plain);
             try {
-              return use.run(source(plain, wanted, noTime));
+              return read(plain, wanted, noTime, use);
             } catch (StorageException e) {
               String message = String.valueOf(e.getMessage());
               throw new StorageException(message.replace(plain.toString(), backup.toString()), e);
@@ -122,10 +134,52 @@ final class BackupInput {
     return identity;
   }
 
-  private static BackupSource source(Path backup, @Nullable Instant wanted, CommandException noTime)
+  private int read(Path folder, @Nullable Instant wanted, CommandException noTime, Use use)
+      throws IOException, InterruptedException {
+    try {
+      BackupSource source = source(folder, wanted, noTime);
+      BackupCondition condition = source.condition();
+      warn(folder, condition.damage());
+      warn(folder, condition.losses());
+      return use.run(source, condition);
+    } catch (DamagedBackupException e) {
+      warn(folder, e.condition().damage());
+      showReach(e.condition(), System.err);
+      throw new CommandException(
+          ExitCode.BROKEN,
+          e.getMessage()
+              + (acceptLoss
+                  ? " Use an earlier time, or another backup."
+                  : " Use another backup, or add --accept-loss to continue with what is intact."),
+          e);
+    }
+  }
+
+  /** Names the backup's files, not their decrypted copies. */
+  private void warn(Path folder, List<String> sentences) {
+    for (String sentence : sentences) {
+      System.err.println(
+          "seatkeeper: warning: " + sentence.replace(folder.toString(), String.valueOf(from)));
+    }
+  }
+
+  static void showReach(BackupCondition condition, PrintStream out) {
+    condition
+        .reach()
+        .forEach(
+            (log, millis) ->
+                out.println(
+                    "Log "
+                        + log
+                        + (millis == 0
+                            ? ": nothing to restore."
+                            : ": good up to " + show(millis) + ".")));
+  }
+
+  private BackupSource source(Path backup, @Nullable Instant wanted, CommandException noTime)
       throws IOException, InterruptedException {
     if (RestorePoint.isIn(backup)) {
-      return RestorePoint.find(backup, wanted == null ? null : wanted.toEpochMilli());
+      return RestorePoint.find(backup, wanted == null ? null : wanted.toEpochMilli(), acceptLoss);
     }
     if (wanted != null) {
       throw noTime;

@@ -51,7 +51,7 @@ final class LaterSalesCommand implements Callable<Integer> {
         BackupInput.time(after),
         backup.notContinuous(ExitCode.BROKEN, "--after"),
         "The backup cannot be read",
-        source -> {
+        (source, _) -> {
           LaterSalesReport report = new LaterSalesReport(source);
           report.write(stripe ? payments(report) : List.of(), System.out);
           System.err.println(

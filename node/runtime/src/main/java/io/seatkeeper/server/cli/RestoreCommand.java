@@ -1,5 +1,6 @@
 package io.seatkeeper.server.cli;
 
+import io.seatkeeper.replication.backup.BackupCondition;
 import io.seatkeeper.replication.backup.RestorePoint;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.restore.ClusterRestore;
@@ -50,7 +51,7 @@ final class RestoreCommand extends AdminCommand.Order {
         wanted,
         backup.notContinuous(ExitCode.USAGE, "--until"),
         FAILURE,
-        source -> {
+        (source, condition) -> {
           if (source instanceof RestorePoint point) {
             System.out.println("Going back to " + BackupInput.show(point.wallMillis()) + ".");
             if (wanted != null && wanted.toEpochMilli() != point.wallMillis()) {
@@ -58,6 +59,7 @@ final class RestoreCommand extends AdminCommand.Order {
                   "At the moment that you named, events were moving between shards.");
             }
           }
+          BackupInput.showReach(condition, System.out);
           tell(ClusterRestore.restore(source, data, quarantine, TIME));
           return ExitCode.WELL;
         });
@@ -126,16 +128,17 @@ final class RestoreCommand extends AdminCommand.Order {
           BackupInput.time(until),
           backup.notContinuous(ExitCode.USAGE, "--until"),
           FAILURE,
-          source -> {
-            var _ = source.people();
+          (source, condition) -> {
+            BackupInput.showReach(condition, System.out);
             return judge(
+                condition,
                 BackupInput.inScratch(
                     scratch ->
                         ClusterRestore.restore(source, scratch.resolve("data"), true, TIME)));
           });
     }
 
-    private int judge(ClusterRestore.Report report) {
+    private int judge(BackupCondition condition, ClusterRestore.Report report) {
       long end = report.restore().backupEndMillis();
       System.out.println(
           "Restored to " + BackupInput.show(report.restore().restorePointMillis()) + ".");
@@ -146,6 +149,10 @@ final class RestoreCommand extends AdminCommand.Order {
       if (!report.complete()) {
         throw new CommandException(
             ExitCode.NOT_VERIFIED, "The backup restores, but not without errors.");
+      }
+      if (!condition.damage().isEmpty()) {
+        throw new CommandException(
+            ExitCode.NOT_VERIFIED, "The backup restores, but has damaged files.");
       }
       if (maxAgeHours != null && TIME.millis() - end > Duration.ofHours(maxAgeHours).toMillis()) {
         throw new CommandException(

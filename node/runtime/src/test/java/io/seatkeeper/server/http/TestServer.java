@@ -11,7 +11,11 @@ import io.seatkeeper.replication.NodeConfig;
 import io.seatkeeper.replication.NodeConfig.Patience;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.replication.cluster.BackupManifest;
+import io.seatkeeper.replication.cluster.ClusterBackup;
 import io.seatkeeper.replication.personaldata.PersonalDataLog;
+import io.seatkeeper.replication.snapshot.SnapshotId;
+import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.replication.time.AdjustableTime;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.context.SetupListener;
@@ -319,6 +323,18 @@ public final class TestServer implements AutoCloseable {
     long point = time.millis() + 1;
     time.advance(Duration.ofMillis(3));
     return point;
+  }
+
+  /** Makes a full backup, as {@code admin backup} does of a standalone node. */
+  public void backUpTo(Path target) throws IOException, InterruptedException {
+    NodeIdentity own = server.node().identity();
+    Map<String, SnapshotId> snapshots =
+        ClusterBackup.snapshots(own.logs().stream().map(server.node()::replica).toList());
+    ClusterBackup.copyDirectory(
+        config.node().dataDirectory(),
+        new BackupManifest(
+            own.cluster().toString(), own.incarnation(), own.shards(), snapshots, Map.of()),
+        target);
   }
 
   /** Stops the node, whose backup then reaches up to now in every log. */

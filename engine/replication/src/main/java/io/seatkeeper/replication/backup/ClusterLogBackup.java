@@ -1,0 +1,177 @@
+package io.seatkeeper.replication.backup;
+
+import io.seatkeeper.core.log.StateMachineProgressView;
+import io.seatkeeper.replication.audit.AuditVerifier;
+import io.seatkeeper.replication.backup.LogBackupFolder.State;
+import io.seatkeeper.replication.state.OfflineState;
+import io.seatkeeper.replication.storage.NodeIdentity;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.IntPredicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** All nodes' backups of one log. Where one is damaged or ends, another one continues it. */
+final class ClusterLogBackup {
+  private final String name;
+  private final List<NodeLogBackup> nodes = new ArrayList<>();
+  private final Set<String> damage = new LinkedHashSet<>();
+  private final Map<State, Loaded> loaded = new HashMap<>();
+
+  /** Each copy with its last entry: by node, and the newest state first. */
+  private final Map<BackedUpLog, LogPosition> copies = new LinkedHashMap<>();
+
+  private final LogPosition end;
+
+  /** A state's position, and the damage to the audit logs and archives that it needs. */
+  private record Loaded(LogPosition position, List<String> damage) {}
+
+  ClusterLogBackup(ClusterBackupFolder cluster, String name)
+      throws IOException, InterruptedException {
+    this.name = name;
+    for (Path node : cluster.nodes()) {
+      nodes.add(new NodeLogBackup(cluster.log(node, name), cluster.incarnation()));
+    }
+    for (NodeLogBackup node : nodes) {
+      damage.addAll(node.damage());
+      for (State state : node.states().reversed()) {
+        extend(new BackedUpLog(node, state, List.of()));
+      }
+      if (node.rangeWith(0) != null) {
+        extend(new BackedUpLog(node, null, List.of()));
+      }
+      if (!node.states().isEmpty()) {
+        var _ = load(new BackedUpLog(node, node.states().getLast(), List.of()));
+      }
+    }
+    end = copies.values().stream().max(LogPosition.ORDER).orElse(LogPosition.START);
+  }
+
+  private void extend(BackedUpLog begin) throws IOException, InterruptedException {
+    List<EntryRange> ranges = new ArrayList<>();
+    NodeLogBackup node = begin.node();
+    LogPosition last = null;
+    while (true) {
+      EntryRange range = node.rangeWith((last == null ? begin.begin().index() : last.index()) + 1);
+      if (range != null) {
+        ranges.add(range);
+        last = range.last();
+        continue;
+      }
+      last = last == null ? load(begin).position : last;
+      NodeLogBackup other = continuing(last);
+      if (other == null) {
+        copies.put(new BackedUpLog(begin.node(), begin.state(), List.copyOf(ranges)), last);
+        return;
+      }
+      node = other;
+    }
+  }
+
+  private @Nullable NodeLogBackup continuing(LogPosition last)
+      throws IOException, InterruptedException {
+    for (NodeLogBackup node : nodes) {
+      if (node.rangeWith(last.index() + 1) != null && node.includes(last)) {
+        return node;
+      }
+    }
+    return null;
+  }
+
+  private Loaded load(BackedUpLog copy) throws IOException {
+    State state = copy.state();
+    if (state == null) {
+      return new Loaded(LogPosition.START, List.of());
+    }
+    Loaded result = loaded.get(state);
+    if (result == null) {
+      try (OfflineState offline = copy.replay(RestoredLogs.factoryOf(name), null)) {
+        long wallMillis = offline.readLog(StateMachineProgressView::wallMillis);
+        result =
+            new Loaded(
+                new LogPosition(state.after().term(), state.after().index(), wallMillis),
+                name.equals(NodeIdentity.PEOPLE) ? List.of() : verifyAudit(copy, offline));
+      }
+      loaded.put(state, result);
+      damage.addAll(result.damage);
+    }
+    return result;
+  }
+
+  private static List<String> verifyAudit(BackedUpLog copy, OfflineState state) throws IOException {
+    Path root = copy.folder().trails();
+    IntPredicate exists = event -> state.read(view -> view.event(event) != null);
+    List<String> found =
+        new ArrayList<>(
+            AuditVerifier.damage(root, state.auditHeads(), exists, copy.node().inventory()));
+    for (String archive : state.damagedArchives()) {
+      found.add("%s has no intact file of the archive %s.".formatted(root, archive));
+    }
+    return found;
+  }
+
+  /** The first copy whose audit logs and archives are intact, or else the first. */
+  private @Nullable BackedUpLog best(List<BackedUpLog> candidates) throws IOException {
+    for (BackedUpLog copy : candidates) {
+      if (hasIntactAudit(copy)) {
+        return copy;
+      }
+    }
+    return candidates.isEmpty() ? null : candidates.getFirst();
+  }
+
+  boolean hasIntactAudit(BackedUpLog copy) throws IOException {
+    return load(copy).damage.isEmpty();
+  }
+
+  /** A copy that has a point in time; null for none. */
+  @Nullable BackedUpLog at(long wallMillis) throws IOException {
+    return best(
+        copies.keySet().stream()
+            .filter(copy -> copy.beginWallMillis() <= wallMillis && wallMillis <= reachOf(copy))
+            .toList());
+  }
+
+  /** A copy that reaches the end, with as much as possible of the time since a point. */
+  @Nullable BackedUpLog since(long wallMillis) throws IOException {
+    long begin =
+        Math.max(wallMillis, furthest().mapToLong(BackedUpLog::beginWallMillis).min().orElse(0));
+    return best(furthest().filter(copy -> copy.beginWallMillis() <= begin).toList());
+  }
+
+  private Stream<BackedUpLog> furthest() {
+    return copies.keySet().stream().filter(copy -> end.equals(copies.get(copy)));
+  }
+
+  private long reachOf(BackedUpLog copy) {
+    return end.equals(copies.get(copy)) ? reach() : copy.reach();
+  }
+
+  /** The wall time up to which the log can be restored; 0 for not at all. */
+  long reach() {
+    return furthest().mapToLong(BackedUpLog::reach).max().orElse(0);
+  }
+
+  /** The wall time of the last intact entry, which may precede that of a snapshot. */
+  long lastEntryMillis() {
+    return end.wallMillis();
+  }
+
+  /** Whether the backup once reached further, so that its end is damage and not the log's end. */
+  boolean isCutShort() {
+    return (copies.isEmpty() && !damage.isEmpty())
+        || nodes.stream().anyMatch(node -> !node.damage().isEmpty() && node.wentBeyond(end));
+  }
+
+  /** A sentence for each damaged file, needed or not. */
+  List<String> damage() {
+    return List.copyOf(damage);
+  }
+}

@@ -1,0 +1,47 @@
+package io.seatkeeper.replication.backup;
+
+import io.seatkeeper.replication.backup.BackupSegment.Entry;
+import io.seatkeeper.replication.storage.StorageException;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** Consecutive intact entries in one file of a backup. */
+record EntryRange(Path file, long incarnation, LogPosition first, LogPosition last) {
+  boolean contains(long index) {
+    return first.index() <= index && index <= last.index();
+  }
+
+  /**
+   * Passes on the entries from an index; false if the taker wanted no more.
+   *
+   * @throws StorageException when the file no longer has them
+   */
+  boolean each(long from, BackedUpLog.Taker taker) throws IOException, InterruptedException {
+    try (BackupSegmentReader reader = new BackupSegmentReader(file, incarnation)) {
+      for (long next = from; next <= last.index(); ) {
+        Entry entry = reader.next();
+        if (entry == null) {
+          throw new StorageException(file + " changed while it was read. Try again.");
+        }
+        if (entry.place().index() == next) {
+          next++;
+          if (!taker.take(entry)) {
+            return false;
+          }
+        }
+      }
+    }
+    return true;
+  }
+
+  LogPosition positionOf(long index) throws IOException, InterruptedException {
+    LogPosition[] position = {first};
+    each(
+        first.index(),
+        entry -> {
+          position[0] = position[0].after(entry);
+          return entry.place().index() < index;
+        });
+    return position[0];
+  }
+}

@@ -1,0 +1,152 @@
+package io.seatkeeper.replication.backup;
+
+import io.seatkeeper.replication.backup.BackupSegment.Entry;
+import io.seatkeeper.replication.backup.BackupSegmentReader.Kind;
+import io.seatkeeper.replication.backup.LogBackupFolder.State;
+import io.seatkeeper.replication.snapshot.DamagedSnapshotException;
+import io.seatkeeper.replication.snapshot.SnapshotFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** What is intact and what is damaged in one node's backup of one log. */
+final class NodeLogBackup {
+  private final LogBackupFolder folder;
+  private final long incarnation;
+  private final List<State> states = new ArrayList<>();
+  private final List<EntryRange> ranges = new ArrayList<>();
+  private final List<String> damage = new ArrayList<>();
+  private final Map<Long, LogPosition> positions = new HashMap<>();
+  private List<String> inventory = List.of();
+
+  /** The last entry that was found, whether or not it can be applied. */
+  private LogPosition seen = LogPosition.START;
+
+  /** The files show that the node had backed up at least this index. */
+  private long knownIndex = -1;
+
+  /** Reads all snapshots and entries, and verifies their checksums. */
+  NodeLogBackup(LogBackupFolder folder, long incarnation) throws IOException {
+    this.folder = folder;
+    this.incarnation = incarnation;
+    List<State> listed = folder.states();
+    TreeMap<Long, Path> files = folder.entries();
+    for (State state : listed) {
+      knownIndex = Math.max(knownIndex, state.after().index());
+      try {
+        SnapshotFile.verify(state.file());
+        states.add(state);
+      } catch (IOException e) {
+        noteFailure(state.file(), e);
+      }
+    }
+    for (Map.Entry<Long, Path> file : files.entrySet()) {
+      long before = file.getKey() - 1;
+      knownIndex = Math.max(knownIndex, before);
+      // A node leaves a gap only by continuing from a snapshot, or by expiring what precedes one.
+      if (before > seen.index()
+          && listed.stream().noneMatch(state -> state.after().index() == before)
+          && (listed.isEmpty() || listed.getFirst().after().index() < before)) {
+        damage.add("The entries or the snapshot before %s are missing.".formatted(file.getValue()));
+      }
+      try {
+        scan(file.getValue(), before, files.higherKey(file.getKey()));
+      } catch (IOException e) {
+        noteFailure(file.getValue(), e);
+        knownIndex = Math.max(knownIndex, Math.max(before, seen.index()) + 1);
+      }
+    }
+    if (files.isEmpty() && Files.isDirectory(folder.place())) {
+      damage.add(folder.place() + " has no file of entries.");
+    }
+    try {
+      inventory = folder.inventory();
+    } catch (IOException e) {
+      noteFailure(folder.place(), e);
+    }
+  }
+
+  private void noteFailure(Path file, IOException failure) {
+    damage.add(
+        failure instanceof DamagedSnapshotException
+            ? String.valueOf(failure.getMessage())
+            : file + " cannot be read: " + failure + ".");
+  }
+
+  private void scan(Path file, long before, @Nullable Long nextFile) throws IOException {
+    try (BackupSegmentReader reader = new BackupSegmentReader(file, incarnation)) {
+      List<EntryRange> found = new ArrayList<>();
+      LogPosition last = new LogPosition(0, before, seen.wallMillis());
+      for (Entry entry = reader.next(); entry != null; entry = reader.next()) {
+        boolean follows = entry.place().index() == last.index() + 1;
+        if (!follows && reader.kind() == Kind.PLAIN) {
+          damage.add("%s is damaged at entry %d.".formatted(file, last.index() + 1));
+        }
+        last = last.after(entry);
+        LogPosition first = follows && !found.isEmpty() ? found.removeLast().first() : last;
+        found.add(new EntryRange(file, incarnation, first, last));
+        seen = last.index() > seen.index() ? last : seen;
+      }
+      knownIndex = Math.max(knownIndex, last.index());
+      // After a crash, the node writes the entries of a damaged tail again, to the next file.
+      if (reader.skippedDamage() && (nextFile == null || nextFile > last.index() + 1)) {
+        damage.add("%s is damaged at entry %d.".formatted(file, last.index() + 1));
+        knownIndex = Math.max(knownIndex, last.index() + 1);
+      }
+      switch (reader.kind()) {
+        case PLAIN -> ranges.addAll(found);
+        case ENCRYPTED ->
+            damage.add(
+                file + " is encrypted for another key. Add that private key to the identity file.");
+        case UNKNOWN -> damage.add(file + " has a damaged header, or is from another history.");
+      }
+    }
+  }
+
+  LogBackupFolder folder() {
+    return folder;
+  }
+
+  long incarnation() {
+    return incarnation;
+  }
+
+  /** The snapshots whose checksums match, the oldest first. */
+  List<State> states() {
+    return states;
+  }
+
+  List<String> inventory() {
+    return inventory;
+  }
+
+  List<String> damage() {
+    return damage;
+  }
+
+  @Nullable EntryRange rangeWith(long index) {
+    return ranges.stream().filter(range -> range.contains(index)).findFirst().orElse(null);
+  }
+
+  /** Whether it has this very entry, so that its later entries continue the same history. */
+  boolean includes(LogPosition position) throws IOException, InterruptedException {
+    EntryRange range = rangeWith(position.index());
+    if (range != null && !positions.containsKey(position.index())) {
+      positions.put(position.index(), range.positionOf(position.index()));
+    }
+    return position.equals(positions.get(position.index()));
+  }
+
+  /** Whether this node had backed up more than a restore that ends at a position brings back. */
+  boolean wentBeyond(LogPosition end) {
+    // A later time at a lower index is the history that followed a rollback.
+    boolean superseded = end.index() <= seen.index() && end.wallMillis() > seen.wallMillis();
+    return end.wallMillis() < seen.wallMillis() || (end.index() < knownIndex && !superseded);
+  }
+}
