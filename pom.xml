@@ -100,6 +100,7 @@
     <acme4j.version>4.0.0</acme4j.version>
     <jagged.version>1.0.0</jagged.version>
     <java-otp.version>0.4.0</java-otp.version>
+    <zxcvbn.version>1.9.0</zxcvbn.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <!-- The last one that TeaVM compiles for the door's page. -->
     <zxing.version>3.4.1</zxing.version>
@@ -426,6 +427,11 @@
         <groupId>com.eatthepath</groupId>
         <artifactId>java-otp</artifactId>
         <version>${java-otp.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.nulab-inc</groupId>
+        <artifactId>zxcvbn</artifactId>
+        <version>${zxcvbn.version}</version>
       </dependency>
       <!-- What acme4j needs, newer than it asks for. -->
       <dependency>

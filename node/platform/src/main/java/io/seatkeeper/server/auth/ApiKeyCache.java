@@ -17,12 +17,9 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +43,8 @@ public final class ApiKeyCache {
   private final Supplier<List<StoredDocument>> documents;
   private final LongSupplier stateIndex;
   private final @Nullable String operatorKeyHash;
-  private volatile Ring ring = new Ring(-1, Read.NOTHING, Map.of(), Map.of(), Map.of(), Set.of());
+  private volatile Ring ring =
+      new Ring(-1, Read.NOTHING, Map.of(), Map.of(), new SessionVerifier());
 
   /** A snapshot of the API keys, staff grants and revoked sessions. */
   private record Read(List<WorkspaceView> workspaces, List<StoredDocument> documents) {
@@ -65,19 +63,16 @@ public final class ApiKeyCache {
    * What follows from it.
    *
    * @param byHash the credentials by the hash of their key
-   * @param byMark those of secret keys by what sessions say of them
-   * @param seals by workspace
-   * @param ended the sessions that were ended
+   * @param issuers how links name each secret credential, by its hash
    */
   private record Ring(
       long index,
       Read read,
       Map<String, Credential> byHash,
-      Map<String, Credential> byMark,
-      Map<String, SessionSigner> seals,
-      Set<String> ended) {
+      Map<String, String> issuers,
+      SessionVerifier sessions) {
     Ring at(long later) {
-      return new Ring(later, read, byHash, byMark, seals, ended);
+      return new Ring(later, read, byHash, issuers, sessions);
     }
   }
 
@@ -141,22 +136,22 @@ public final class ApiKeyCache {
     }
     byte[] nonce = new byte[NONCE_BYTES];
     random.nextBytes(nonce);
-    return Objects.requireNonNull(ring.seals.get(credential.workspace()))
-        .begin(credential, nonce, wallMillis + SESSION.toMillis());
+    return ring.sessions.begin(credential, nonce, wallMillis + SESSION.toMillis());
   }
 
   /** The session that a cookie holds, if it is one of those here and not over; does not block. */
   public @Nullable Session session(String text, long wallMillis) {
-    Ring now = ring;
-    String key = SessionSigner.claimedKey(text);
-    Credential marked = key == null ? null : now.byMark.get(key);
-    Credential claimed = key == null || marked != null ? marked : now.byHash.get(key);
-    SessionSigner signer = claimed == null ? null : now.seals.get(claimed.workspace());
-    Session session =
-        claimed == null || !claimed.secret() || signer == null
-            ? null
-            : signer.open(text, claimed, wallMillis);
-    return session == null || now.ended.contains(session.id()) ? null : session;
+    return ring.sessions.open(text, wallMillis);
+  }
+
+  /** Names a credential in what it issues, without revealing its hash. */
+  public String issuerOf(Credential credential) {
+    return ring.issuers.getOrDefault(credential.keyHash(), "revoked");
+  }
+
+  /** Whether the credential behind {@link #issuerOf} is still valid. */
+  public boolean hasIssuer(String issuer) {
+    return ring.issuers.containsValue(issuer);
   }
 
   /** Whether the state has moved on since it was read, so that {@link #refresh} may find more. */
@@ -176,10 +171,14 @@ public final class ApiKeyCache {
 
   private Ring ring(long index, Read read) {
     Map<String, Credential> byHash = new LinkedHashMap<>();
-    Map<String, SessionSigner> seals = new LinkedHashMap<>();
+    Map<String, String> issuers = new HashMap<>();
+    SessionVerifier sessions = new SessionVerifier();
     for (WorkspaceView workspace : read.workspaces) {
       byte[] tokenSecret = workspace.tokenSecret().toArray();
-      seals.put(workspace.workspace(), new SessionSigner(workspace.workspace(), tokenSecret));
+      sessions.addWorkspace(
+          workspace.workspace(),
+          tokenSecret,
+          RevokedSessions.of(read.document(workspace, RevokedSessions.PAPER)));
       Credentials credentials = Credentials.of(workspace, tokenSecret);
       for (WorkspaceKey key : workspace.keys()) {
         byHash.put(key.hash(), credentials.of(key.hash(), key.secret(), key.role(), key.name()));
@@ -188,7 +187,13 @@ public final class ApiKeyCache {
           StaffGrants.of(read.document(workspace, StaffGrants.FOLDER + StaffGrants.NAME))
               .grants()) {
         String hash = grant.keyHash(workspace);
-        byHash.put(hash, credentials.of(hash, true, KeyRole.valueOf(grant.role()), grant.name()));
+        Credential credential =
+            credentials.of(hash, true, KeyRole.valueOf(grant.role()), grant.name());
+        byHash.put(hash, credential);
+        issuers.put(hash, grant.issuer());
+        if (grant.keptSession() != null) {
+          sessions.keep(grant.keptSession(), credential);
+        }
       }
       if (pageSells.test(workspace.mode())) {
         String hash = WorkspaceKeys.hash(PagePublicApiKey.of(workspace.mode(), tokenSecret));
@@ -202,24 +207,14 @@ public final class ApiKeyCache {
         byHash.put(operatorKeyHash, credentials.of(operatorKeyHash, true, KeyRole.OWNER, OPERATOR));
       }
     }
-    Map<String, Credential> byMark = new HashMap<>();
-    byHash.forEach(
-        (hash, credential) -> {
-          SessionSigner signer = seals.get(credential.workspace());
-          if (credential.secret() && signer != null) {
-            byMark.put(signer.mark(hash), credential);
-          }
-        });
-    Set<String> ended =
-        read.workspaces.stream()
-            .flatMap(
-                workspace ->
-                    RevokedSessions.of(read.document(workspace, RevokedSessions.PAPER))
-                        .sessions()
-                        .stream())
-            .map(RevokedSessions.Ended::id)
-            .collect(Collectors.toUnmodifiableSet());
-    return new Ring(index, read, Map.copyOf(byHash), byMark, Map.copyOf(seals), ended);
+    for (Credential credential : byHash.values()) {
+      if (credential.secret()) {
+        sessions.add(credential);
+        issuers.putIfAbsent(
+            credential.keyHash(), WorkspaceKeys.hash("issuer " + credential.keyHash()));
+      }
+    }
+    return new Ring(index, read, Map.copyOf(byHash), issuers, sessions);
   }
 
   /** Makes the credentials of one workspace. */

@@ -6,18 +6,25 @@ import io.avaje.jsonb.JsonType;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.state.StoredDocument;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The stored list of a workspace's logged-out sessions, so that a copied cookie stops working. */
+/**
+ * The stored list of a workspace's logged-out sessions, so that a copied cookie stops working.
+ *
+ * @param allBeforeMillis every session that began earlier has ended, as after a restore
+ */
 @Json
-public record RevokedSessions(List<Ended> sessions) {
+public record RevokedSessions(List<Ended> sessions, long allBeforeMillis) {
   /** What the paper is called. */
   public static final String PAPER = "sessions/ended";
 
   private static final JsonType<RevokedSessions> TYPE =
       io.seatkeeper.server.json.Json.lenient(RevokedSessions.class);
-  private static final RevokedSessions NONE = new RevokedSessions(List.of());
+  private static final RevokedSessions NONE = new RevokedSessions(List.of(), 0);
 
   public RevokedSessions {
     sessions = List.copyOf(sessions);
@@ -42,11 +49,24 @@ public record RevokedSessions(List<Ended> sessions) {
     }
   }
 
+  /** The same with all sessions that have begun so far. */
+  public Bytes withAllBefore(long wallMillis) {
+    return Bytes.copyOf(TYPE.toJsonBytes(new RevokedSessions(sessions, wallMillis)));
+  }
+
+  Predicate<Session> asPredicate() {
+    Set<String> ids = sessions.stream().map(Ended::id).collect(Collectors.toUnmodifiableSet());
+    return session ->
+        ids.contains(session.id())
+            || session.untilMillis() - ApiKeyCache.SESSION.toMillis() < allBeforeMillis;
+  }
+
   /** The same with another session. */
   public Bytes with(Session session, long wallMillis) {
     Stream<Ended> still = sessions.stream().filter(ended -> ended.untilMillis > wallMillis);
     Ended more = new Ended(session.id(), session.untilMillis());
-    RevokedSessions all = new RevokedSessions(Stream.concat(still, Stream.of(more)).toList());
+    RevokedSessions all =
+        new RevokedSessions(Stream.concat(still, Stream.of(more)).toList(), allBeforeMillis);
     return Bytes.copyOf(TYPE.toJsonBytes(all));
   }
 }

@@ -61,6 +61,14 @@ final class SessionSigner {
         : null;
   }
 
+  /** The id that the text of a session claims; empty when it is none. */
+  static String claimedId(String text) {
+    byte[] sealed = decode(text);
+    return sealed.length < CONTENT_BYTES
+        ? ""
+        : HexFormat.of().formatHex(sealed, CONTENT_BYTES - NONCE_BYTES, CONTENT_BYTES);
+  }
+
   /** A new session. */
   Session begin(Credential credential, byte[] nonce, long untilMillis) {
     byte[] content =
@@ -96,8 +104,8 @@ final class SessionSigner {
 
   private Session session(Credential credential, String text, byte[] content) {
     long untilMillis = ByteBuffer.wrap(content).getLong(1 + MARK_BYTES);
-    String id = HexFormat.of().formatHex(content, CONTENT_BYTES - NONCE_BYTES, CONTENT_BYTES);
-    return new Session(credential, id, text, encode(Hmac.sign(csrf, content)), untilMillis);
+    return new Session(
+        credential, claimedId(text), text, encode(Hmac.sign(csrf, content)), untilMillis);
   }
 
   private static String encode(byte[] bytes) {

@@ -35,13 +35,19 @@ public record StaffGrants(List<Grant> grants) {
    *
    * @param role the name of a {@link KeyRole}
    * @param generation raised to end the account's sessions and scanner codes
+   * @param keptSession the id of the one session that outlives its generation; null for none
    */
-  public record Grant(String account, String role, int generation) {
+  public record Grant(String account, String role, int generation, @Nullable String keptSession) {
     /** Stands in for the hash of a key. */
     public String keyHash(WorkspaceView workspace) {
       byte[] grant = ("staff " + account + " " + generation).getBytes(UTF_8);
       return HexFormat.of()
           .formatHex(Hmac.sign(Hmac.key(workspace.tokenSecret().toArray()), grant));
+    }
+
+    /** Names it as the issuer of links. Unlike its hash, this stays the same on going live. */
+    String issuer() {
+      return name() + ":" + generation;
     }
 
     /** The actor's name in the audit log. */

@@ -76,6 +76,8 @@ public enum ProblemCode {
   MESSAGE_LIMIT_REACHED(409, "The event has reached its limit of messages."),
   LOGIN_FAILED(401, "The email address, password or code is wrong."),
   SECOND_FACTOR_NEEDED(401, "The account requires a code from its authenticator app."),
+  AUTHENTICATOR_NEEDED(403, "Recovery codes cannot stand in for both factors."),
+  PASSWORD_GUESSABLE(400, "The password is too easy to guess."),
   LINK_INVALID(410, "The link has expired or was already used."),
   STAFF_UNKNOWN(404, "There is no such staff account."),
   STAFF_EXISTS(409, "A staff account with this email address exists."),

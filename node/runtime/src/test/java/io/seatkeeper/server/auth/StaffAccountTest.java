@@ -3,7 +3,6 @@ package io.seatkeeper.server.auth;
 import static io.seatkeeper.server.http.TestShop.sound;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.eatthepath.otp.TimeBasedOneTimePasswordGenerator;
 import io.seatkeeper.server.http.TestPost;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
@@ -11,13 +10,10 @@ import io.seatkeeper.server.http.TestStaff;
 import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
-import java.security.InvalidKeyException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import javax.crypto.spec.SecretKeySpec;
-import org.bouncycastle.util.encoders.Base32;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -78,14 +74,12 @@ class StaffAccountTest {
             .body());
   }
 
-  private static String code(String secret) throws InvalidKeyException {
-    return new TimeBasedOneTimePasswordGenerator()
-        .generateOneTimePasswordString(
-            new SecretKeySpec(Base32.decode(secret), "HmacSHA1"), server.time().instant());
+  private static String code(String secret) {
+    return TestStaff.totp(server, secret);
   }
 
   /** Returns the secret, once the code that confirmed it has expired. */
-  private static String enableTotp(TestStaff member) throws InvalidKeyException {
+  private static String enableTotp(TestStaff member) {
     Map<String, String> session = member.join();
     String secret =
         change(session, JsonObject.of("action", "begin-totp"))
@@ -139,7 +133,7 @@ class StaffAccountTest {
   }
 
   @Test
-  void shouldRequireAFreshCodeOnceTotpIsOn() throws InvalidKeyException {
+  void shouldRequireAFreshCodeOnceTotpIsOn() {
     TestStaff member = TestStaff.invite(server, "totp@example.org", "box-office");
     String code = code(enableTotp(member));
 
@@ -149,7 +143,7 @@ class StaffAccountTest {
   }
 
   @Test
-  void shouldLockCodesAfterFiveWrongOnes() throws InvalidKeyException {
+  void shouldLockCodesAfterFiveWrongOnes() {
     TestStaff member = TestStaff.invite(server, "locked@example.org", "box-office");
     String secret = enableTotp(member);
 

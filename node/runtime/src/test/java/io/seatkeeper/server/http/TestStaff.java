@@ -2,8 +2,12 @@ package io.seatkeeper.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.eatthepath.otp.TimeBasedOneTimePasswordGenerator;
 import io.vertx.core.json.JsonObject;
+import java.security.InvalidKeyException;
 import java.util.Map;
+import javax.crypto.spec.SecretKeySpec;
+import org.bouncycastle.util.encoders.Base32;
 import org.jspecify.annotations.Nullable;
 
 /** A person who was invited to a test server's staff. */
@@ -34,6 +38,22 @@ public record TestStaff(TestServer server, String id, String mail, String token)
         login.header("set-cookie").split(";", 2)[0],
         "Seatkeeper-CSRF",
         String.valueOf(login.json("csrf")));
+  }
+
+  /** The code that an authenticator app shows now. */
+  public static String totp(TestServer server, String secret) {
+    try {
+      return new TimeBasedOneTimePasswordGenerator()
+          .generateOneTimePasswordString(
+              new SecretKeySpec(Base32.decode(secret), "HmacSHA1"), server.time().instant());
+    } catch (InvalidKeyException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  /** The same person on a restarted or restored server. */
+  public TestStaff on(TestServer other) {
+    return new TestStaff(other, id, mail, token);
   }
 
   public JsonObject newPassword() {

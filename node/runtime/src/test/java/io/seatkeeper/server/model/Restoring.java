@@ -23,7 +23,10 @@ final class Restoring {
 
   /** What a restore takes back. */
   record Settings(
-      Map<Event, Long> prices, Set<Event> cancelled, Map<Workspace, Boolean> imported) {}
+      Map<Event, Long> prices,
+      Set<Event> cancelled,
+      Map<Workspace, Boolean> imported,
+      StaffAccess.Mark access) {}
 
   /** The start of a step. */
   record Moment(long wallMillis, String step, Settings settings) {}
@@ -34,7 +37,8 @@ final class Restoring {
             run.ledger.events.stream()
                 .collect(Collectors.toMap(event -> event, event -> event.price)),
             run.ledger.events.stream().filter(event -> event.cancelled).collect(Collectors.toSet()),
-            Map.copyOf(run.imported));
+            Map.copyOf(run.imported),
+            run.access.mark());
     run.moments.add(new Moment(run.node.server().restorePoint(), step, settings));
   }
 
@@ -46,6 +50,7 @@ final class Restoring {
     run.log.add("  to the step " + moment.step + ", " + (run.moments.size() - at) + " steps back");
     run.node.restore(point);
     goBack(run, moment);
+    run.access.restoredTo(moment.settings.access);
     checkQuarantine(run);
     // A second restore may return to before the decision.
     mark(run, "reconcile");

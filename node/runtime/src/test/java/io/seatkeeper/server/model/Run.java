@@ -28,6 +28,8 @@ final class Run {
   final String name;
   final Ledger ledger = new Ledger();
 
+  final StaffAccess access = new StaffAccess(this);
+
   /** The successful changes whose idempotency keys have not expired. */
   final List<Sent> history = new ArrayList<>();
 

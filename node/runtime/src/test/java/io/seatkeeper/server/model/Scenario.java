@@ -209,6 +209,7 @@ record Scenario(List<Step> steps) {
     if (faults.isEmpty()) {
       FINAL_CHECKS.forEach(check -> attempt(run, check, faults));
     }
+    run.access.tearDown();
     Organiser.tearDown(run);
     return faults;
   }
@@ -226,6 +227,7 @@ record Scenario(List<Step> steps) {
     run.log.clear();
     Map<Order, List<Object>> checked = new HashMap<>();
     for (Step step : steps) {
+      run.access.step(new Random(step.seed * 31));
       run.log.add(step.operation.name);
       Restoring.mark(run, step.operation.name);
       run.random = new Random(step.seed);

@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The organiser's messages to the buyers of events, and their emails. */
 public final class EventMessages implements EventAttachedData {
+  public static final String FOLDER = "message/";
+
   /** Begins the kind of a message's emails; its id follows. */
   private static final String KIND = "message-";
 
@@ -64,7 +66,7 @@ public final class EventMessages implements EventAttachedData {
   public record Delivery(int recipients, int sent, int failed) {}
 
   EventMessages(ApiContext context, EmailBranding branding, PageTexts texts) {
-    this.store = context.documentStore("message/", Stored.class, new Stored(List.of()));
+    this.store = context.documentStore(FOLDER, Stored.class, new Stored(List.of()));
     this.branding = branding;
     this.texts = texts;
   }

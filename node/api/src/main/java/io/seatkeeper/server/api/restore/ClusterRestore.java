@@ -10,6 +10,7 @@ import io.seatkeeper.replication.backup.BackupContents;
 import io.seatkeeper.replication.backup.BackupSource;
 import io.seatkeeper.replication.backup.RestorePoint;
 import io.seatkeeper.replication.backup.RestoredLogs;
+import io.seatkeeper.replication.personaldata.PersonalDataBootstrap;
 import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.replication.time.TimeSource;
@@ -44,7 +45,7 @@ public final class ClusterRestore {
    * @param laterSales how many orders and bookings await a decision
    * @param notices sentences for the operator
    * @param complete false if the later sales could not be read, the restored state is inconsistent,
-   *     or an archive is damaged
+   *     or damage has lost anything
    */
   public record Report(
       UUID cluster,
@@ -96,10 +97,12 @@ public final class ClusterRestore {
     }
     // Neither may stop a restore: damage after the restore point may be its very reason.
     BackupContents end = null;
-    boolean complete = true;
+    ShardView latestCatalogue = cluster.catalogue();
+    boolean complete = !(source instanceof RestorePoint) || source.condition().losses().isEmpty();
     try {
       end = source.atEnd();
       if (end != null) {
+        latestCatalogue = end.catalogue();
         reconcile(cluster, end, series);
       }
     } catch (IOException | RuntimeException e) {
@@ -109,6 +112,12 @@ public final class ClusterRestore {
           "What followed the restore point could not be read. Later sales may be on sale again, and"
               + " revoked keys valid: "
               + e);
+    }
+    if (logs.people() == null && PersonalDataBootstrap.isRecordedIn(cluster.catalogue())) {
+      complete = false;
+      cluster.notices.add(
+          "The backup lacks the personal data log: all buyers' details and staff accounts are"
+              + " lost.");
     }
     try {
       logs.verify();
@@ -129,6 +138,11 @@ public final class ClusterRestore {
         new RestoreRecord(series, point, known, Math.max(known, time.millis()), quarantined);
     List<WorkspaceView> workspaces = cluster.catalogue().workspaces();
     if (!workspaces.isEmpty()) {
+      Revocations revocations = new Revocations(cluster, latestCatalogue);
+      revocations.endSessions(time.millis());
+      if (source instanceof RestorePoint) {
+        revocations.staff(point);
+      }
       cluster.apply(DataDirectory.MAIN, record.store(ApiKeyCache.leading(workspaces).workspace()));
     }
     LaterSales sales = new LaterSales(cluster.catalogue()::papers);
@@ -149,6 +163,7 @@ public final class ClusterRestore {
     BackupEvents later = new BackupEvents(end);
     List<SaleDifference> differences = SaleDifference.between(restored, later);
     new Revocations(cluster, end.catalogue()).repeat();
+    new LaterAnnouncements(cluster, end.catalogue()).list(restored, later);
     LaterSalePlan.closeOpenOrders(cluster, restored, later);
     LaterEvents events = new LaterEvents(cluster, restored, later, end.catalogue());
     for (SaleDifference difference : differences) {

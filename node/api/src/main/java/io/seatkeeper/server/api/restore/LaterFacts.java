@@ -27,7 +27,7 @@ record LaterFacts(
   static final String SERIES = "series/";
 
   private static final List<String> OF_WORKSPACE =
-      List.of("sessions/", "revoked/", "dispute/", "till/", "collected/", "prefix/", "staff/");
+      List.of("sessions/", "revoked/", "dispute/", "till/", "collected/", "prefix/");
 
   /** Check-ins, and the revocation of scanners' passes, by the event's key. */
   private static final List<String> OF_EVENT = List.of("scan/", "doors/");

@@ -11,11 +11,14 @@ import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.replication.backup.BackupContents;
 import io.seatkeeper.replication.backup.RestoredLogs;
+import io.seatkeeper.replication.personaldata.PersonalDataRecord;
+import io.seatkeeper.replication.personaldata.PersonalDataView;
 import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.server.api.quarantine.LaterSale;
 import io.seatkeeper.server.problem.Problem;
 import java.io.IOException;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +40,11 @@ final class OfflineCluster {
 
   ShardView shard(String log) {
     return Objects.requireNonNull(contents.logs().get(log));
+  }
+
+  List<PersonalDataRecord> personalData() {
+    PersonalDataView people = logs.people();
+    return people == null ? List.of() : people.all();
   }
 
   /** Applies a command that may be refused. */

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.restore;
 
+import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command.AddKey;
 import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.core.command.Command.RemovePaper;
@@ -9,9 +10,13 @@ import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.workspace.WorkspaceKey;
 import io.seatkeeper.core.workspace.WorkspaceView;
+import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.replication.storage.DataDirectory;
+import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.server.api.changes.RestoredWebhooks;
 import io.seatkeeper.server.api.setup.RestoredConnections;
+import io.seatkeeper.server.api.staff.RestoredStaff;
+import io.seatkeeper.server.auth.RevokedSessions;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import java.io.IOException;
 import java.util.List;
@@ -36,6 +41,29 @@ record Revocations(OfflineCluster cluster, ShardView later) {
         keys(restored, end);
         connections(end.workspace());
       }
+    }
+  }
+
+  /** Sessions are not stored, so those from before the restore point end too. */
+  void endSessions(long nowMillis) throws IOException {
+    for (WorkspaceView workspace : cluster.catalogue().workspaces()) {
+      String name = workspace.workspace();
+      Bytes ended =
+          RevokedSessions.of(cluster.catalogue().paper(name, RevokedSessions.PAPER))
+              .withAllBefore(nowMillis);
+      cluster.store(new StorePaper(name, RevokedSessions.PAPER, PaperCommand.ANY_REVISION, ended));
+    }
+  }
+
+  void staff(long pointMillis) throws IOException {
+    RestoredStaff.Changes changes =
+        new RestoredStaff(cluster.catalogue(), later, pointMillis, cluster.notices::add)
+            .changes(cluster.personalData());
+    for (PersonalDataChange change : changes.people()) {
+      cluster.apply(NodeIdentity.PEOPLE, change.command());
+    }
+    for (PaperCommand document : changes.documents()) {
+      cluster.store(document);
     }
   }
 

@@ -13,13 +13,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Stores which events are cancelled. */
 public final class EventCancellationStore implements EventAttachedData {
+  public static final String FOLDER = "calledoff/";
+
   /** A show is called off even when nobody can read what was said of it: its money is due then. */
   private static final CalledOff UNREADABLE = new CalledOff("1970-01-01T00:00:00Z", "", false);
 
   private final DocumentStore<CalledOff> documents;
 
   EventCancellationStore(ApiContext context) {
-    this.documents = context.documentStore("calledoff/", CalledOff.class, UNREADABLE);
+    this.documents = context.documentStore(FOLDER, CalledOff.class, UNREADABLE);
   }
 
   /** What was said of a show when it was called off; null when it was not. */

@@ -10,12 +10,15 @@ import io.seatkeeper.server.api.staff.StaffBodies.ChangedAccount;
 import io.seatkeeper.server.api.staff.StaffBodies.StaffMember;
 import io.seatkeeper.server.api.staff.StaffBodies.TotpSecret;
 import io.seatkeeper.server.api.staff.StaffStore.Stored;
+import io.seatkeeper.server.auth.ApiKeyCache;
+import io.seatkeeper.server.auth.Session;
 import io.seatkeeper.server.auth.StaffGrants;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.exchange.RouteAccess;
+import io.seatkeeper.server.exchange.SessionCookie;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.problem.Problem;
@@ -35,6 +38,7 @@ final class AccountEndpoints {
   private final StaffLogin login;
   private final StaffEmails emails;
   private final OrganiserProfileStore profiles;
+  private final ApiKeyCache keys;
   private final TimeSource time;
 
   AccountEndpoints(
@@ -42,7 +46,9 @@ final class AccountEndpoints {
       StaffLogin login,
       StaffEmails emails,
       OrganiserProfileStore profiles,
+      ApiKeyCache keys,
       TimeSource time) {
+    this.keys = keys;
     this.store = store;
     this.login = login;
     this.emails = emails;
@@ -78,20 +84,35 @@ final class AccountEndpoints {
 
   private ApiResponse change(Exchange exchange) throws InterruptedException {
     AccountChange body = exchange.body(CHANGE);
-    Stored stored = login.withPassword(exchange, own(exchange).login(), body.password());
+    Stored stored =
+        login.withPassword(exchange, own(exchange).login(), body.password(), LoginAttempts.SESSION);
     StaffAccount account = stored.account();
     SecondFactor factor = account.secondFactor();
     return switch (body.action()) {
-      case "change-password" ->
-          save(
-              stored,
-              account.withPassword(login.hash(required(body.newPassword(), "newPassword"))),
-              null);
+      case "change-password" -> {
+        String hash =
+            login.hashNew(stored, required(body.newPassword(), "newPassword"), "/newPassword");
+        ApiResponse response = save(stored, account.withPassword(hash), null);
+        login.resetWaits(exchange, account);
+        yield response;
+      }
       case "begin-totp" -> beginTotp(stored);
-      case "enable-totp" -> withNewCodes(stored, confirmed(factor, required(body.code(), "code")));
-      case "disable-totp" -> save(stored, account.with(factor.disabled()), null);
-      default -> withNewCodes(stored, factor);
+      case "enable-totp" ->
+          withNewCodes(
+              stored,
+              account
+                  .with(confirmed(factor, required(body.code(), "code")))
+                  .endingSessions(sessionId(exchange)));
+      case "disable-totp" ->
+          save(stored, account.with(factor.disabled()).endingSessions(sessionId(exchange)), null);
+      default -> withNewCodes(stored, account);
     };
+  }
+
+  private @Nullable String sessionId(Exchange exchange) {
+    String cookie = SessionCookie.of(exchange.request());
+    Session session = cookie == null ? null : keys.session(cookie, time.millis());
+    return session == null ? null : session.id();
   }
 
   private ApiResponse beginTotp(Stored stored) throws InterruptedException {
@@ -135,14 +156,15 @@ final class AccountEndpoints {
     return enabled;
   }
 
-  private ApiResponse withNewCodes(Stored stored, SecondFactor factor) throws InterruptedException {
+  private ApiResponse withNewCodes(Stored stored, StaffAccount account)
+      throws InterruptedException {
     List<String> codes = SecondFactor.newRecoveryCodes();
-    return save(stored, stored.account().with(factor.withRecoveryCodes(codes)), codes);
+    return save(stored, account.with(account.secondFactor().withRecoveryCodes(codes)), codes);
   }
 
   private ApiResponse save(Stored stored, StaffAccount account, @Nullable List<String> codes)
       throws InterruptedException {
-    store.save(stored, account);
+    store.save(stored, account.changedAt(time.millis()));
     emails.notifyOfChange(stored);
     return changed(account, codes, null);
   }

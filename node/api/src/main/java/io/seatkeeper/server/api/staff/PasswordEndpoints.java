@@ -59,8 +59,11 @@ final class PasswordEndpoints {
     List<String> codes = getsCodes ? SecondFactor.newRecoveryCodes() : null;
     StaffAccount changed =
         (codes == null ? account : account.with(account.secondFactor().withRecoveryCodes(codes)))
-            .withPassword(login.hash(body.password()));
+            .withPassword(login.hashNew(stored, body.password(), "/password"))
+            .withRecovered(token == null && account.secondFactor().enabled())
+            .changedAt(time.millis());
     store.save(stored, changed);
+    login.resetWaits(exchange, changed);
     if (account.isActive()) {
       emails.notifyOfChange(stored);
     }
@@ -68,16 +71,12 @@ final class PasswordEndpoints {
   }
 
   private Stored withLink(Exchange exchange, String token) {
-    Stored stored =
-        store.all().stream()
-            .filter(each -> PasswordLink.opens(token, each.account(), time.millis()))
-            .findFirst()
-            .orElse(null);
+    Stored stored = store.byLink(token).orElse(null);
     if (stored == null) {
       login.countAttempt(exchange);
       throw Problem.of(
               ProblemCode.LINK_INVALID,
-              "This link has expired or was already used. Request a new one.")
+              "This link has expired, was revoked or was already used. Request a new one.")
           .at("/token")
           .thrown();
     }
@@ -128,8 +127,9 @@ final class PasswordEndpoints {
         || (last != null && time.millis() - last.sentMillis() < RESET_PAUSE_MILLIS)) {
       return false;
     }
-    PasswordLink link = PasswordLink.validFor(PasswordLink.RESET, time.millis());
-    store.save(stored, stored.account().with(link.stored()));
+    PasswordLink link =
+        PasswordLink.validFor(PasswordLink.RESET, time.millis(), PasswordLink.NO_ISSUER);
+    store.save(stored, stored.account().withLink(link.stored()));
     return emails.send(stored, "reset", link.token());
   }
 }

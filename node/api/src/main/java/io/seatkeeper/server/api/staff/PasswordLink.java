@@ -13,20 +13,17 @@ record PasswordLink(String token, StaffAccount.Link stored) {
   static final Duration INVITATION = Duration.ofDays(7);
   static final Duration RESET = Duration.ofHours(1);
 
+  /** The issuer of a link that only the account's mailbox gets. */
+  static final String NO_ISSUER = "";
+
   private static final int TOKEN_BYTES = 20;
 
-  static PasswordLink validFor(Duration time, long nowMillis) {
+  static PasswordLink validFor(Duration time, long nowMillis, String issuer) {
     String token = HexFormat.of().formatHex(StaffSecrets.random(TOKEN_BYTES));
     return new PasswordLink(
         token,
-        new StaffAccount.Link(WorkspaceKeys.hash(token), nowMillis, nowMillis + time.toMillis()));
-  }
-
-  static boolean opens(String token, StaffAccount account, long nowMillis) {
-    StaffAccount.Link link = account.link();
-    return link != null
-        && nowMillis < link.untilMillis()
-        && link.tokenHash().equals(WorkspaceKeys.hash(token));
+        new StaffAccount.Link(
+            WorkspaceKeys.hash(token), nowMillis, nowMillis + time.toMillis(), issuer));
   }
 
   @Override

@@ -93,14 +93,20 @@ record SecondFactor(
         : null;
   }
 
-  /**
-   * The fifth failure locks the app's codes for a minute; each further one doubles that, up to 64.
-   */
   SecondFactor afterFailure(long nowMillis) {
-    int beyond = failures + 1 - FREE_FAILURES;
-    long until =
-        beyond < 0 ? 0 : nowMillis + Duration.ofMinutes(1L << Math.min(beyond, 6)).toMillis();
-    return new SecondFactor(secret, enabled, lastStep, recoveryCodes, failures + 1, until);
+    return new SecondFactor(
+        secret,
+        enabled,
+        lastStep,
+        recoveryCodes,
+        failures + 1,
+        lockedUntil(failures + 1, nowMillis));
+  }
+
+  /** The fifth failure in a row locks for a minute; each further one doubles that, up to 64. */
+  static long lockedUntil(int failures, long lastMillis) {
+    int beyond = failures - FREE_FAILURES;
+    return beyond < 0 ? 0 : lastMillis + Duration.ofMinutes(1L << Math.min(beyond, 6)).toMillis();
   }
 
   static List<String> newRecoveryCodes() {

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.staff;
 
+import io.seatkeeper.server.api.quarantine.Restores;
 import io.seatkeeper.server.api.shows.OrganiserProfileStore;
 import io.seatkeeper.server.api.staff.StaffStore.Stored;
 import io.seatkeeper.server.mail.ActiveMailServer;
@@ -20,11 +21,14 @@ final class StaffEmails {
   private static final Logger LOG = LoggerFactory.getLogger(StaffEmails.class);
 
   private final ActiveMailServer server;
+  private final Restores restores;
   private final OrganiserProfileStore profiles;
   private final PageTexts texts;
 
-  StaffEmails(ActiveMailServer server, OrganiserProfileStore profiles, PageTexts texts) {
+  StaffEmails(
+      ActiveMailServer server, Restores restores, OrganiserProfileStore profiles, PageTexts texts) {
     this.server = server;
+    this.restores = restores;
     this.profiles = profiles;
     this.texts = texts;
   }
@@ -46,7 +50,7 @@ final class StaffEmails {
    */
   boolean send(Stored to, String kind, @Nullable String token) throws InterruptedException {
     MailSettings settings = server.settings();
-    if (settings == null) {
+    if (settings == null || restores.isQuarantined()) {
       return false;
     }
     StaffAccount account = to.account();

@@ -11,6 +11,7 @@ import io.seatkeeper.server.api.staff.StaffBodies.StaffMember;
 import io.seatkeeper.server.api.staff.StaffBodies.StaffMembers;
 import io.seatkeeper.server.api.staff.StaffBodies.StaffRole;
 import io.seatkeeper.server.api.staff.StaffStore.Stored;
+import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.auth.KeyRoleNames;
 import io.seatkeeper.server.auth.StaffGrants;
 import io.seatkeeper.server.exchange.ApiResponse;
@@ -44,8 +45,10 @@ final class StaffEndpoints {
   private final ApiContext context;
   private final StaffStore store;
   private final StaffEmails emails;
+  private final ApiKeyCache keys;
 
-  StaffEndpoints(ApiContext context, StaffStore store, StaffEmails emails) {
+  StaffEndpoints(ApiContext context, StaffStore store, StaffEmails emails, ApiKeyCache keys) {
+    this.keys = keys;
     this.context = context;
     this.store = store;
     this.emails = emails;
@@ -115,20 +118,31 @@ final class StaffEndpoints {
             mail,
             Objects.requireNonNullElse(body.language(), ""),
             KeyRoleNames.of(Objects.requireNonNullElse(body.role(), "door")));
-    return invitation(exchange, new Stored(workspace, 0, account), account);
+    return invitation(
+        exchange, new Stored(workspace, 0, account), account.changedAt(context.time().millis()));
   }
 
   private ApiResponse inviteAgain(Exchange exchange) throws InterruptedException {
     boolean reset = Boolean.TRUE.equals(exchange.body(AGAIN).resetSecondFactor());
     Stored stored = other(exchange);
     return invitation(
-        exchange, stored, reset ? stored.account().with(SecondFactor.NONE) : stored.account());
+        exchange,
+        stored,
+        reset
+            ? stored
+                .account()
+                .with(SecondFactor.NONE)
+                .endingSessions(null)
+                .changedAt(context.time().millis())
+            : stored.account());
   }
 
   private ApiResponse invitation(Exchange exchange, Stored stored, StaffAccount account)
       throws InterruptedException {
-    PasswordLink link = PasswordLink.validFor(PasswordLink.INVITATION, context.time().millis());
-    store.save(stored, account.with(link.stored()));
+    PasswordLink link =
+        PasswordLink.validFor(
+            PasswordLink.INVITATION, context.time().millis(), keys.issuerOf(exchange.credential()));
+    store.save(stored, account.withLink(link.stored()));
     String url = StaffEmails.link(exchange.buyersOrigin(), link.token());
     TicketQrCode code = TicketQrCode.of(url);
     Invitation invitation =
@@ -145,7 +159,9 @@ final class StaffEndpoints {
   private ApiResponse setRole(Exchange exchange) throws InterruptedException {
     StaffRole body = exchange.body(ROLE);
     Stored stored = other(exchange);
-    store.save(stored, stored.account().withRole(KeyRoleNames.of(body.role())));
+    StaffAccount account = stored.account().withRole(KeyRoleNames.of(body.role()));
+    // An invitation has no grant from which a restore could learn its earlier role.
+    store.save(stored, account.isActive() ? account : account.changedAt(context.time().millis()));
     return ApiResponse.empty(204);
   }
 

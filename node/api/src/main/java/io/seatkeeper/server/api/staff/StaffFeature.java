@@ -13,11 +13,13 @@ public final class StaffFeature extends ApiFeature {
   public StaffFeature(
       ApiContext context, EventDetailsFeature shows, CustomTextsFeature texts, ApiKeyCache keys) {
     StaffStore store = new StaffStore(context, keys);
-    StaffEmails emails = new StaffEmails(context.mail(), shows.profiles, texts.texts.pages());
-    login = new StaffLogin(store, keys, context.proxies(), context.time());
-    addRoutes(new StaffEndpoints(context, store, emails).routes());
+    StaffEmails emails =
+        new StaffEmails(context.mail(), context.restores(), shows.profiles, texts.texts.pages());
+    login = new StaffLogin(store, keys, shows.profiles, context);
+    addRoutes(new StaffEndpoints(context, store, emails, keys).routes());
     addRoutes(new PasswordEndpoints(store, login, emails, context.time()).routes());
-    addRoutes(new AccountEndpoints(store, login, emails, shows.profiles, context.time()).routes());
+    addRoutes(
+        new AccountEndpoints(store, login, emails, shows.profiles, keys, context.time()).routes());
     schedule(store::start);
   }
 }

@@ -1,6 +1,8 @@
 package io.seatkeeper.server.api.staff;
 
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.shows.OrganiserProfileStore;
 import io.seatkeeper.server.api.staff.StaffStore.Stored;
 import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.auth.Credential;
@@ -11,34 +13,37 @@ import io.seatkeeper.server.exchange.TrustedProxies;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
-import io.seatkeeper.server.ticketing.personaldata.MailAddress;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Verifies staff passwords and second factors, within rate limits. Not for event loops. */
 public final class StaffLogin {
-  private static final int FAILURES_PER_ACCOUNT = 5;
   private static final long QUEUE_SECONDS = 5;
 
   private final StaffStore store;
   private final ApiKeyCache keys;
   private final TrustedProxies proxies;
   private final TimeSource time;
+  private final PersonalDataStore people;
+  private final OrganiserProfileStore profiles;
   private final FailedAttemptLimiter byNetwork = new FailedAttemptLimiter();
-  private final FailedAttemptLimiter byAccount = new FailedAttemptLimiter(FAILURES_PER_ACCOUNT);
 
   /**
    * One hash at a time: each takes 19 MiB and a core, and parallel guesses would pass the limits.
    */
   private final Semaphore hashing = new Semaphore(1, true);
 
-  StaffLogin(StaffStore store, ApiKeyCache keys, TrustedProxies proxies, TimeSource time) {
+  StaffLogin(
+      StaffStore store, ApiKeyCache keys, OrganiserProfileStore profiles, ApiContext context) {
     this.store = store;
     this.keys = keys;
-    this.proxies = proxies;
-    this.time = time;
+    this.profiles = profiles;
+    this.people = context.personalData();
+    this.proxies = context.proxies();
+    this.time = context.time();
   }
 
   /**
@@ -49,7 +54,7 @@ public final class StaffLogin {
    */
   public Credential logIn(Exchange exchange, String mail, String password, @Nullable String code)
       throws InterruptedException {
-    Stored stored = withPassword(exchange, mail, password);
+    Stored stored = withPassword(exchange, mail, password, network(exchange));
     StaffAccount account = stored.account();
     if (account.secondFactor().enabled()) {
       requireSecondFactor(stored, code);
@@ -62,30 +67,68 @@ public final class StaffLogin {
     return credential;
   }
 
-  /** The account with an address, if the password is its own. */
-  Stored withPassword(Exchange exchange, String mail, String password) throws InterruptedException {
+  /**
+   * The account with an address, if the password is its own.
+   *
+   * @param source whose allowance a wrong password uses up
+   */
+  Stored withPassword(Exchange exchange, String mail, String password, String source)
+      throws InterruptedException {
     Stored stored = store.byLogin(mail).orElse(null);
-    String login = PersonalDataStore.normalised(MailAddress.typed(mail));
+    LoginThrottle throttle =
+        throttle(
+            stored == null
+                ? LoginThrottle.keyOfUnknown(mail, store.workspace())
+                : stored.account().id());
     requireAllowance(exchange);
     takeTurn();
     try {
       requireAllowance(exchange);
-      requireNoWait(byAccount.waitSeconds(login, time.nanos()));
+      requireNoWait((int) Math.ceilDiv(Math.max(0, throttle.waitMillis(source)), 1000));
       if (!StaffSecrets.matches(password, stored == null ? "" : stored.account().password())
           || stored == null) {
-        byAccount.wrong(login, time.nanos());
         countAttempt(exchange);
+        throttle.failed(source);
         throw failed();
       }
+      throttle.succeeded(source);
       return stored;
     } finally {
       hashing.release();
     }
   }
 
-  String hash(String password) throws InterruptedException {
+  private LoginThrottle throttle(String key) {
+    return new LoginThrottle(people, time, store.workspace().workspace(), key);
+  }
+
+  /** Ends every wait for an account whose password the caller has just set. */
+  void resetWaits(Exchange exchange, StaffAccount account) throws InterruptedException {
+    throttle(account.id()).reset(network(exchange));
+  }
+
+  /**
+   * The hash of an account's new password.
+   *
+   * @param field where the request has it
+   * @throws io.seatkeeper.server.problem.ProblemException when it is easy to guess
+   */
+  String hashNew(Stored stored, String password, String field) throws InterruptedException {
+    List<String> names =
+        List.of(
+            stored.account().name(),
+            stored.account().login(),
+            profiles.letterhead(stored.workspace()).name());
     takeTurn();
     try {
+      if (PasswordPolicy.isGuessable(password, names)) {
+        throw Problem.of(
+                ProblemCode.PASSWORD_GUESSABLE,
+                "This password is common, follows a pattern or is based on a name. Choose several"
+                    + " unrelated words.")
+            .at(field)
+            .thrown();
+      }
       return StaffSecrets.hash(password);
     } finally {
       hashing.release();
@@ -112,12 +155,25 @@ public final class StaffLogin {
     }
     SecondFactor before = stored.account().secondFactor();
     SecondFactor after = before.afterRecoveryCode(code);
+    if (after != null && stored.account().recovered()) {
+      throw Problem.of(
+              ProblemCode.AUTHENTICATOR_NEEDED,
+              "This password was set with a recovery code, so the code must come from your"
+                  + " authenticator app. Without the app, reset the password by email or ask an"
+                  + " owner for a new link.")
+          .at("/code")
+          .thrown();
+    }
     if (after == null) {
-      requireNoWait((int) Math.ceilDiv(before.lockedUntilMillis() - time.millis(), 1000));
+      requireNoWait(
+          (int) Math.ceilDiv(Math.max(0, before.lockedUntilMillis() - time.millis()), 1000));
       after = before.afterCode(code, time.millis());
     }
     store.save(
-        stored, stored.account().with(after == null ? before.afterFailure(time.millis()) : after));
+        stored,
+        after == null
+            ? stored.account().with(before.afterFailure(time.millis()))
+            : stored.account().with(after).withRecovered(false));
     if (after == null) {
       throw failed();
     }

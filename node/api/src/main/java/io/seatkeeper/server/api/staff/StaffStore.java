@@ -4,28 +4,34 @@ import io.avaje.jsonb.JsonType;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.workspace.WorkspaceView;
+import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.DocumentStore;
 import io.seatkeeper.server.api.orders.OrderOperations;
+import io.seatkeeper.server.api.setup.SetupFeature;
 import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.auth.StaffGrants;
+import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import io.seatkeeper.server.ticketing.personaldata.MailAddress;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stores the staff accounts of the leading workspace, and keeps their {@link StaffGrants} in step.
- * Going live copies both. Not for event loops.
+ * Going live copies both, after which the originals are erased. Not for event loops.
  */
 final class StaffStore {
-  private static final String KIND = "staff";
+  static final String KIND = "staff";
   private static final long SYNC_MILLIS = 10_000;
-  private static final JsonType<StaffAccount> ACCOUNT = Json.lenient(StaffAccount.class);
+  static final JsonType<StaffAccount> ACCOUNT = Json.lenient(StaffAccount.class);
 
   private final ApiContext context;
   private final PersonalDataStore people;
@@ -61,9 +67,37 @@ final class StaffStore {
   }
 
   Optional<Stored> byLogin(String mail) {
+    String wanted = canonical(mail);
     return all().stream()
-        .filter(each -> each.account.login().equalsIgnoreCase(MailAddress.typed(mail.strip())))
+        .filter(each -> canonical(each.account.login()).equals(wanted))
         .findFirst();
+  }
+
+  /** The same text for all spellings of an address that find the same account. */
+  static String canonical(String mail) {
+    StringBuilder folded = new StringBuilder();
+    MailAddress.typed(mail.strip())
+        .codePoints()
+        .forEach(
+            each -> folded.appendCodePoint(Character.toLowerCase(Character.toUpperCase(each))));
+    return folded.toString();
+  }
+
+  /** The account whose password a link sets now. */
+  Optional<Stored> byLink(String token) {
+    String hash = WorkspaceKeys.hash(token);
+    keys.refresh();
+    return all().stream().filter(each -> isValid(each.account.link(), hash)).findFirst();
+  }
+
+  private boolean isValid(StaffAccount.@Nullable Link link, String tokenHash) {
+    if (link == null
+        || !link.tokenHash().equals(tokenHash)
+        || context.time().millis() >= link.untilMillis()) {
+      return false;
+    }
+    String issuer = Objects.requireNonNullElse(link.issuer(), PasswordLink.NO_ISSUER);
+    return issuer.equals(PasswordLink.NO_ISSUER) || keys.hasIssuer(issuer);
   }
 
   /** Replaces an account, unless it has changed since it was read. */
@@ -79,8 +113,30 @@ final class StaffStore {
   }
 
   void remove(Stored stored) throws InterruptedException {
-    people.forget(stored.workspace, KIND, stored.account.id());
+    people.change(erasure(stored.workspace, stored.account.id()));
     syncGrants();
+  }
+
+  /** The changes that erase everything about an account. */
+  static List<PersonalDataChange> erasure(String workspace, String id) {
+    return Stream.of(KIND, LoginThrottle.KIND)
+        .map(
+            kind -> PersonalDataChange.forget(workspace, kind, id, PersonalDataChange.ANY_REVISION))
+        .toList();
+  }
+
+  /** Also erases the copies that going live left behind under earlier releases. */
+  private void eraseTestCopies() throws InterruptedException {
+    for (WorkspaceView workspace : context.catalogue().read(ShardView::workspaces)) {
+      String test = workspace.workspace();
+      if (SetupFeature.hasGoneLive(context.catalogue(), test)) {
+        people.change(
+            people.records(test, KIND, "").stream()
+                .flatMap(record -> erasure(test, record.key()).stream())
+                .toList());
+        grants.forget(test, StaffGrants.NAME);
+      }
+    }
   }
 
   /**
@@ -112,6 +168,7 @@ final class StaffStore {
               () -> grants.store(workspace, StaffGrants.NAME, revision, wanted()),
               Rejection.PAPER_CHANGED);
     }
+    eraseTestCopies();
     keys.refresh();
   }
 

@@ -1,0 +1,54 @@
+package io.seatkeeper.server.auth;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Tells whose session a cookie is. Filled once, and safe for concurrent use afterwards. */
+final class SessionVerifier {
+  private final Map<String, Workspace> workspaces = new HashMap<>();
+  private final Map<String, Credential> byClaimedKey = new HashMap<>();
+  private final Map<String, Credential> byKeptSession = new HashMap<>();
+
+  private record Workspace(SessionSigner signer, Predicate<Session> ended) {}
+
+  void addWorkspace(String name, byte[] tokenSecret, RevokedSessions revoked) {
+    workspaces.put(
+        name, new Workspace(new SessionSigner(name, tokenSecret), revoked.asPredicate()));
+  }
+
+  /** Accepts the sessions of a secret key. */
+  void add(Credential credential) {
+    byClaimedKey.put(credential.keyHash(), credential);
+    byClaimedKey.put(workspaceOf(credential).signer.mark(credential.keyHash()), credential);
+  }
+
+  /** Accepts one session that began with an account's earlier credential. */
+  void keep(String sessionId, Credential credential) {
+    byKeptSession.put(sessionId, credential);
+  }
+
+  Session begin(Credential credential, byte[] nonce, long untilMillis) {
+    return workspaceOf(credential).signer.begin(credential, nonce, untilMillis);
+  }
+
+  @Nullable Session open(String text, long wallMillis) {
+    String key = SessionSigner.claimedKey(text);
+    Credential claimed =
+        key == null
+            ? null
+            : byClaimedKey.getOrDefault(key, byKeptSession.get(SessionSigner.claimedId(text)));
+    if (claimed == null) {
+      return null;
+    }
+    Workspace workspace = workspaceOf(claimed);
+    Session session = workspace.signer.open(text, claimed, wallMillis);
+    return session == null || workspace.ended.test(session) ? null : session;
+  }
+
+  private Workspace workspaceOf(Credential credential) {
+    return Objects.requireNonNull(workspaces.get(credential.workspace()));
+  }
+}
