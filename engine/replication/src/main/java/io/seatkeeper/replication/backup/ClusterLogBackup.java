@@ -2,6 +2,7 @@ package io.seatkeeper.replication.backup;
 
 import io.seatkeeper.core.log.StateMachineProgressView;
 import io.seatkeeper.replication.audit.AuditVerifier;
+import io.seatkeeper.replication.backup.EntryRange.LogPosition;
 import io.seatkeeper.replication.backup.LogBackupFolder.State;
 import io.seatkeeper.replication.state.OfflineState;
 import io.seatkeeper.replication.storage.NodeIdentity;

@@ -2,6 +2,7 @@ package io.seatkeeper.replication.backup;
 
 import io.seatkeeper.replication.backup.BackupSegment.Entry;
 import io.seatkeeper.replication.backup.BackupSegmentReader.Kind;
+import io.seatkeeper.replication.backup.EntryRange.LogPosition;
 import io.seatkeeper.replication.backup.LogBackupFolder.State;
 import io.seatkeeper.replication.snapshot.DamagedSnapshotException;
 import io.seatkeeper.replication.snapshot.SnapshotFile;
