@@ -19,11 +19,11 @@ import java.util.Base64;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.shredzone.acme4j.Account;
 import org.shredzone.acme4j.AccountBuilder;
 import org.shredzone.acme4j.Authorization;
 import org.shredzone.acme4j.Certificate;
 import org.shredzone.acme4j.Order;
-import org.shredzone.acme4j.OrderBuilder;
 import org.shredzone.acme4j.Problem;
 import org.shredzone.acme4j.Session;
 import org.shredzone.acme4j.Status;
@@ -93,20 +93,31 @@ record AcmeOrder(
           GeneralSecurityException,
           IOException,
           InterruptedException {
-    OrderBuilder builder =
-        new AccountBuilder()
-            .agreeToTermsOfService()
-            .useKeyPair(account())
-            .create(session)
-            .newOrder()
-            .domain(name);
-    Order order = (replaces == null ? builder : builder.replaces(replaces)).create();
+    Order order =
+        create(new AccountBuilder().agreeToTermsOfService().useKeyPair(account()).create(session));
     for (Authorization authorization : order.getAuthorizations()) {
       if (authorization.getStatus() != Status.VALID) {
         prove(authorization, prover);
       }
     }
     return finish(order);
+  }
+
+  /** Naming the certificate that an order replaces exempts it from rate limits (RFC 9773). */
+  private Order create(Account account) throws AcmeException {
+    if (replaces != null) {
+      try {
+        return account.newOrder().domain(name).replaces(replaces).create();
+      } catch (AcmeServerException e) {
+        // The last two are how authorities reject a certificate that they cannot match.
+        if (!e.getType()
+            .toString()
+            .matches(".*:(alreadyReplaced|conflict|malformed|unauthorized)")) {
+          throw e;
+        }
+      }
+    }
+    return account.newOrder().domain(name).create();
   }
 
   private static void prove(Authorization authorization, Prover prover)

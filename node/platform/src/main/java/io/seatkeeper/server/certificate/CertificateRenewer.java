@@ -148,9 +148,7 @@ public final class CertificateRenewer {
     String account =
         before.accountKey().isEmpty() ? AcmeOrder.newAccountKey() : before.accountKey();
     Failure last = failure();
-    // The authority rejects a second order that replaces the same certificate.
-    X509Certificate replaces =
-        renewalInfo == null || before.failure() != null ? null : renewalInfo.known();
+    X509Certificate replaces = renewalInfo == null ? null : renewalInfo.known();
     try {
       Issued issued = place(new AcmeOrder(settings, account, wish.name(), replaces), before);
       LOG.info(

@@ -137,6 +137,20 @@ class CertificateRenewerTest {
     assertThat(authority.orders.getLast().getString("replaces")).isEqualTo("AQID.AQ");
   }
 
+  @ParameterizedTest
+  @CsvSource({"500, true", "409, false"})
+  void shouldNameTheReplacedCertificateAgainUnlessItIsAlreadyReplaced(int status, boolean named)
+      throws InterruptedException {
+    renewer.look();
+    lookAfter(Duration.ZERO);
+    authority.windowStart = time.instant();
+    authority.orderStatus = status;
+    lookAfter(Duration.ofHours(7));
+
+    assertThat(lookAfter(Duration.ofHours(7))).isEqualTo(3);
+    assertThat(authority.orders.getLast().containsKey("replaces")).isEqualTo(named);
+  }
+
   @Test
   void shouldRenewEarlyAtMostOnceADay() throws InterruptedException {
     authority.windowStart = time.instant().minusSeconds(60);

@@ -100,13 +100,16 @@ final class FakeAuthority implements AutoCloseable {
         new JsonObject(
             new String(Base64.getUrlDecoder().decode(signed.getString("payload")), UTF_8)));
     finalised = false;
-    if (orderStatus == 201) {
+    if (orderStatus == 201 || (orderStatus == 409 && !orders.getLast().containsKey("replaces"))) {
       respond(exchange, 201, order());
       return;
     }
     exchange.getResponseHeaders().set("Content-Type", "application/problem+json");
     exchange.getResponseHeaders().set("Retry-After", retryAfter);
-    String type = orderStatus == 429 ? "rateLimited" : "serverInternal";
+    String type =
+        orderStatus == 429
+            ? "rateLimited"
+            : orderStatus == 409 ? "alreadyReplaced" : "serverInternal";
     respond(exchange, orderStatus, JsonObject.of("type", "urn:ietf:params:acme:error:" + type));
   }
 
