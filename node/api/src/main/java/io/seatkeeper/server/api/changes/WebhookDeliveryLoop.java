@@ -38,6 +38,9 @@ final class WebhookDeliveryLoop {
   /** After a restore, logs may stand at moments that are some time apart. */
   private static final long OVERLAP_MILLIS = Duration.ofHours(1).toMillis();
 
+  /** In Standard Webhooks, the receiver wants no more deliveries. */
+  private static final int GONE = 410;
+
   private final TimeSource time;
   private final WebhookStore store;
   private final ChangeFeed feed;
@@ -134,6 +137,10 @@ final class WebhookDeliveryLoop {
             now.cursor().equals(before.cursor()) && now.deferred().equals(before.deferred())
                 ? now.after(tried, page.cursor(), deferred)
                 : now);
+    if (tried.stream().anyMatch(parcel -> parcel.status() == GONE)) {
+      store.pause(hook);
+      return false;
+    }
     return tried.stream().anyMatch(Parcel::isDelivered);
   }
 

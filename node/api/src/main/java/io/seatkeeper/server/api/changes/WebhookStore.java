@@ -10,6 +10,7 @@ import io.seatkeeper.server.api.changes.WebhookProgress.Parcel;
 import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.DocumentStore;
 import io.seatkeeper.server.api.context.DocumentStore.Kept;
+import io.seatkeeper.server.api.orders.OrderOperations;
 import io.seatkeeper.server.auth.HoldTokenSigner;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.problem.ProblemException;
@@ -82,6 +83,16 @@ final class WebhookStore {
     return hook.previousAt(time.millis())
         .map(previous -> new WebhookSecret(current, derived.apply(previous.salt)))
         .orElseGet(() -> new WebhookSecret(current));
+  }
+
+  /** Pauses a webhook, unless somebody has changed it since it was read. */
+  void pause(Kept<Hook> kept) throws InterruptedException {
+    Hook hook = kept.record();
+    Hook paused = new Hook(hook.url, hook.types, hook.events, true, hook.salt, hook.previous);
+    var _ =
+        OrderOperations.tolerating(
+            () -> hooks.store(kept.workspace(), kept.name(), kept.revision(), paused),
+            Rejection.PAPER_CHANGED);
   }
 
   /** Sends a change once. */

@@ -44,6 +44,7 @@ class WebhooksTest {
   private volatile CountDownLatch answering = new CountDownLatch(0);
 
   private volatile boolean throttles;
+  private volatile int rejection = 500;
   private final AtomicInteger throttled = new AtomicInteger();
 
   private record Posted(String id, String timestamp, String signature, String body) {}
@@ -77,7 +78,7 @@ class WebhooksTest {
                     header.apply("signature"),
                     body));
           }
-          exchange.sendResponseHeaders(wanted ? 204 : 500, -1);
+          exchange.sendResponseHeaders(wanted ? 204 : rejection, -1);
           exchange.close();
         });
     receiver.start();
@@ -259,6 +260,21 @@ class WebhooksTest {
     Posted posted = testDelivery();
 
     assertThat(posted.signature).isEqualTo(signature(posted, fresh));
+  }
+
+  @Test
+  void shouldPauseAWebhookThatIsGoneAndLoseNothing() {
+    rejection = 410;
+    takes = _ -> false;
+    set("");
+    book("gala", "Stalls-A-1");
+    Until.holds(
+        "it is paused", () -> server.get("/v1/webhooks").body().contains("\"paused\":true"));
+
+    takes = _ -> true;
+    set(",\"paused\":false");
+
+    server.advanceUntil("it is delivered", Duration.ofSeconds(5), () -> taken.size() == 1);
   }
 
   /** Fifteen changes meet a shop that asks for a pause of ten minutes, and then recovers. */
