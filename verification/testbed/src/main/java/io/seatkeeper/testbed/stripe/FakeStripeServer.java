@@ -41,6 +41,7 @@ public final class FakeStripeServer implements AutoCloseable {
   private static final String INTENTS = "/v1/payment_intents";
   private static final long SLOW_NANOS = TimeUnit.SECONDS.toNanos(4);
 
+  private volatile boolean searches = true;
   private final HttpServer server;
   private final FakeStripeAccount account;
   private volatile boolean restricted;
@@ -354,7 +355,10 @@ public final class FakeStripeServer implements AutoCloseable {
       case "GET intent " ->
           switch (id) {
             case "" -> account.page(false, form);
-            case "search" -> account.search(form.getOrDefault("query", ""));
+            case "search" ->
+                searches
+                    ? account.search(form.getOrDefault("query", ""))
+                    : FakeStripeResponse.refused(400, "invalid_request_error", "", null);
             default -> account.read(id);
           };
       case "POST intent confirm" -> account.confirm(id, form);
@@ -392,6 +396,11 @@ public final class FakeStripeServer implements AutoCloseable {
     exchange.sendResponseHeaders(answer.status(), body.length);
     exchange.getResponseBody().write(body);
     exchange.close();
+  }
+
+  /** Makes it an account in a country without the Search API. */
+  public void refuseSearches() {
+    searches = false;
   }
 
   @Override

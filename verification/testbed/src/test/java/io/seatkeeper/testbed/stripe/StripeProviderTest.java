@@ -26,10 +26,12 @@ import io.seatkeeper.server.payment.stripe.StripeKeys;
 import io.seatkeeper.server.payment.stripe.StripeProvider;
 import io.seatkeeper.server.payment.stripe.StripeSettings;
 import io.seatkeeper.testbed.stripe.FakeStripeServer.Mood;
+import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -88,6 +90,22 @@ class StripeProviderTest {
     assertThat(provider.refund(charge(payment))).isInstanceOf(Returned.class);
     assertThat(provider.refund(charge(payment))).isInstanceOf(Returned.class);
     assertThat(fakeStripeServer.taken(ORDER)).isZero();
+  }
+
+  @Test
+  void shouldFindAStaleAuthorisationInAnAccountWithoutSearch() throws InterruptedException {
+    reserved();
+    fakeStripeServer.refuseSearches();
+    List<OrderName> found = new CopyOnWriteArrayList<>();
+    StripeProvider other =
+        new StripeProvider(
+            settings().asking(100_000, Duration.ofMillis(5)), new Scheduler(TimeSource.SYSTEM));
+
+    try (var _ = other.listen((OrderName name) -> found.add(name))) {
+      Until.holds("it is found", () -> !found.isEmpty());
+    }
+
+    assertThat(found).containsExactly(new OrderName("gala", ORDER));
   }
 
   @Test

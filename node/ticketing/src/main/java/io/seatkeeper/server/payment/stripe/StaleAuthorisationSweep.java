@@ -1,5 +1,6 @@
 package io.seatkeeper.server.payment.stripe;
 
+import com.stripe.exception.InvalidRequestException;
 import com.stripe.exception.StripeException;
 import com.stripe.model.PaymentIntent;
 import io.seatkeeper.replication.time.Scheduler;
@@ -10,6 +11,7 @@ import io.seatkeeper.server.payment.PaymentProvider.Listening;
 import io.seatkeeper.server.payment.Standing.Authorised;
 import io.seatkeeper.server.payment.stripe.PaymentStatusCache.Known;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -36,6 +38,7 @@ final class StaleAuthorisationSweep {
   private final PaymentStatusCache known;
   private final Duration every;
   private final Supplier<Lookout> lookout;
+  private long nextListNanos;
 
   StaleAuthorisationSweep(
       StripeApiClient client,
@@ -49,6 +52,7 @@ final class StaleAuthorisationSweep {
     this.known = known;
     this.every = every;
     this.lookout = lookout;
+    this.nextListNanos = time.nanos();
   }
 
   /** Tells a listener of orders whose money is reserved, until it is closed. */
@@ -68,24 +72,49 @@ final class StaleAuthorisationSweep {
 
   private void look(Consumer<OrderName> listener) throws InterruptedException {
     try {
-      for (PaymentIntent intent : client.reserved()) {
-        OrderName name = nameOf(intent);
-        Known its = name == null ? null : known.of(name);
-        if (name != null) {
-          tell(listener, name, intent, its == null || !(its.standing() instanceof Authorised));
-        }
-      }
-      for (PaymentIntent intent : client.differencesTaken(time.instant().minus(LOOKS_BACK))) {
-        OrderName name = nameOf(intent);
-        if (name != null) {
-          tell(listener, name, intent, known.of(name) == null);
-        }
+      Instant since = time.instant().minus(LOOKS_BACK);
+      try {
+        client.reserved().forEach(intent -> tellReserved(listener, intent));
+        client.differencesTaken(since).forEach(intent -> tellDifference(listener, intent));
+      } catch (InvalidRequestException _) {
+        list(listener, since);
       }
     } catch (StripeException | RuntimeException e) {
       if (Thread.interrupted()) {
         throw new InterruptedException();
       }
       LOG.info("Could not check Stripe for stale authorisations; will retry: {}", e.toString());
+    }
+  }
+
+  /** For accounts without search, as in India. It reads every payment, so it runs only hourly. */
+  private void list(Consumer<OrderName> listener, Instant since)
+      throws StripeException, InterruptedException {
+    if (time.nanos() - nextListNanos < 0) {
+      return;
+    }
+    for (PaymentIntent intent : client.paymentsSince(since)) {
+      if ("requires_capture".equals(intent.getStatus())) {
+        tellReserved(listener, intent);
+      } else if ("succeeded".equals(intent.getStatus())) {
+        tellDifference(listener, intent);
+      }
+    }
+    nextListNanos = time.nanos() + WHEN_IDLE.toNanos();
+  }
+
+  private void tellReserved(Consumer<OrderName> listener, PaymentIntent intent) {
+    OrderName name = nameOf(intent);
+    if (name != null) {
+      Known its = known.of(name);
+      tell(listener, name, intent, its == null || !(its.standing() instanceof Authorised));
+    }
+  }
+
+  private void tellDifference(Consumer<OrderName> listener, PaymentIntent intent) {
+    OrderName name = nameOf(intent);
+    if (name != null && !name.difference().isEmpty()) {
+      tell(listener, name, intent, known.of(name) == null);
     }
   }
 
