@@ -81,10 +81,8 @@
                 <copy overwrite="true" todir="${project.build.directory}/debian-with-java">
                   <fileset dir="${project.basedir}/src/debian" />
                   <filterchain>
-                    <linecontains negate="true">
-                      <contains value="Recommends:" />
-                    </linecontains>
                     <tokenfilter>
+                      <replaceregex pattern=", java25-runtime.*" replace="" />
                       <replacestring from="Architecture: all" to="Architecture: ${processor}" />
                       <replacestring from="It needs Java 25." to="It brings its own Java." />
                     </tokenfilter>
