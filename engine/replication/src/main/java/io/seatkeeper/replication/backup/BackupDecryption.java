@@ -9,6 +9,7 @@ import com.exceptionfactory.jagged.UnsupportedRecipientStanzaException;
 import com.exceptionfactory.jagged.framework.stream.StandardDecryptingChannelFactory;
 import com.exceptionfactory.jagged.x25519.X25519RecipientStanzaReaderFactory;
 import io.seatkeeper.replication.cluster.BackupManifest;
+import io.seatkeeper.replication.storage.DurableFiles;
 import io.seatkeeper.replication.storage.StorageException;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
@@ -72,14 +73,17 @@ public final class BackupDecryption {
       }
     }
     Path manifest = BackupManifest.file(backup);
-    return Files.isRegularFile(manifest) && isAge(manifest);
+    return isAge(manifest);
   }
 
   private static boolean isEncryptedFolder(Path node) {
     return String.valueOf(node.getFileName()).contains(BackupEncryption.FOLDER_MARK);
   }
 
-  private static boolean isAge(Path file) throws IOException {
+  static boolean isAge(Path file) throws IOException {
+    if (!Files.isRegularFile(file)) {
+      return false;
+    }
     try (InputStream in = Files.newInputStream(file)) {
       return Arrays.equals(in.readNBytes(AGE.length), AGE);
     }
@@ -120,7 +124,12 @@ public final class BackupDecryption {
           copyFile(child, to.resolve(name));
         }
       } catch (NoSuchFileException _) {
-        // It has expired since it was listed.
+        if (!Files.isSymbolicLink(child)) {
+          // It has expired since it was listed, and what replaces it was not listed.
+          DurableFiles.deleteTree(to);
+          copyTree(from, to);
+          return;
+        }
       }
     }
   }

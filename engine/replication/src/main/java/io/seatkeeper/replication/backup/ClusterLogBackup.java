@@ -79,11 +79,22 @@ final class ClusterLogBackup {
   private @Nullable NodeLogBackup continuing(LogPosition last)
       throws IOException, InterruptedException {
     for (NodeLogBackup node : nodes) {
-      if (node.rangeWith(last.index() + 1) != null && node.includes(last)) {
+      if (node.rangeWith(last.index() + 1) != null
+          && (node.includes(last) || hasStateAt(node, last))) {
         return node;
       }
     }
     return null;
+  }
+
+  /** A new folder, as after a change of keys, begins with a state in place of the entry. */
+  private boolean hasStateAt(NodeLogBackup node, LogPosition position) throws IOException {
+    for (State state : node.states()) {
+      if (state.after().index() == position.index()) {
+        return load(new BackedUpLog(node, state, List.of())).position.equals(position);
+      }
+    }
+    return false;
   }
 
   private Loaded load(BackedUpLog copy) throws IOException {
@@ -162,7 +173,16 @@ final class ClusterLogBackup {
 
   /** The wall time of the last intact entry, which may precede that of a snapshot. */
   long lastEntryMillis() {
-    return end.wallMillis();
+    return end.wallMillis() == 0 ? reach() : end.wallMillis();
+  }
+
+  boolean isEmpty() {
+    return copies.isEmpty();
+  }
+
+  /** Notes that the cluster had this log, although the backup has nothing of it. */
+  void reportMissing() {
+    damage.add("No node's backup has the log " + name + ".");
   }
 
   /** Whether the backup once reached further, so that its end is damage and not the log's end. */

@@ -8,6 +8,7 @@ import io.seatkeeper.replication.snapshot.DamagedSnapshotException;
 import io.seatkeeper.replication.snapshot.SnapshotFile;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -65,6 +66,7 @@ final class NodeLogBackup {
     }
     if (files.isEmpty() && Files.isDirectory(folder.place())) {
       damage.add(folder.place() + " has no file of entries.");
+      knownIndex++;
     }
     try {
       inventory = folder.inventory();
@@ -73,11 +75,18 @@ final class NodeLogBackup {
     }
   }
 
-  private void noteFailure(Path file, IOException failure) {
-    damage.add(
-        failure instanceof DamagedSnapshotException
-            ? String.valueOf(failure.getMessage())
-            : file + " cannot be read: " + failure + ".");
+  private void noteFailure(Path file, IOException failure) throws IOException {
+    if (failure instanceof NoSuchFileException) {
+      // It has expired since it was listed, so the listing is out of date.
+      throw failure;
+    }
+    if (!(failure instanceof DamagedSnapshotException)) {
+      damage.add(file + " cannot be read: " + failure + ".");
+    } else if (BackupDecryption.isAge(file)) {
+      damage.add(file + " cannot be decrypted: it is damaged, or needs another private key.");
+    } else {
+      damage.add(String.valueOf(failure.getMessage()));
+    }
   }
 
   private void scan(Path file, long before, @Nullable Long nextFile) throws IOException {

@@ -91,8 +91,8 @@ public record RestorePoint(VerifiedBackup backup, long wallMillis, Map<String, B
     throw new StorageException(
         (found.isEmpty()
                 ? folder + " does not cover this point in time: "
-                : "The backups of several clusters cover this point in time. Specify the folder of"
-                    + " one: ")
+                : "The backups of several clusters cover this point in time, or are damaged before"
+                      + " it. Specify the folder of one: ")
             + String.join("; ", newest)
             + ".");
   }

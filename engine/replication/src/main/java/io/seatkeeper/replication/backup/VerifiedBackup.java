@@ -1,5 +1,8 @@
 package io.seatkeeper.replication.backup;
 
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.personaldata.PersonalDataBootstrap;
+import io.seatkeeper.replication.state.SeatEngineStateMachine;
 import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import java.io.IOException;
@@ -16,7 +19,18 @@ record VerifiedBackup(ClusterBackupFolder cluster, Map<String, ClusterLogBackup>
     for (String log : NodeIdentity.founder(cluster.shards()).logs()) {
       logs.put(log, new ClusterLogBackup(cluster, log));
     }
-    return new VerifiedBackup(cluster, logs);
+    VerifiedBackup backup = new VerifiedBackup(cluster, logs);
+    if (backup.log(NodeIdentity.PEOPLE).isEmpty() && backup.hadPersonalData()) {
+      backup.log(NodeIdentity.PEOPLE).reportMissing();
+    }
+    return backup;
+  }
+
+  private boolean hadPersonalData() throws IOException, InterruptedException {
+    BackedUpLog catalogue = log(DataDirectory.MAIN).since(Long.MAX_VALUE);
+    return catalogue != null
+        && PersonalDataBootstrap.isRecordedIn(
+            (ShardView) catalogue.stateAt(SeatEngineStateMachine.FACTORY, Long.MAX_VALUE, _ -> {}));
   }
 
   ClusterLogBackup log(String name) {

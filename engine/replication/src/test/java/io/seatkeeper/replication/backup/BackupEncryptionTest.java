@@ -75,6 +75,19 @@ final class BackupEncryptionTest {
   }
 
   @Test
+  void shouldFindNoGapWhereTheKeysChanged() throws Exception {
+    Path folder = Files.createDirectory(root.resolve("backups"));
+    BackupEncryption later = encryption;
+    encryption = BackupEncryption.NONE;
+    backUpWhile(folder, "first-workspace");
+    long point = RestorePoint.find(folder, null).wallMillis();
+    encryption = later;
+    backUpWhile(folder, "second-workspace");
+
+    assertThat(RestorePoint.find(decrypt(folder, keys), point).condition().losses()).isEmpty();
+  }
+
+  @Test
   void shouldNameAWrongKeyAsTheCause() throws Exception {
     Path folder = encryptedFile();
 

@@ -15,6 +15,7 @@ import io.seatkeeper.replication.storage.StorageException;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -25,6 +26,8 @@ import picocli.CommandLine.Option;
 
 /** The options that name a backup to read, and the scratch space for decrypting it. */
 final class BackupInput {
+  private static final int MAX_READS = 3;
+
   @Option(
       names = "--from",
       required = true,
@@ -97,7 +100,7 @@ final class BackupInput {
     Path backup = Objects.requireNonNull(from);
     try {
       if (!BackupDecryption.isNeeded(backup)) {
-        return read(backup, wanted, noTime, use);
+        return readLive(backup, wanted, noTime, use);
       }
       BackupDecryption decryption = new BackupDecryption(identityFile());
       return inScratch(
@@ -132,6 +135,23 @@ final class BackupInput {
           ExitCode.USAGE, identity + " is not a file that this user can read.");
     }
     return identity;
+  }
+
+  /** A running node deletes files that it has replaced, which is no damage. */
+  private int readLive(Path folder, @Nullable Instant wanted, CommandException noTime, Use use)
+      throws IOException, InterruptedException {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return read(folder, wanted, noTime, use);
+      } catch (NoSuchFileException | StorageException e) {
+        if (attempt == MAX_READS
+            || !(e instanceof NoSuchFileException || e.getCause() instanceof NoSuchFileException)) {
+          throw e;
+        }
+        System.err.println(
+            "seatkeeper: a file disappeared while the backup was read; starting again");
+      }
+    }
   }
 
   private int read(Path folder, @Nullable Instant wanted, CommandException noTime, Use use)

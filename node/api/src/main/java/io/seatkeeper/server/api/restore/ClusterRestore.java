@@ -10,7 +10,6 @@ import io.seatkeeper.replication.backup.BackupContents;
 import io.seatkeeper.replication.backup.BackupSource;
 import io.seatkeeper.replication.backup.RestorePoint;
 import io.seatkeeper.replication.backup.RestoredLogs;
-import io.seatkeeper.replication.personaldata.PersonalDataBootstrap;
 import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.replication.time.TimeSource;
@@ -112,12 +111,6 @@ public final class ClusterRestore {
           "What followed the restore point could not be read. Later sales may be on sale again, and"
               + " revoked keys valid: "
               + e);
-    }
-    if (logs.people() == null && PersonalDataBootstrap.isRecordedIn(cluster.catalogue())) {
-      complete = false;
-      cluster.notices.add(
-          "The backup lacks the personal data log: all buyers' details and staff accounts are"
-              + " lost.");
     }
     try {
       logs.verify();

@@ -30,6 +30,7 @@ public final class Quarantine implements AutoCloseable {
           "/v1/staff",
           "/admin/account",
           "/v1/door",
+          "/v1/events/{event}/door-passes",
           "/v1/events/{event}/sale/");
 
   private final ApiContext context;

@@ -87,9 +87,8 @@ public final class RestoredStaff {
         removed.remove(record.key());
         account = restore(StaffStore.ACCOUNT.fromJson(record.bytes().toArray()));
       }
-      if (account == null || !latest.equals(workspace)) {
-        erased.addAll(StaffStore.erasure(record.workspace(), record.key()));
-      }
+      // Also the failed logins, or an intruder's lock-out of the owner would outlast the restore.
+      erased.addAll(StaffStore.erasure(record.workspace(), record.key()));
       if (account != null) {
         stored.add(
             PersonalDataChange.store(

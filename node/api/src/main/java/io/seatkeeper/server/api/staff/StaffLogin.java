@@ -12,6 +12,7 @@ import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.TrustedProxies;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import java.util.List;
@@ -91,7 +92,11 @@ public final class StaffLogin {
         throttle.failed(source);
         throw failed();
       }
-      throttle.succeeded(source);
+      try {
+        throttle.succeeded(source);
+      } catch (ProblemException _) {
+        // The owner must get in while the log is full or has no leader.
+      }
       return stored;
     } finally {
       hashing.release();

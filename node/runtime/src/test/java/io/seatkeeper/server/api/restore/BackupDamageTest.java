@@ -163,6 +163,16 @@ class BackupDamageTest {
     }
   }
 
+  @Test
+  void shouldRefuseABackupThatLacksThePersonalDataLog(@TempDir Path folder) throws Exception {
+    DurableFiles.copyTree(SAMPLES.get(1).folder, folder);
+    DurableFiles.deleteTree(
+        Objects.requireNonNull(files(folder, ".*/people/state-.*").getFirst().getParent()));
+
+    assertThatThrownBy(() -> RestorePoint.find(folder, null))
+        .hasMessageContaining("The log people is damaged");
+  }
+
   private static boolean isNewestEntries(Path file) throws IOException {
     List<Path> entries = files(Objects.requireNonNull(file.getParent()), ".*/entries-.*");
     return !entries.isEmpty() && entries.getLast().equals(file);

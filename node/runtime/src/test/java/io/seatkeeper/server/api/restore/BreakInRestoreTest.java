@@ -7,6 +7,7 @@ import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestStaff;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -40,6 +41,17 @@ class BreakInRestoreTest {
         .asString()
         .contains(intruder.mail(), "not restored");
     assertThat(logIn(intruder).code()).isEqualTo("LOGIN_FAILED");
+  }
+
+  @Test
+  void shouldEndALockOut() throws Exception {
+    TestStaff owner = joined("owner");
+    scene.mark();
+    IntStream.range(0, 5).forEach(_ -> owner.logIn("a guess", null));
+
+    scene.restore(true);
+
+    assertThat(logIn(owner).status()).isEqualTo(200);
   }
 
   @Test
