@@ -13,7 +13,16 @@ const PATH = '/v1/mails/failures';
 /** @typedef {{event: string, order: string, address: string, mail: {kind: string, state: string, at: string, reason: string}}} Failure */
 /** @typedef {{items: Failure[], total: number}} Failures */
 
-/** The emails that did not reach their buyers; nothing while there are none. */
+/** @param {string} kind */
+function nameOf(kind) {
+  const [, recipient] = /^(?:contact-)?(waiting|transfer|staff)/.exec(kind) ?? [];
+  if (recipient) {
+    return text(`failedMails.to.${recipient}`);
+  }
+  return kind.startsWith('message-') ? orderText('mailMessage') : orderText(`mail.${kind}`);
+}
+
+/** The emails that did not reach their recipients; nothing while there are none. */
 export class SetupFailedMails extends OfficePart {
   static properties = { failures: { state: true } };
 
@@ -60,10 +69,10 @@ export class SetupFailedMails extends OfficePart {
   /** @param {Failure} failure */
   renderFailure({ event, order, address, mail }) {
     return html`<li class="line"><div class="grow">
-        <p><a href="#/event/${encodeURIComponent(event)}/orders/${encodeURIComponent(order)}"><code>${order}</code></a> ${address}</p>
-        <p class="hint">${orderText(`mail.${mail.kind}`)} · ${when(mail.at)} ·
+        <p>${order ? html`<a href="#/event/${encodeURIComponent(event)}/orders/${encodeURIComponent(order)}"><code>${order}</code></a>` : nothing} ${address}</p>
+        <p class="hint">${nameOf(mail.kind)} · ${when(mail.at)} ·
           ${mail.state === 'refused' ? html`<span lang="en">${mail.reason}</span>` : orderText('mailState.tooMany')}</p></div>
-      <button class="plain resend" ?disabled=${this.busy} @click=${() => this.resend(order)}>${text('failedMails.resend')}</button></li>`;
+      ${order ? html`<button class="plain resend" ?disabled=${this.busy} @click=${() => this.resend(order)}>${text('failedMails.resend')}</button>` : nothing}</li>`;
   }
 }
 

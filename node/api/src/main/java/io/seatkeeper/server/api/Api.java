@@ -91,7 +91,9 @@ public final class Api implements AutoCloseable {
     TicketsFeature tickets = with(new TicketsFeature(context, shows, texts, orders));
     ChangesFeature changes = with(new ChangesFeature(context, shows, tickets, outside.webhooks()));
     MailsFeature mails =
-        with(new MailsFeature(context, shows, texts, orders, receipts, money, tickets, handover));
+        with(
+            new MailsFeature(
+                context, shows, texts, orders, receipts, money, tickets, keys, handover));
     with(new MessagesFeature(context, mails));
     with(new ResaleFeature(context, shows, texts, orders, money, tickets, mails));
     with(new BuyersFeature(context, orders, receipts, tickets, mails, checkout));
@@ -117,7 +119,7 @@ public final class Api implements AutoCloseable {
                 outside,
                 changes::carryOver));
     with(new RestoreFeature(context, orders, mails, keys));
-    StaffFeature staff = with(new StaffFeature(context, shows, texts, keys));
+    StaffFeature staff = with(new StaffFeature(context, shows, texts, keys, mails.guard));
     with(new NodeFeature(context, keys, condition, staff.login));
     throttle = new RushThrottle(context);
     context.readModel().start(context.scheduler(), context.metrics());

@@ -42,7 +42,9 @@ final class SmtpRejection {
           Pattern.CASE_INSENSITIVE);
 
   private static final Pattern MAILBOX_LIMIT =
-      Pattern.compile("\\b[45]\\.2\\.[123]\\b|receiving", Pattern.CASE_INSENSITIVE);
+      Pattern.compile(
+          "\\b[45]\\.2\\.[123]\\b|receiving|(this|that|per|to) (recipient|domain|address|mailbox)",
+          Pattern.CASE_INSENSITIVE);
 
   private static final Pattern ADDRESS = Pattern.compile("\\S*@\\S*");
 

@@ -172,7 +172,8 @@ final class Refunds {
     return Problem.of(
             ProblemCode.REFUND_UNDER_WAY,
             "The provider has not completed the refund yet. Do not refund by other means: retry"
-                + " later, and the payment will be refunded only once.")
+                + " later, and the payment will be refunded only once. If it stays pending,"
+                + " top up your balance with the provider.")
         .thrown();
   }
 }

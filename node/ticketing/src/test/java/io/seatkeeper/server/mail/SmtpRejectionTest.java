@@ -27,6 +27,7 @@ class SmtpRejectionTest {
     "554 5.2.0 SubmissionQuotaExceededException, true",
     "421 4.7.0 Try again later, true",
     "550 Too many messages, true",
+    "450 4.7.1 Too many messages for this recipient, false",
     "452 4.2.2 The recipient is over quota, false",
     "450 4.2.1 This mailbox has reached its hourly limit, false",
     "550 5.1.1 <throttle@example.org> is unknown, false"

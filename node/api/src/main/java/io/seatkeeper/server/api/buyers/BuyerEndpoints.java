@@ -9,6 +9,7 @@ import io.seatkeeper.server.api.checkout.MarketingConsents;
 import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.context.MailGuard;
 import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.mails.NotificationService;
 import io.seatkeeper.server.api.orders.BuyerRetentionPolicy;
@@ -62,6 +63,7 @@ public final class BuyerEndpoints {
   private static final JsonBody<Person> PERSON = JsonBody.of(Person.class);
   private static final JsonBody<KeepingRule> KEEPING = JsonBody.of(KeepingRule.class);
 
+  private final MailGuard guard;
   private final OrderService orders;
   private final PersonalDataStore people;
   private final ReceiptRecipientStore recipients;
@@ -75,7 +77,9 @@ public final class BuyerEndpoints {
       PersonalDataStore people,
       BuyerRetentionPolicy policy,
       NotificationService service,
-      CheckoutFeature checkout) {
+      CheckoutFeature checkout,
+      MailGuard guard) {
+    this.guard = guard;
     this.form = checkout.form;
     this.consents = checkout.consents;
     this.orders = orders;
@@ -201,7 +205,8 @@ public final class BuyerEndpoints {
             mails(before, mail),
             byBuyer && !isKnown(before, mail),
             before == null ? null : before.buyer().told(),
-            checkout.equals(CheckoutRecord.NONE) ? null : checkout);
+            checkout.equals(CheckoutRecord.NONE) ? null : checkout,
+            guard.networkOf(exchange));
     people.keep(
         event.workspace(),
         event.group(),

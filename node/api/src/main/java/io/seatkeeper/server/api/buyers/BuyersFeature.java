@@ -21,10 +21,14 @@ public final class BuyersFeature extends ApiFeature {
       CheckoutFeature checkout) {
     OrderService orders = feature.orders;
     PersonalDataStore people = context.personalData();
-    addRoutes(new BuyerEndpoints(orders, people, feature.times, mails.desk, checkout).routes());
+    addRoutes(
+        new BuyerEndpoints(orders, people, feature.times, mails.desk, checkout, mails.guard)
+            .routes());
     addRoutes(new EmailVerificationEndpoint(orders, people, mails.desk).route());
     addRoutes(
-        new LostOrderEndpoint(mails.lost, mails.desk, context.proxies(), context.time()).route());
+        new LostOrderEndpoint(
+                mails.lost, mails.desk, context.proxies(), context.time(), mails.guard)
+            .route());
     OrderCheckIns ins = new OrderCheckIns(context.archive(), tickets.scans);
     addRoutes(new PersonalDataExportEndpoint(people, orders, receipts.receipts, ins).route());
     schedule(

@@ -1,6 +1,7 @@
 package io.seatkeeper.server.api.buyers;
 
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.context.MailGuard;
 import io.seatkeeper.server.api.mails.NotificationService;
 import io.seatkeeper.server.api.mails.OrderLinkRecovery;
 import io.seatkeeper.server.auth.FailedAttemptLimiter;
@@ -25,6 +26,7 @@ public final class LostOrderEndpoint {
 
   private static final JsonBody<Person> PERSON = JsonBody.of(Person.class);
 
+  private final MailGuard guard;
   private final TimeSource time;
   private final OrderLinkRecovery lost;
   private final NotificationService service;
@@ -35,7 +37,9 @@ public final class LostOrderEndpoint {
       OrderLinkRecovery lost,
       NotificationService service,
       TrustedProxies proxies,
-      TimeSource time) {
+      TimeSource time,
+      MailGuard guard) {
+    this.guard = guard;
     this.time = time;
     this.lost = lost;
     this.service = service;
@@ -52,7 +56,7 @@ public final class LostOrderEndpoint {
     ClientConnection connection = proxies.connection(exchange.request());
     String caller = connection == null ? "nobody" : Long.toHexString(connection.network());
     int waitSeconds = limiter.waitSeconds(caller, time.nanos());
-    if (waitSeconds > 0) {
+    if (waitSeconds > 0 && guard.networkOf(exchange) != null) {
       throw Problem.of(
               ProblemCode.TOO_MANY_REQUESTS,
               "Too many email requests from your IP address. Try again in "
@@ -62,6 +66,7 @@ public final class LostOrderEndpoint {
           .thrown();
     }
     limiter.wrong(caller, time.nanos());
+    guard.admit(exchange, address, null, null);
     if (!lost.ask(address)) {
       throw Problems.overloaded(1).thrown();
     }

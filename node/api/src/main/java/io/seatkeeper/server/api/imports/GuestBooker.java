@@ -211,6 +211,7 @@ final class GuestBooker {
             before,
             false,
             null,
+            null,
             null));
   }
 

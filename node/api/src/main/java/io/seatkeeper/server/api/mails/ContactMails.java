@@ -7,6 +7,7 @@ import io.seatkeeper.server.mail.EmailMessage;
 import io.seatkeeper.server.mail.MailSettings;
 import io.seatkeeper.server.ticketing.page.EmailTexts;
 import io.seatkeeper.server.ticketing.personaldata.MailOutbox.Waiting;
+import io.seatkeeper.server.ticketing.personaldata.QueuedEmail;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -20,10 +21,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ContactMails {
   /** Begins the kind of every such email. */
-  public static final String KIND = "contact-";
+  public static final String KIND = QueuedEmail.TO_CONTACT;
 
-  /** Ends the kind of an email that somebody is waiting for. */
-  public static final String URGENT = "-link";
+  /** Ends the kind of an email that an outsider can request. */
+  public static final String REQUESTED = "-link";
 
   private final Map<String, Writer> writers = new ConcurrentHashMap<>();
   private final List<Audience> audiences = new CopyOnWriteArrayList<>();
@@ -90,7 +91,9 @@ public final class ContactMails {
         null,
         "",
         null,
-        draft.unconfirmed ? List.of(MailRateLimiter.ofAddress(draft.to)) : List.of());
+        draft.unconfirmed && !mail.mail().byStaff()
+            ? List.of(MailRateLimiter.ofAddress(draft.to))
+            : List.of());
   }
 
   /** The name, time and venue of an event, as in emails to buyers. */

@@ -17,6 +17,8 @@ import io.seatkeeper.server.ticketing.personaldata.MailRequests.MailRetry;
 import io.seatkeeper.server.ticketing.personaldata.MailRequests.WrittenTo;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.Kept;
+import io.seatkeeper.server.ticketing.personaldata.QueuedEmail;
+import io.seatkeeper.server.ticketing.personaldata.UndeliveredMails;
 import io.vertx.core.http.HttpMethod;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -24,7 +26,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Endpoints that list and resend the emails that did not reach their buyers. */
+/** Endpoints that list and resend the emails that did not reach their recipients. */
 final class FailedMailEndpoints {
   private static final String PATH = "/v1/mails/failures";
   private static final JsonBody<MailRetry> RETRY = JsonBody.of(MailRetry.class);
@@ -64,8 +66,16 @@ final class FailedMailEndpoints {
           .forEach(
               mail -> all.add(new FailedMail(buyer.event(), buyer.order(), buyer.mail(), mail)));
     }
+    List<UndeliveredMails.Failure> others = outbox.undelivered().all(workspace);
+    for (UndeliveredMails.Failure failure : others) {
+      QueuedEmail queued = failure.queued();
+      all.add(
+          new FailedMail(
+              queued == null ? "" : queued.event(), "", failure.mail(), failure.result()));
+    }
     all.sort(Comparator.comparing((FailedMail each) -> Instant.parse(each.mail().at())).reversed());
-    int total = Math.max(all.size(), (int) people.index().failedMailCount(workspace));
+    int total =
+        Math.max(all.size(), (int) people.index().failedMailCount(workspace) + others.size());
     FailedMailList list =
         new FailedMailList(all.subList(0, Math.min(all.size(), MAX_LISTED)), total);
     return ApiResponse.json(200, Json.type(FailedMailList.class), list);
@@ -83,7 +93,8 @@ final class FailedMailEndpoints {
     for (int first = 0; first < failed.size(); first += BATCH) {
       requeue(workspace, failed.subList(first, Math.min(failed.size(), first + BATCH)));
     }
-    return ApiResponse.json(200, Json.type(WrittenTo.class), new WrittenTo(failed.size()));
+    int others = order == null ? outbox.undelivered().requeue(workspace) : 0;
+    return ApiResponse.json(200, Json.type(WrittenTo.class), new WrittenTo(failed.size() + others));
   }
 
   /** Reads the buyers again whenever one of them has changed meanwhile. */

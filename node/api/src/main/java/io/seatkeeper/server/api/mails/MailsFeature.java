@@ -3,6 +3,7 @@ package io.seatkeeper.server.api.mails;
 import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.ApiFeature;
 import io.seatkeeper.server.api.context.DocumentStore;
+import io.seatkeeper.server.api.context.MailGuard;
 import io.seatkeeper.server.api.orders.OrderService;
 import io.seatkeeper.server.api.orders.OrdersFeature;
 import io.seatkeeper.server.api.payments.PaymentsFeature;
@@ -11,6 +12,7 @@ import io.seatkeeper.server.api.shows.EventDetailsFeature;
 import io.seatkeeper.server.api.texts.CustomTextsFeature;
 import io.seatkeeper.server.api.tickets.OrderEventDetails;
 import io.seatkeeper.server.api.tickets.TicketsFeature;
+import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.ticketing.personaldata.MailOutbox;
 import io.seatkeeper.server.ticketing.personaldata.MailRequests.Reminder;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
@@ -19,6 +21,7 @@ import java.time.Duration;
 /** The routes and tasks for emails to buyers. */
 public final class MailsFeature extends ApiFeature {
   public final NotificationService desk;
+  public final MailGuard guard;
   public final AbandonedMails abandoned;
   public final OrderLinkRecovery lost;
   public final EventMessages messages;
@@ -37,7 +40,9 @@ public final class MailsFeature extends ApiFeature {
       ReceiptsFeature receipts,
       PaymentsFeature money,
       TicketsFeature tickets,
+      ApiKeyCache keys,
       Duration handover) {
+    guard = new MailGuard(context.proxies(), keys, context.time());
     OrderService orders = feature.orders;
     PersonalDataStore people = context.personalData();
     MailOutbox book = new MailOutbox(people, context.time());
@@ -73,6 +78,7 @@ public final class MailsFeature extends ApiFeature {
                     branding,
                     messages,
                     contacts,
+                    guard,
                     context.restores()));
     OutboxSender outboxSender =
         new OutboxSender(

@@ -3,6 +3,7 @@ package io.seatkeeper.server.api.mails;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.api.context.EventDirectory;
+import io.seatkeeper.server.api.context.MailGuard;
 import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.orders.OrderBodies.Order;
 import io.seatkeeper.server.api.orders.OrderService;
@@ -25,10 +26,20 @@ import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.Kept;
 import io.seatkeeper.server.ticketing.personaldata.QueuedEmail;
 import io.seatkeeper.server.ticketing.ticket.TicketEligibility;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Composes emails about orders from their state at the time of sending. */
 public final class OrderEmailComposer {
+  private static final Set<String> CAUSED_BY_BUYERS =
+      Set.of(
+          NotificationService.CONFIRMATION,
+          NotificationService.RESERVATION,
+          NotificationService.PAYMENT_REMINDER,
+          NotificationService.CANCELLED,
+          NotificationService.TICKETS);
+
+  private final MailGuard guard;
   private final OrderService orders;
   private final TicketEmails tickets;
   private final UnticketedEmails unticketed;
@@ -53,7 +64,9 @@ public final class OrderEmailComposer {
       EmailBranding branding,
       EventMessages messages,
       ContactMails contacts,
+      MailGuard guard,
       Restores restores) {
+    this.guard = guard;
     this.contacts = contacts;
     this.restores = restores;
     this.branding = branding;
@@ -65,6 +78,29 @@ public final class OrderEmailComposer {
     this.texts = texts;
     this.settings = settings;
     this.ofLostOrders = ofLostOrders;
+  }
+
+  /** Whether an email must wait, because its network or event has caused too many. */
+  boolean isHeldBack(Waiting waiting) {
+    Kept kept =
+        CAUSED_BY_BUYERS.contains(waiting.mail().kind())
+            ? people.buyer(waiting.workspace(), waiting.group(), waiting.mail().order())
+            : null;
+    String network = kept == null ? null : kept.buyer().network();
+    OrderService.Found found = network == null ? null : find(waiting.workspace(), waiting.mail());
+    if (kept == null || network == null || found == null) {
+      return false;
+    }
+    // Test payments cost nothing, but a load test on the node's machine is no outsider.
+    boolean trusted =
+        found.event().mode() == Mode.TEST
+            ? network.equals(MailGuard.LOCAL)
+            : found.order().isTaken() && !found.order().isFree();
+    if (trusted || !kept.buyer().unconfirmed()) {
+      guard.confirmed(network, kept.buyer().mail(), found.event());
+      return false;
+    }
+    return !guard.permits(network, kept.buyer().mail(), found.event());
   }
 
   /** The mail; null when nobody needs it any more. */

@@ -18,19 +18,15 @@ final class OutboxListing {
   /** A longer queue is listed less often: 20,000 emails every five seconds. */
   private static final long NANOS_PER_MAIL = Duration.ofMillis(1).toNanos() / 4;
 
-  /** Somebody is waiting for these. */
-  private static final Set<String> URGENT =
-      Set.of(NotificationService.CONFIRMATION, NotificationService.ORDERS);
+  /** Anybody can cause these without paying, so tickets never wait behind them. */
+  private static final Set<String> REQUESTED =
+      Set.of(
+          NotificationService.CONFIRMATION,
+          NotificationService.ORDERS,
+          NotificationService.RESERVATION);
 
   private static final Comparator<Waiting> SENDING_ORDER =
-      Comparator.<Waiting, Boolean>comparing(
-              each ->
-                  !URGENT.contains(each.mail().kind())
-                      && !each.mail().kind().endsWith(ContactMails.URGENT))
-          .thenComparing(
-              each ->
-                  each.mail().kind().equals(NotificationService.REMINDER)
-                      || EventMessages.isMessage(each.mail().kind()))
+      Comparator.<Waiting>comparingInt(each -> rank(each.mail().kind()))
           .thenComparingLong(each -> each.mail().since());
 
   private final MailBackoff backoff;
@@ -46,6 +42,13 @@ final class OutboxListing {
     this.backoff = backoff;
     this.budget = budget;
     this.time = time;
+  }
+
+  private static int rank(String kind) {
+    if (kind.equals(NotificationService.REMINDER) || EventMessages.isMessage(kind)) {
+      return 2;
+    }
+    return REQUESTED.contains(kind) || kind.endsWith(ContactMails.REQUESTED) ? 1 : 0;
   }
 
   boolean isStale() {

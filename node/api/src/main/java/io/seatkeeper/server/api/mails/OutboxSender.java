@@ -126,7 +126,12 @@ public final class OutboxSender implements AutoCloseable {
     long untilNanos = time.nanos() + ROUND.toNanos();
     Queue<Waiting> listed = listing.undispatched();
     while (!listed.isEmpty() && all.isOver(time.nanos())) {
-      if (backoff.isDue(listed.element())) {
+      // Probing with other emails ends a pause whose limit was only about some recipients.
+      boolean yields =
+          throttled
+              && listing.deferred() < listing.waiting()
+              && backoff.isDeferred(listed.element());
+      if (!yields && backoff.isDue(listed.element())) {
         budget.awaitTurn();
         long leftNanos = untilNanos - time.nanos();
         if (leftNanos <= 0 || !slots.tryAcquire(leftNanos, TimeUnit.NANOSECONDS)) {
@@ -199,10 +204,18 @@ public final class OutboxSender implements AutoCloseable {
       // The outbox was paused while this email waited for a connection.
       return before;
     }
+    if (way.writer().isHeldBack(mail)) {
+      mailOutbox.putOff(
+          mail, "Too many emails to unconfirmed addresses from this network or event");
+      return before.afterDeferral(time.nanos());
+    }
     EmailMessage email =
         transport.serves(mail.workspace()) ? budget.charge(() -> way.writer().write(mail)) : null;
     if (email == null || !limiter.permits(email.counts(), identity(email, mail), time.millis())) {
-      results.add(new Result(mail, BuyerMail.DROPPED, email == null ? "" : TOO_MANY, null));
+      results.add(
+          email == null
+              ? new Result(mail, "", BuyerMail.DROPPED, "", null)
+              : new Result(mail, email.to(), BuyerMail.DROPPED, TOO_MANY, null));
       return null;
     }
     Answer answer = way.server().send(email);
@@ -213,11 +226,11 @@ public final class OutboxSender implements AutoCloseable {
     switch (answer.delivery()) {
       case SENT -> {
         all = Delay.NONE;
-        results.add(new Result(mail, BuyerMail.SENT, "", email.told()));
+        results.add(new Result(mail, email.to(), BuyerMail.SENT, "", email.told()));
         return null;
       }
       case REFUSED -> {
-        results.add(new Result(mail, BuyerMail.REFUSED, answer.reason(), null));
+        results.add(new Result(mail, email.to(), BuyerMail.REFUSED, answer.reason(), null));
         return null;
       }
       case AWAY -> pause(answer.reason());

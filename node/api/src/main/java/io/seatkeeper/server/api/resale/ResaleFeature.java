@@ -38,9 +38,10 @@ public final class ResaleFeature extends ApiFeature {
     mails.contacts.include(recipients);
     addRoutes(new ResaleSettingsEndpoints(context, tickets.resale, lists).routes());
     addRoutes(
-        new WaitingListEndpoints(context.events(), lists, contacts, tickets.resale, mails.desk)
+        new WaitingListEndpoints(
+                context.events(), lists, contacts, tickets.resale, mails.desk, mails.guard)
             .routes());
-    addRoutes(new TicketChangeEndpoints(orders, tickets, returns, transfers).routes());
+    addRoutes(new TicketChangeEndpoints(orders, tickets, returns, transfers, mails.guard).routes());
     schedule(new ResaleTask(context, lists, contacts, returns, recipients, orders.times)::start);
   }
 }

@@ -170,7 +170,8 @@ final class ResaleTask {
               id,
               WaitingListService.OFFER_MAIL,
               entry.sequence(),
-              context.time().millis());
+              context.time().millis(),
+              false);
       return List.of(
           WaitingContacts.storing(
               event,

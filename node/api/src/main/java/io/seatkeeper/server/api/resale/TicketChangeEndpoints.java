@@ -5,6 +5,7 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.context.MailGuard;
 import io.seatkeeper.server.api.orders.OrderEndpoints;
 import io.seatkeeper.server.api.orders.OrderService.Found;
 import io.seatkeeper.server.api.orders.OrdersFeature;
@@ -36,6 +37,7 @@ final class TicketChangeEndpoints {
   private static final JsonBody<TicketKey> KEY = JsonBody.of(TicketKey.class);
   private static final JsonBody<NewTransfer> TRANSFER = JsonBody.of(NewTransfer.class);
 
+  private final MailGuard guard;
   private final OrdersFeature orders;
   private final TicketsFeature tickets;
   private final ReturnService returns;
@@ -45,7 +47,9 @@ final class TicketChangeEndpoints {
       OrdersFeature orders,
       TicketsFeature tickets,
       ReturnService returns,
-      TransferService transfers) {
+      TransferService transfers,
+      MailGuard guard) {
+    this.guard = guard;
     this.orders = orders;
     this.tickets = tickets;
     this.returns = returns;
@@ -86,10 +90,13 @@ final class TicketChangeEndpoints {
   private ApiResponse send(Exchange exchange) throws InterruptedException {
     NewTransfer body = exchange.body(TRANSFER);
     String mail = MailAddress.checked(body.mail(), "/mail");
+    OrderTicket ticket = ticket(exchange, body.key(), true);
+    guard.admit(exchange, mail, ticket.order().event(), ticket.order().order().reference());
     transfers.send(
-        ticket(exchange, body.key(), true),
+        ticket,
         mail,
-        Objects.requireNonNullElse(body.language(), "en"));
+        Objects.requireNonNullElse(body.language(), "en"),
+        guard.networkOf(exchange) == null);
     return ApiResponse.empty(204);
   }
 

@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TransferService {
   static final String MAIL = ContactMails.KIND + "transfer-";
-  static final String INVITATION = "invitation" + ContactMails.URGENT;
+  static final String INVITATION = "invitation" + ContactMails.REQUESTED;
 
   /** An acceptance that has not reached the order after this long has failed. */
   private static final long ACCEPTING_MILLIS = 60_000;
@@ -73,7 +73,8 @@ final class TransferService {
   }
 
   /** Invites an address, in place of any other. */
-  void send(OrderTicket ticket, String mail, String language) throws InterruptedException {
+  void send(OrderTicket ticket, String mail, String language, boolean byStaff)
+      throws InterruptedException {
     requireTransferable(ticket);
     mails.requireServer();
     List<Stored> earlier = invitations(ticket);
@@ -104,7 +105,7 @@ final class TransferService {
         .change(
             Stream.concat(
                     cancelling(earlier).stream(),
-                    notifying(stored, recipient, INVITATION, 1).stream())
+                    notifying(stored, recipient, INVITATION, 1, byStaff).stream())
                 .toList());
   }
 
@@ -157,13 +158,19 @@ final class TransferService {
 
   /** The changes that update a recipient and queue an email, which must be made together. */
   List<PersonalDataChange> notifying(Stored stored, Recipient next, String kind, long number) {
+    return notifying(stored, next, kind, number, false);
+  }
+
+  private List<PersonalDataChange> notifying(
+      Stored stored, Recipient next, String kind, long number, boolean byStaff) {
     QueuedEmail email =
         new QueuedEmail(
             next.event(),
             next.id() + next.reference(),
             MAIL + kind,
             number,
-            context.time().millis());
+            context.time().millis(),
+            byStaff);
     return List.of(
         stored.replacedBy(next.notified(kind, number), stored.endsWallMillis()),
         MailOutbox.queueing(stored.workspace(), stored.group(), email, stored.endsWallMillis()));

@@ -8,6 +8,7 @@ import io.seatkeeper.core.waitinglist.WaitingListEntry;
 import io.seatkeeper.core.waitinglist.WaitingListEntry.Status;
 import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.context.MailGuard;
 import io.seatkeeper.server.api.mails.NotificationService;
 import io.seatkeeper.server.api.resale.ResaleBodies.Entry;
 import io.seatkeeper.server.api.resale.ResaleBodies.EntryKey;
@@ -49,6 +50,7 @@ final class WaitingListEndpoints {
   private static final JsonBody<EntryKey> KEY = JsonBody.of(EntryKey.class);
   private static final Pattern ID = Pattern.compile("[0-9a-f]{16}");
 
+  private final MailGuard guard;
   private final EventDirectory events;
   private final WaitingListService service;
   private final WaitingContacts contacts;
@@ -60,7 +62,9 @@ final class WaitingListEndpoints {
       WaitingListService service,
       WaitingContacts contacts,
       ResalePolicy policy,
-      NotificationService mails) {
+      NotificationService mails,
+      MailGuard guard) {
+    this.guard = guard;
     this.events = events;
     this.service = service;
     this.contacts = contacts;
@@ -115,6 +119,7 @@ final class WaitingListEndpoints {
     EventMetadata event = events.find(exchange);
     Contact wanted = checked(event, body);
     mails.requireServer();
+    guard.admit(exchange, wanted.mail(), event, null);
     service.request(event, wanted);
     return ApiResponse.empty(204);
   }
@@ -174,6 +179,7 @@ final class WaitingListEndpoints {
     StoredContact stored = contacts.find(event, id);
     if (stored != null && isUnconfirmed(stored, service.entry(event, id))) {
       service.join(event, id, stored.contact());
+      guard.confirmed(guard.networkOf(exchange), stored.contact().mail(), event);
     }
     return describe(exchange, event, id, false);
   }

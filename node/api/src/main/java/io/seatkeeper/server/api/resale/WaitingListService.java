@@ -60,7 +60,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class WaitingListService {
   static final String MAIL = ContactMails.KIND + "waiting";
-  static final String CONFIRMATION_MAIL = MAIL + ContactMails.URGENT;
+  static final String CONFIRMATION_MAIL = MAIL + ContactMails.REQUESTED;
   static final String OFFER_MAIL = MAIL + "-offer";
 
   private static final Duration CATCH_UP = Duration.ofSeconds(5);
@@ -178,7 +178,7 @@ final class WaitingListService {
         MailOutbox.queueing(
             event.workspace(),
             event.group(),
-            new QueuedEmail(event.key(), WaitingContacts.id(id), CONFIRMATION_MAIL, 1, now),
+            new QueuedEmail(event.key(), WaitingContacts.id(id), CONFIRMATION_MAIL, 1, now, false),
             ends));
     context.personalData().change(changes);
   }

@@ -72,6 +72,8 @@ final class GoLiveExclusions {
           Reason.SALES,
           "mail",
           Reason.SALES,
+          "undelivered",
+          Reason.SALES,
           "purchase",
           Reason.SALES,
           "consent",

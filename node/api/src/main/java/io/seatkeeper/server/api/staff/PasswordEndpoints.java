@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.staff;
 
 import io.seatkeeper.core.command.KeyRole;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.context.MailGuard;
 import io.seatkeeper.server.api.staff.StaffBodies.NewPassword;
 import io.seatkeeper.server.api.staff.StaffStore.Stored;
 import io.seatkeeper.server.exchange.ApiResponse;
@@ -25,12 +26,15 @@ final class PasswordEndpoints {
   /** An account gets no second reset email in this time. */
   private static final long RESET_PAUSE_MILLIS = Duration.ofMinutes(5).toMillis();
 
+  private final MailGuard guard;
   private final StaffStore store;
   private final StaffLogin login;
   private final StaffEmails emails;
   private final TimeSource time;
 
-  PasswordEndpoints(StaffStore store, StaffLogin login, StaffEmails emails, TimeSource time) {
+  PasswordEndpoints(
+      StaffStore store, StaffLogin login, StaffEmails emails, TimeSource time, MailGuard guard) {
+    this.guard = guard;
     this.store = store;
     this.login = login;
     this.emails = emails;
@@ -115,6 +119,7 @@ final class PasswordEndpoints {
     }
     login.requireAllowance(exchange);
     login.countAttempt(exchange);
+    guard.admit(exchange, mail, null, null);
     StaffEmails.inBackground(() -> sendReset(mail));
     return ApiResponse.empty(204);
   }

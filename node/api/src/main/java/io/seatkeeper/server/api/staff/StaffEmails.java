@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.staff;
 
+import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.quarantine.Restores;
 import io.seatkeeper.server.api.shows.OrganiserProfileStore;
 import io.seatkeeper.server.api.staff.StaffStore.Stored;
@@ -11,6 +12,8 @@ import io.seatkeeper.server.mail.SmtpClient;
 import io.seatkeeper.server.text.Letterhead;
 import io.seatkeeper.server.ticketing.page.EmailTexts;
 import io.seatkeeper.server.ticketing.page.PageTexts;
+import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
+import io.seatkeeper.server.ticketing.personaldata.UndeliveredMails;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -21,14 +24,15 @@ final class StaffEmails {
   private static final Logger LOG = LoggerFactory.getLogger(StaffEmails.class);
 
   private final ActiveMailServer server;
+  private final UndeliveredMails undelivered;
   private final Restores restores;
   private final OrganiserProfileStore profiles;
   private final PageTexts texts;
 
-  StaffEmails(
-      ActiveMailServer server, Restores restores, OrganiserProfileStore profiles, PageTexts texts) {
-    this.server = server;
-    this.restores = restores;
+  StaffEmails(ApiContext context, OrganiserProfileStore profiles, PageTexts texts) {
+    this.server = context.mail();
+    this.undelivered = new UndeliveredMails(context.personalData(), context.time());
+    this.restores = context.restores();
     this.profiles = profiles;
     this.texts = texts;
   }
@@ -72,10 +76,22 @@ final class StaffEmails {
             words.staff(kind + "Subject", house.name()),
             body,
             words.language());
-    if (answer.delivery() != SmtpClient.Delivery.SENT) {
+    boolean sent = answer.delivery() == SmtpClient.Delivery.SENT;
+    if (!sent) {
       LOG.warn("The mail server did not accept an email to {}", account);
     }
-    return answer.delivery() == SmtpClient.Delivery.SENT;
+    BuyerMail result =
+        new BuyerMail(
+            "staff-" + kind,
+            1,
+            sent ? BuyerMail.SENT : BuyerMail.REFUSED,
+            undelivered.time().instant().toString(),
+            answer.reason());
+    var email = new UndeliveredMails.Failure(account.login(), result, "", null);
+    undelivered
+        .people()
+        .change(undelivered.noting(to.workspace(), account.id(), email, Long.MAX_VALUE));
+    return sent;
   }
 
   /** Tells a person that their login has changed, without delaying the response. */

@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.staff;
 
 import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.ApiFeature;
+import io.seatkeeper.server.api.context.MailGuard;
 import io.seatkeeper.server.api.shows.EventDetailsFeature;
 import io.seatkeeper.server.api.texts.CustomTextsFeature;
 import io.seatkeeper.server.auth.ApiKeyCache;
@@ -11,13 +12,16 @@ public final class StaffFeature extends ApiFeature {
   public final StaffLogin login;
 
   public StaffFeature(
-      ApiContext context, EventDetailsFeature shows, CustomTextsFeature texts, ApiKeyCache keys) {
+      ApiContext context,
+      EventDetailsFeature shows,
+      CustomTextsFeature texts,
+      ApiKeyCache keys,
+      MailGuard guard) {
     StaffStore store = new StaffStore(context, keys);
-    StaffEmails emails =
-        new StaffEmails(context.mail(), context.restores(), shows.profiles, texts.texts.pages());
+    StaffEmails emails = new StaffEmails(context, shows.profiles, texts.texts.pages());
     login = new StaffLogin(store, keys, shows.profiles, context);
     addRoutes(new StaffEndpoints(context, store, emails, keys).routes());
-    addRoutes(new PasswordEndpoints(store, login, emails, context.time()).routes());
+    addRoutes(new PasswordEndpoints(store, login, emails, context.time(), guard).routes());
     addRoutes(
         new AccountEndpoints(store, login, emails, shows.profiles, keys, context.time()).routes());
     schedule(store::start);

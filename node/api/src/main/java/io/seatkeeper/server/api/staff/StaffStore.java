@@ -18,6 +18,7 @@ import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import io.seatkeeper.server.ticketing.personaldata.MailAddress;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+import io.seatkeeper.server.ticketing.personaldata.UndeliveredMails;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -119,7 +120,7 @@ final class StaffStore {
 
   /** The changes that erase everything about an account. */
   static List<PersonalDataChange> erasure(String workspace, String id) {
-    return Stream.of(KIND, LoginThrottle.KIND)
+    return Stream.of(KIND, LoginThrottle.KIND, UndeliveredMails.KIND)
         .map(
             kind -> PersonalDataChange.forget(workspace, kind, id, PersonalDataChange.ANY_REVISION))
         .toList();

@@ -28,6 +28,6 @@ class MailBackoffTest {
   }
 
   private static Waiting queued(String order, String kind) {
-    return new Waiting("test", "gala", 1, new QueuedEmail("gala", order, kind, 1, 1));
+    return new Waiting("test", "gala", 1, new QueuedEmail("gala", order, kind, 1, 1, false));
   }
 }

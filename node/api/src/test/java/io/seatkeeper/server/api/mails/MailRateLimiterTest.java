@@ -69,6 +69,7 @@ class MailRateLimiterTest {
               List.of(sent),
               true,
               null,
+              null,
               null));
     }
 

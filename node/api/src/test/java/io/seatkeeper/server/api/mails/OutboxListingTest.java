@@ -20,15 +20,15 @@ class OutboxListingTest {
       new OutboxListing(backoff, new BackgroundBudget(time, metrics).share("mail"), time);
 
   @Test
-  void shouldListRequestedEmailsFirstRemindersLastAndOtherwiseTheOldestFirst() {
+  void shouldListTicketsBeforeRequestedEmailsAndRemindersLast() {
     Waiting reminder = queued(NotificationService.REMINDER, 4);
     Waiting older = queued(NotificationService.TICKETS, 3);
     Waiting newer = queued(NotificationService.CANCELLED, 2);
-    Waiting requested = queued(NotificationService.ORDERS, 1);
+    Waiting requested = queued(NotificationService.ORDERS, 5);
 
     listing.refresh(Stream.of(reminder, newer, older, requested));
 
-    assertThat(listing.undispatched()).containsExactly(requested, older, newer, reminder);
+    assertThat(listing.undispatched()).containsExactly(older, newer, requested, reminder);
   }
 
   @Test
@@ -45,6 +45,7 @@ class OutboxListingTest {
 
   private Waiting queued(String kind, int hoursAgo) {
     long since = time.millis() - Duration.ofHours(hoursAgo).toMillis();
-    return new Waiting("test", "gala", 1, new QueuedEmail("gala", "A" + hoursAgo, kind, 1, since));
+    return new Waiting(
+        "test", "gala", 1, new QueuedEmail("gala", "A" + hoursAgo, kind, 1, since, false));
   }
 }

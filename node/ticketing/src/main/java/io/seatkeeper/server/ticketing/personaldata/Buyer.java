@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  *     mail reaches the buyer there
  * @param told what the buyer knows of the order by mail; null when none said it
  * @param checkout null when nothing was accepted or answered
+ * @param network a short hash of the network from which the address was entered; null if staff did
  */
 @Json
 public record Buyer(
@@ -31,7 +32,8 @@ public record Buyer(
     List<BuyerMail> mails,
     boolean unconfirmed,
     @Nullable NotifiedState told,
-    @Nullable CheckoutRecord checkout) {
+    @Nullable CheckoutRecord checkout,
+    @Nullable String network) {
   public Buyer {
     // Buyers that an earlier release has kept have none.
     mails = mails == null ? List.of() : List.copyOf(mails);
@@ -75,41 +77,54 @@ public record Buyer(
         Stream.concat(others.stream(), Stream.of(other)).toList(),
         unconfirmed,
         news == null ? told : news.after(told),
-        checkout);
+        checkout,
+        network);
   }
 
   /** The same without some mails, and with what the buyer knows then. */
   Buyer without(List<BuyerMail> gone, @Nullable NotifiedState known) {
     List<BuyerMail> left = mails.stream().filter(each -> !gone.contains(each)).toList();
     return new Buyer(
-        event, order, name, mail, language, bought, left, unconfirmed, known, checkout);
+        event, order, name, mail, language, bought, left, unconfirmed, known, checkout, network);
   }
 
   /** The same whose order has its places in another event by now. */
   public Buyer movedTo(String other) {
     return new Buyer(
-        other, order, name, mail, language, bought, mails, unconfirmed, told, checkout);
+        other, order, name, mail, language, bought, mails, unconfirmed, told, checkout, network);
   }
 
   /** The same with another name and address. */
   public Buyer named(String otherName, String otherMail) {
     return new Buyer(
-        event, order, otherName, otherMail, language, bought, mails, unconfirmed, told, checkout);
+        event,
+        order,
+        otherName,
+        otherMail,
+        language,
+        bought,
+        mails,
+        unconfirmed,
+        told,
+        checkout,
+        network);
   }
 
   /** The same with another record of its emails. */
   public Buyer withMails(List<BuyerMail> others) {
     return new Buyer(
-        event, order, name, mail, language, bought, others, unconfirmed, told, checkout);
+        event, order, name, mail, language, bought, others, unconfirmed, told, checkout, network);
   }
 
   /** The same whose order has been paid. */
   public Buyer whoBought() {
-    return new Buyer(event, order, name, mail, language, true, mails, unconfirmed, told, checkout);
+    return new Buyer(
+        event, order, name, mail, language, true, mails, unconfirmed, told, checkout, network);
   }
 
   /** The same whom mail reaches. */
   public Buyer whoConfirmed() {
-    return new Buyer(event, order, name, mail, language, bought, mails, false, told, checkout);
+    return new Buyer(
+        event, order, name, mail, language, bought, mails, false, told, checkout, network);
   }
 }

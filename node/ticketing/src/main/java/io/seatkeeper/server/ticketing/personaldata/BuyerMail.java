@@ -10,10 +10,10 @@ import io.seatkeeper.server.json.ResponseSchema;
 public record BuyerMail(
     @ApiDoc(
             "The reason for the email: `tickets`, `reservation` (instructions for paying later),"
-                + " `payment-reminder`,"
-                + " `updated` (the order was changed), `cancelled`, `changed`, `reminder`,"
-                + " `confirmation` (verifies the buyer's address), `message-` with a message's id,"
-                + " or `orders` (links to all orders for the address).")
+                + " `payment-reminder`, `updated` (the order was changed), `cancelled`, `changed`,"
+                + " `reminder`, `confirmation` (verifies the buyer's address), `message-` with a"
+                + " message's id, or `orders` (links to all orders for the address). Failed emails"
+                + " to others begin with `contact-waiting`, `contact-transfer` or `staff-`.")
         String kind,
     @ApiDoc("Distinguishes emails of the same kind; a later one has a higher number.") long number,
     @ApiDoc(

@@ -41,6 +41,10 @@ public final class MailOutbox {
    */
   public record Waiting(String workspace, String group, long revision, QueuedEmail mail) {}
 
+  public UndeliveredMails undelivered() {
+    return new UndeliveredMails(people, time);
+  }
+
   /** The queued emails of a workspace, which are decoded as the stream is read. */
   public Stream<Waiting> waiting(String workspace) {
     return people.records(workspace, UNSENT, "").stream().map(record -> waiting(workspace, record));
@@ -100,7 +104,12 @@ public final class MailOutbox {
                 null);
         QueuedEmail unsent =
             new QueuedEmail(
-                buyer.event(), buyer.order(), mail.kind(), mail.number(), now.toEpochMilli());
+                buyer.event(),
+                buyer.order(),
+                mail.kind(),
+                mail.number(),
+                now.toEpochMilli(),
+                false);
         changes.add(queueing(addition.workspace, kept.group(), unsent, kept.endsWallMillis()));
       }
       changes.add(PersonalDataStore.storing(addition.workspace, kept, buyer));
@@ -133,7 +142,7 @@ public final class MailOutbox {
    * @param told what the buyer knows by it; null for nothing of the order
    */
   public record Result(
-      Waiting waiting, String state, String reason, @Nullable NotifiedState told) {}
+      Waiting waiting, String address, String state, String reason, @Nullable NotifiedState told) {}
 
   /** Records the results of emails about different orders, and takes them out of the queue. */
   public void settle(List<Result> results) throws InterruptedException {
@@ -150,15 +159,24 @@ public final class MailOutbox {
 
   private List<PersonalDataChange> settling(Result result, String now) {
     Waiting waiting = result.waiting;
-    if (!waits(waiting)) {
+    PersonalDataRecord queued = people.record(waiting.workspace, UNSENT, keyOf(waiting));
+    if (queued == null || queued.revision() != waiting.revision) {
       return List.of();
     }
     QueuedEmail mail = waiting.mail;
+    BuyerMail became = new BuyerMail(mail.kind(), mail.number(), result.state, now, result.reason);
     Kept kept = people.buyer(waiting.workspace, waiting.group, mail.order());
     if (kept == null) {
-      return List.of(end(waiting));
+      List<PersonalDataChange> changes = new ArrayList<>(List.of(end(waiting)));
+      // A buyer without a record was erased, and must not come back as a failure.
+      if (mail.kind().startsWith(QueuedEmail.TO_CONTACT)) {
+        var failure = new UndeliveredMails.Failure(result.address, became, waiting.group, mail);
+        changes.addAll(
+            undelivered()
+                .noting(waiting.workspace, queued.key(), failure, queued.endsWallMillis()));
+      }
+      return changes;
     }
-    BuyerMail became = new BuyerMail(mail.kind(), mail.number(), result.state, now, result.reason);
     return List.of(
         PersonalDataStore.storing(waiting.workspace, kept, kept.buyer().with(became, result.told)),
         end(waiting));

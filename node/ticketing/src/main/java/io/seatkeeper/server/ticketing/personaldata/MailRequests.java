@@ -38,9 +38,9 @@ public final class MailRequests {
   @Json
   @ResponseSchema
   public record FailedMail(
-      @ApiDoc("The key of the order's event.") String event,
-      @ApiDoc("The order's reference.") String order,
-      @ApiDoc("The buyer's current email address.") String address,
+      @ApiDoc("The key of the event; empty for an email to staff.") String event,
+      @ApiDoc("The order's reference; empty if the recipient is not a buyer.") String order,
+      @ApiDoc("The recipient's current email address.") String address,
       @ApiDoc("The email, with the reason for its failure.") BuyerMail mail) {}
 
   /** The emails of a workspace that failed. */

@@ -11,6 +11,11 @@ import io.avaje.jsonb.Json;
  * @param kind as {@link BuyerMail} has it
  * @param number the same
  * @param since when it began to wait, in wall time
+ * @param byStaff whether a secret key asked for it, which exempts it from the limits
  */
 @Json
-public record QueuedEmail(String event, String order, String kind, long number, long since) {}
+public record QueuedEmail(
+    String event, String order, String kind, long number, long since, boolean byStaff) {
+  /** Begins the kind of every email to somebody other than a buyer. */
+  public static final String TO_CONTACT = "contact-";
+}

@@ -61,6 +61,7 @@ public final class ReceiptRecipientStore {
               List.of(),
               false,
               null,
+              null,
               null);
       return new PersonalDataStore.Kept(group, 0, endsWallMillis, buyer);
     }

@@ -1,0 +1,87 @@
+package io.seatkeeper.server.ticketing.personaldata;
+
+import io.avaje.jsonb.JsonType;
+import io.seatkeeper.replication.personaldata.PersonalDataChange;
+import io.seatkeeper.replication.personaldata.PersonalDataRecord;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.json.Json;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Gatherers;
+import org.jspecify.annotations.Nullable;
+
+/** The failed emails to people other than buyers, whose failures are in their own records. */
+public record UndeliveredMails(PersonalDataStore people, TimeSource time) {
+  public static final String KIND = "undelivered";
+
+  private static final JsonType<Failure> TYPE = Json.lenient(Failure.class);
+  private static final Duration RETENTION = Duration.ofDays(30);
+
+  /**
+   * One failed email.
+   *
+   * @param mail its address, by which it is exported and erased
+   * @param queued what to queue again; null if it had a link that is not stored
+   */
+  @io.avaje.jsonb.Json
+  public record Failure(
+      String mail, BuyerMail result, String group, @Nullable QueuedEmail queued) {}
+
+  /**
+   * The changes that list a failure, or take an earlier one off the list after any other result.
+   *
+   * @param endsWallMillis when the address is erased
+   */
+  public List<PersonalDataChange> noting(
+      String workspace, String key, Failure email, long endsWallMillis) {
+    if (email.result.isMissed()) {
+      long ends = Math.min(endsWallMillis, time.millis() + RETENTION.toMillis());
+      return List.of(
+          PersonalDataChange.store(
+              workspace,
+              KIND,
+              key,
+              PersonalDataChange.ANY_REVISION,
+              ends,
+              TYPE.toJsonBytes(email)));
+    }
+    return people.record(workspace, KIND, key) == null
+        ? List.of()
+        : List.of(erasing(workspace, key));
+  }
+
+  public List<Failure> all(String workspace) {
+    return people.records(workspace, KIND, "").stream().map(UndeliveredMails::parse).toList();
+  }
+
+  /** Queues all that can be sent again, and returns their number. */
+  public int requeue(String workspace) throws InterruptedException {
+    List<PersonalDataChange> changes = new ArrayList<>();
+    for (PersonalDataRecord record : people.records(workspace, KIND, "")) {
+      Failure failure = parse(record);
+      QueuedEmail was = failure.queued;
+      if (was != null) {
+        QueuedEmail again =
+            new QueuedEmail(
+                was.event(), was.order(), was.kind(), was.number(), time.millis(), true);
+        changes.add(MailOutbox.queueing(workspace, failure.group, again, record.endsWallMillis()));
+        changes.add(erasing(workspace, record.key()));
+      }
+    }
+    // An even size keeps each email's two changes together.
+    for (List<PersonalDataChange> batch :
+        changes.stream().gather(Gatherers.windowFixed(200)).toList()) {
+      people.change(batch);
+    }
+    return changes.size() / 2;
+  }
+
+  private static PersonalDataChange erasing(String workspace, String key) {
+    return PersonalDataChange.forget(workspace, KIND, key, PersonalDataChange.ANY_REVISION);
+  }
+
+  private static Failure parse(PersonalDataRecord record) {
+    return TYPE.fromJson(record.bytes().toArray());
+  }
+}
