@@ -54,6 +54,13 @@ class BoxOfficeFailedMailsTest {
 
       Until.holds("it has arrived", () -> post.letters().size() == 1);
       owner.page().waitForCondition(() -> owner.find("#failed-mails").count() == 0);
+
+      server.refuse(ADDRESS, "550 5.1.1 No such user here");
+      house.post("/v1/staff", "{'name':'Ada','mail':'" + ADDRESS + "'}");
+      owner.page().reload();
+      owner.awaitText("Staff account (cannot be resent)");
+      owner.find("#failed-mails").scrollIntoViewIfNeeded();
+      owner.show("office-failed-staff-mail" + (phone ? "-phone" : ""));
       owner.assertContent();
     }
   }

@@ -172,11 +172,6 @@ public final class Exchange {
         : credential;
   }
 
-  /** The text of the key in the request, also on a route that checks none. */
-  public @Nullable String uncheckedKey() {
-    return RequestValidator.keyOrNull(request());
-  }
-
   /** The key that was shown, on a route that needs one. */
   public Credential credential() {
     if (credential == null) {

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Validates the request line and headers before any of the body is read. */
-final class RequestValidator {
+public final class RequestValidator {
   /** The header with a request's idempotency key. */
   static final CharSequence IDEMPOTENCY_KEY = HttpHeaders.createOptimized("idempotency-key");
 
@@ -124,7 +124,7 @@ final class RequestValidator {
   }
 
   /** The text of the key that is shown, if it is one; null otherwise. */
-  static @Nullable String keyOrNull(HttpServerRequest request) {
+  public static @Nullable String keyOrNull(HttpServerRequest request) {
     String header = request.getHeader(HttpHeaders.AUTHORIZATION);
     if (header == null || !header.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
       return null;

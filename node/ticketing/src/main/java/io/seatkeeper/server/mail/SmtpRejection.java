@@ -43,7 +43,7 @@ final class SmtpRejection {
 
   private static final Pattern MAILBOX_LIMIT =
       Pattern.compile(
-          "\\b[45]\\.2\\.[123]\\b|receiving|(this|that|per|to) (recipient|domain|address|mailbox)",
+          "\\b[45]\\.2\\.[123]\\b|receiving|(this|that|per) recipient|to (this|that) ",
           Pattern.CASE_INSENSITIVE);
 
   private static final Pattern ADDRESS = Pattern.compile("\\S*@\\S*");

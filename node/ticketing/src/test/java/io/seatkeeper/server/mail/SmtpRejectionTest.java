@@ -28,6 +28,7 @@ class SmtpRejectionTest {
     "421 4.7.0 Try again later, true",
     "550 Too many messages, true",
     "450 4.7.1 Too many messages for this recipient, false",
+    "451 Hourly sending limit exceeded for this domain, true",
     "452 4.2.2 The recipient is over quota, false",
     "450 4.2.1 This mailbox has reached its hourly limit, false",
     "550 5.1.1 <throttle@example.org> is unknown, false"

@@ -205,6 +205,7 @@ final class AudienceCommands {
             List.of(),
             false,
             null,
+            null,
             null);
     return PersonalDataChange.store(
         WORKSPACE,

@@ -1,7 +1,7 @@
 package io.seatkeeper.server.api.buyers;
 
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.context.MailGuard;
+import io.seatkeeper.server.api.mailguard.MailGuard;
 import io.seatkeeper.server.api.mails.NotificationService;
 import io.seatkeeper.server.api.mails.OrderLinkRecovery;
 import io.seatkeeper.server.auth.FailedAttemptLimiter;
@@ -56,7 +56,8 @@ public final class LostOrderEndpoint {
     ClientConnection connection = proxies.connection(exchange.request());
     String caller = connection == null ? "nobody" : Long.toHexString(connection.network());
     int waitSeconds = limiter.waitSeconds(caller, time.nanos());
-    if (waitSeconds > 0 && guard.networkOf(exchange) != null) {
+    boolean outsider = guard.networkOf(exchange) != null;
+    if (outsider && waitSeconds > 0) {
       throw Problem.of(
               ProblemCode.TOO_MANY_REQUESTS,
               "Too many email requests from your IP address. Try again in "
@@ -65,7 +66,9 @@ public final class LostOrderEndpoint {
           .retryAfter(waitSeconds)
           .thrown();
     }
-    limiter.wrong(caller, time.nanos());
+    if (outsider) {
+      limiter.wrong(caller, time.nanos());
+    }
     guard.admit(exchange, address, null, null);
     if (!lost.ask(address)) {
       throw Problems.overloaded(1).thrown();

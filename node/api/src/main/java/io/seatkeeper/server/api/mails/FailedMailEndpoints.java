@@ -67,7 +67,9 @@ final class FailedMailEndpoints {
               mail -> all.add(new FailedMail(buyer.event(), buyer.order(), buyer.mail(), mail)));
     }
     List<UndeliveredMails.Failure> others = outbox.undelivered().all(workspace);
-    for (UndeliveredMails.Failure failure : others) {
+    // Outsiders can cause these, and must not push buyers off the list.
+    for (UndeliveredMails.Failure failure :
+        others.subList(0, Math.clamp((long) MAX_LISTED - all.size(), 0, others.size()))) {
       QueuedEmail queued = failure.queued();
       all.add(
           new FailedMail(

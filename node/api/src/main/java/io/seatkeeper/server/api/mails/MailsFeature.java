@@ -3,7 +3,7 @@ package io.seatkeeper.server.api.mails;
 import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.ApiFeature;
 import io.seatkeeper.server.api.context.DocumentStore;
-import io.seatkeeper.server.api.context.MailGuard;
+import io.seatkeeper.server.api.mailguard.MailGuard;
 import io.seatkeeper.server.api.orders.OrderService;
 import io.seatkeeper.server.api.orders.OrdersFeature;
 import io.seatkeeper.server.api.payments.PaymentsFeature;

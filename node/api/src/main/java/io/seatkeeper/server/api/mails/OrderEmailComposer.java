@@ -3,8 +3,8 @@ package io.seatkeeper.server.api.mails;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.api.context.EventDirectory;
-import io.seatkeeper.server.api.context.MailGuard;
 import io.seatkeeper.server.api.context.WorkspaceScope;
+import io.seatkeeper.server.api.mailguard.MailGuard;
 import io.seatkeeper.server.api.orders.OrderBodies.Order;
 import io.seatkeeper.server.api.orders.OrderService;
 import io.seatkeeper.server.api.payments.PaymentMethods;
@@ -91,16 +91,18 @@ public final class OrderEmailComposer {
     if (kept == null || network == null || found == null) {
       return false;
     }
-    // Test payments cost nothing, but a load test on the node's machine is no outsider.
-    boolean trusted =
-        found.event().mode() == Mode.TEST
-            ? network.equals(MailGuard.LOCAL)
-            : found.order().isTaken() && !found.order().isFree();
-    if (trusted || !kept.buyer().unconfirmed()) {
+    if (!kept.buyer().unconfirmed()) {
       guard.confirmed(network, kept.buyer().mail(), found.event());
       return false;
     }
-    return !guard.permits(network, kept.buyer().mail(), found.event());
+    // Test payments cost nothing, but a load test on the node's machine is no outsider. Live
+    // tickets need a payment, a confirmed address or a request by staff.
+    boolean exempt =
+        found.event().mode() == Mode.TEST
+            ? network.equals(MailGuard.LOCAL)
+            : waiting.mail().kind().equals(NotificationService.TICKETS)
+                || (found.order().isTaken() && !found.order().isFree());
+    return !exempt && !guard.permits(network, kept.buyer().mail(), found.event());
   }
 
   /** The mail; null when nobody needs it any more. */

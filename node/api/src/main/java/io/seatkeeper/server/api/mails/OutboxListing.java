@@ -23,7 +23,9 @@ final class OutboxListing {
       Set.of(
           NotificationService.CONFIRMATION,
           NotificationService.ORDERS,
-          NotificationService.RESERVATION);
+          NotificationService.RESERVATION,
+          NotificationService.PAYMENT_REMINDER,
+          NotificationService.CANCELLED);
 
   private static final Comparator<Waiting> SENDING_ORDER =
       Comparator.<Waiting>comparingInt(each -> rank(each.mail().kind()))

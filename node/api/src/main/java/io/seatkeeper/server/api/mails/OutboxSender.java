@@ -125,10 +125,17 @@ public final class OutboxSender implements AutoCloseable {
   private boolean beginListed() throws InterruptedException {
     long untilNanos = time.nanos() + ROUND.toNanos();
     Queue<Waiting> listed = listing.undispatched();
+    boolean probing = throttled;
     while (!listed.isEmpty() && all.isOver(time.nanos())) {
-      // Probing with other emails ends a pause whose limit was only about some recipients.
+      if (probing && !throttled) {
+        // The limit has lifted: list again, so that skipped tickets come first.
+        listed.clear();
+        return true;
+      }
+      // Every other probe uses new emails, in case the limit was only about some recipients.
       boolean yields =
           throttled
+              && all.failures() % 2 == 1
               && listing.deferred() < listing.waiting()
               && backoff.isDeferred(listed.element());
       if (!yields && backoff.isDue(listed.element())) {
@@ -219,6 +226,7 @@ public final class OutboxSender implements AutoCloseable {
       return null;
     }
     Answer answer = way.server().send(email);
+    boolean wasThrottled = throttled;
     throttled = answer.isThrottled();
     if (answer.isThrottled()) {
       pause(answer.reason());
@@ -239,7 +247,10 @@ public final class OutboxSender implements AutoCloseable {
             "The mail server temporarily rejected an email; will retry: {}",
             withoutAddress(answer.reason()));
         mailOutbox.putOff(mail, answer.reason());
-        return before.afterDeferral(time.nanos());
+        // While the limit holds for all, an email keeps its place instead of a delay of its own.
+        return wasThrottled && answer.isThrottled()
+            ? new Delay(time.nanos(), before.failures(), true)
+            : before.afterDeferral(time.nanos());
       }
     }
     return Delay.NONE;

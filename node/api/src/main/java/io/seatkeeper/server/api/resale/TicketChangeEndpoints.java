@@ -5,7 +5,7 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.context.EventMetadata;
-import io.seatkeeper.server.api.context.MailGuard;
+import io.seatkeeper.server.api.mailguard.MailGuard;
 import io.seatkeeper.server.api.orders.OrderEndpoints;
 import io.seatkeeper.server.api.orders.OrderService.Found;
 import io.seatkeeper.server.api.orders.OrdersFeature;

@@ -25,10 +25,12 @@ import io.seatkeeper.server.ticketing.personaldata.QueuedEmail;
 import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore;
 import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore.Recipient;
 import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore.Stored;
+import io.seatkeeper.server.ticketing.personaldata.UndeliveredMails;
 import io.seatkeeper.server.ticketing.ticket.TicketPlace;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -132,7 +134,17 @@ final class TransferService {
               "The recipient is accepting this ticket right now. Read the tickets again.")
           .thrown();
     }
-    return invitations.stream().map(Stored::erased).toList();
+    UndeliveredMails failures = new UndeliveredMails(context.personalData(), context.time());
+    List<PersonalDataChange> changes = new ArrayList<>();
+    for (Stored each : invitations) {
+      changes.add(each.erased());
+      changes.addAll(
+          failures.erasure(
+              each.workspace(),
+              each.group(),
+              each.recipient().id() + each.recipient().reference()));
+    }
+    return changes;
   }
 
   private void requireTransferable(OrderTicket ticket) {

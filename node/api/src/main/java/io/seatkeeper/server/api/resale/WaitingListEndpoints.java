@@ -8,7 +8,7 @@ import io.seatkeeper.core.waitinglist.WaitingListEntry;
 import io.seatkeeper.core.waitinglist.WaitingListEntry.Status;
 import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.EventMetadata;
-import io.seatkeeper.server.api.context.MailGuard;
+import io.seatkeeper.server.api.mailguard.MailGuard;
 import io.seatkeeper.server.api.mails.NotificationService;
 import io.seatkeeper.server.api.resale.ResaleBodies.Entry;
 import io.seatkeeper.server.api.resale.ResaleBodies.EntryKey;
@@ -120,7 +120,7 @@ final class WaitingListEndpoints {
     Contact wanted = checked(event, body);
     mails.requireServer();
     guard.admit(exchange, wanted.mail(), event, null);
-    service.request(event, wanted);
+    service.request(event, wanted, guard.networkOf(exchange) == null);
     return ApiResponse.empty(204);
   }
 

@@ -43,6 +43,7 @@ import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.ticketing.personaldata.MailAddress;
 import io.seatkeeper.server.ticketing.personaldata.MailOutbox;
 import io.seatkeeper.server.ticketing.personaldata.QueuedEmail;
+import io.seatkeeper.server.ticketing.personaldata.UndeliveredMails;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -165,7 +166,7 @@ final class WaitingListService {
   /**
    * Emails a confirmation link. An active entry stays as it is, and its owner gets the link again.
    */
-  void request(EventMetadata event, Contact wanted) throws InterruptedException {
+  void request(EventMetadata event, Contact wanted, boolean byStaff) throws InterruptedException {
     long id = idOf(event, wanted.mail());
     long now = context.time().millis();
     long ends = orders.times.endWallMillis(event.workspace(), event.key(), false);
@@ -178,7 +179,8 @@ final class WaitingListService {
         MailOutbox.queueing(
             event.workspace(),
             event.group(),
-            new QueuedEmail(event.key(), WaitingContacts.id(id), CONFIRMATION_MAIL, 1, now, false),
+            new QueuedEmail(
+                event.key(), WaitingContacts.id(id), CONFIRMATION_MAIL, 1, now, byStaff),
             ends));
     context.personalData().change(changes);
   }
@@ -227,6 +229,10 @@ final class WaitingListService {
   void leave(EventMetadata event, long id) throws InterruptedException {
     send(event, new LeaveWaitingList(event.number(), id));
     contacts.forget(event, id);
+    UndeliveredMails failures = new UndeliveredMails(context.personalData(), context.time());
+    context
+        .personalData()
+        .change(failures.erasure(event.workspace(), event.group(), WaitingContacts.id(id)));
   }
 
   /** When an offer would expire if its time started now. */

@@ -2,7 +2,7 @@ package io.seatkeeper.server.api.staff;
 
 import io.seatkeeper.core.command.KeyRole;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.context.MailGuard;
+import io.seatkeeper.server.api.mailguard.MailGuard;
 import io.seatkeeper.server.api.staff.StaffBodies.NewPassword;
 import io.seatkeeper.server.api.staff.StaffStore.Stored;
 import io.seatkeeper.server.exchange.ApiResponse;

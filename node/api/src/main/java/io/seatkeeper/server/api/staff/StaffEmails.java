@@ -14,6 +14,7 @@ import io.seatkeeper.server.ticketing.page.EmailTexts;
 import io.seatkeeper.server.ticketing.page.PageTexts;
 import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
 import io.seatkeeper.server.ticketing.personaldata.UndeliveredMails;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -21,6 +22,8 @@ import org.slf4j.LoggerFactory;
 
 /** Sends the emails to staff. They bypass the outbox, which stores no links. */
 final class StaffEmails {
+  static final List<String> KINDS = List.of("invited", "reset", "changed");
+
   private static final Logger LOG = LoggerFactory.getLogger(StaffEmails.class);
 
   private final ActiveMailServer server;
@@ -49,7 +52,7 @@ final class StaffEmails {
   /**
    * Sends an email, and returns whether the mail server accepted it.
    *
-   * @param kind {@code invited}, {@code reset} or {@code changed}
+   * @param kind one of {@link #KINDS}
    * @param token for the link that sets a password; null for none
    */
   boolean send(Stored to, String kind, @Nullable String token) throws InterruptedException {
@@ -90,7 +93,8 @@ final class StaffEmails {
     var email = new UndeliveredMails.Failure(account.login(), result, "", null);
     undelivered
         .people()
-        .change(undelivered.noting(to.workspace(), account.id(), email, Long.MAX_VALUE));
+        .change(
+            undelivered.noting(to.workspace(), account.id() + "/" + kind, email, Long.MAX_VALUE));
     return sent;
   }
 

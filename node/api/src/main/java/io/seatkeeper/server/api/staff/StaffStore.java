@@ -120,9 +120,15 @@ final class StaffStore {
 
   /** The changes that erase everything about an account. */
   static List<PersonalDataChange> erasure(String workspace, String id) {
-    return Stream.of(KIND, LoginThrottle.KIND, UndeliveredMails.KIND)
-        .map(
-            kind -> PersonalDataChange.forget(workspace, kind, id, PersonalDataChange.ANY_REVISION))
+    long any = PersonalDataChange.ANY_REVISION;
+    return Stream.concat(
+            Stream.of(KIND, LoginThrottle.KIND)
+                .map(kind -> PersonalDataChange.forget(workspace, kind, id, any)),
+            StaffEmails.KINDS.stream()
+                .map(
+                    mail ->
+                        PersonalDataChange.forget(
+                            workspace, UndeliveredMails.KIND, id + "/" + mail, any)))
         .toList();
   }
 

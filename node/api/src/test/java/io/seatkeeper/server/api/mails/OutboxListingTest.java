@@ -23,7 +23,7 @@ class OutboxListingTest {
   void shouldListTicketsBeforeRequestedEmailsAndRemindersLast() {
     Waiting reminder = queued(NotificationService.REMINDER, 4);
     Waiting older = queued(NotificationService.TICKETS, 3);
-    Waiting newer = queued(NotificationService.CANCELLED, 2);
+    Waiting newer = queued(NotificationService.UPDATED, 2);
     Waiting requested = queued(NotificationService.ORDERS, 5);
 
     listing.refresh(Stream.of(reminder, newer, older, requested));

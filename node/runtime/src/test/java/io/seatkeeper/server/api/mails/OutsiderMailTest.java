@@ -103,6 +103,21 @@ class OutsiderMailTest {
     assertThat(server.get(FAILURES).body()).contains("staff@").doesNotContain("fan@");
   }
 
+  @Test
+  void shouldEraseTheFailuresOfAFanWhoLeaves() {
+    hindered.refuse("@example.org", "550 5.1.1 No such user here");
+    sound(join("fan", null));
+    Until.holds("it is listed", () -> server.get(FAILURES).number("total") == 1);
+    shop.order("A-1", "A-2");
+    String entries = shop.path("/waiting-list/entries");
+    Object entry =
+        sound(server.post(entries, "{\"mail\":\"fan@example.org\",\"quantity\":1}")).json("entry");
+
+    sound(server.delete(entries + "/" + entry));
+
+    assertThat(server.get(FAILURES).list("items")).isEmpty();
+  }
+
   private void useUpTheLimit() {
     IntStream.range(0, 100).forEach(fan -> sound(join("fan" + fan, null)));
   }

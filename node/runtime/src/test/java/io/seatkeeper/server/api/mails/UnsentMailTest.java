@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -166,6 +167,21 @@ class UnsentMailTest {
       Until.holds(
           "it is over",
           () -> server.get("/metrics").body().contains("\nseatkeeper_mail_throttled 0"));
+    }
+  }
+
+  @Test
+  void shouldReachOthersWhenALimitTurnsOutToBeAboutSomeRecipients() throws IOException {
+    try (TestPost post = TestPost.open();
+        HinderedPost hindered = new HinderedPost(post);
+        TestServer server = TestServer.start(config(hindered.port()))) {
+      hindered.refuse("@example.org", "450 4.7.1 Rate limited");
+      TestShop shop = TestShop.open(server, "some");
+      IntStream.rangeClosed(1, 8).forEach(seat -> bought(shop, "Stalls-A-" + seat, seat + MAIL));
+
+      bought(shop, "Stalls-B-1", "grace@example.com");
+
+      server.advanceUntil("it is there", Duration.ofSeconds(5), () -> post.letters().size() == 1);
     }
   }
 

@@ -173,7 +173,11 @@ public final class MailOutbox {
         var failure = new UndeliveredMails.Failure(result.address, became, waiting.group, mail);
         changes.addAll(
             undelivered()
-                .noting(waiting.workspace, queued.key(), failure, queued.endsWallMillis()));
+                .noting(
+                    waiting.workspace,
+                    UndeliveredMails.prefix(waiting.group, mail.order()) + mail.kind(),
+                    failure,
+                    queued.endsWallMillis()));
       }
       return changes;
     }

@@ -51,6 +51,18 @@ public record UndeliveredMails(PersonalDataStore people, TimeSource time) {
         : List.of(erasing(workspace, key));
   }
 
+  /** The changes that erase the failures of a contact, along with its own record. */
+  public List<PersonalDataChange> erasure(String workspace, String group, String subject) {
+    return people.records(workspace, KIND, prefix(group, subject)).stream()
+        .map(record -> erasing(workspace, record.key()))
+        .toList();
+  }
+
+  /** Begins the keys of a contact's failures; the kind of the email follows. */
+  static String prefix(String group, String subject) {
+    return subject + "/" + group + "/";
+  }
+
   public List<Failure> all(String workspace) {
     return people.records(workspace, KIND, "").stream().map(UndeliveredMails::parse).toList();
   }
@@ -64,7 +76,7 @@ public record UndeliveredMails(PersonalDataStore people, TimeSource time) {
       if (was != null) {
         QueuedEmail again =
             new QueuedEmail(
-                was.event(), was.order(), was.kind(), was.number(), time.millis(), true);
+                was.event(), was.order(), was.kind(), was.number(), time.millis(), was.byStaff());
         changes.add(MailOutbox.queueing(workspace, failure.group, again, record.endsWallMillis()));
         changes.add(erasing(workspace, record.key()));
       }

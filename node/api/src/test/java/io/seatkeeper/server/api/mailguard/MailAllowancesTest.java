@@ -1,8 +1,8 @@
-package io.seatkeeper.server.mail;
+package io.seatkeeper.server.api.mailguard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.server.mail.MailAllowances.Limit;
+import io.seatkeeper.server.api.mailguard.MailAllowances.Limit;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;

@@ -1,18 +1,20 @@
-package io.seatkeeper.server.api.context;
+package io.seatkeeper.server.api.mailguard;
 
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.mailguard.MailAllowances.Limit;
 import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.exchange.ClientConnection;
 import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.RequestValidator;
 import io.seatkeeper.server.exchange.TrustedProxies;
-import io.seatkeeper.server.mail.MailAllowances;
-import io.seatkeeper.server.mail.MailAllowances.Limit;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.ticketing.personaldata.MailAddress;
+import java.net.Inet6Address;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +49,7 @@ public final class MailGuard {
   /** A name for the caller's network; null for a caller who is exempt. */
   public @Nullable String networkOf(Exchange exchange) {
     Credential credential = exchange.credentialOrNull();
-    String key = exchange.uncheckedKey();
+    String key = RequestValidator.keyOrNull(exchange.request());
     if (credential == null && key != null) {
       // Open routes check no key, and a test key must not lift the limits of live events.
       Credential shown = keys.known(key);
@@ -58,9 +60,13 @@ public final class MailGuard {
       return null;
     }
     ClientConnection connection = proxies.connection(exchange.request());
-    return connection == null || connection.address().isLoopbackAddress()
-        ? LOCAL
-        : WorkspaceKeys.hash(Long.toString(connection.network())).substring(0, NETWORK_DIGITS);
+    if (connection == null || connection.address().isLoopbackAddress()) {
+      return LOCAL;
+    }
+    // A household often has a whole /56.
+    long network =
+        connection.network() >>> (connection.address() instanceof Inet6Address ? Byte.SIZE : 0);
+    return WorkspaceKeys.hash(Long.toString(network)).substring(0, NETWORK_DIGITS);
   }
 
   /**
@@ -93,7 +99,7 @@ public final class MailGuard {
         == 0;
   }
 
-  /** The owner of an address has confirmed it, or has paid. */
+  /** The owner of an address has confirmed it. */
   public void confirmed(@Nullable String network, String address, EventMetadata event) {
     if (network != null) {
       allowances.giveBack(
@@ -105,13 +111,13 @@ public final class MailGuard {
       String network, @Nullable EventMetadata event, @Nullable String order) {
     List<Limit> limits = new ArrayList<>(List.of(new Limit("network " + network, PER_NETWORK)));
     if (event != null) {
+      // Strangers who use up an event's allowance must not stop the transfers of its buyers.
       limits.add(
-          new Limit(
-              "event " + event.number(),
-              Math.max(MIN_PER_EVENT, PER_PLACE * event.venue().peopleCount())));
-      if (order != null) {
-        limits.add(new Limit("order " + event.group() + "/" + order, PER_ORDER));
-      }
+          order == null
+              ? new Limit(
+                  "event " + event.number(),
+                  Math.max(MIN_PER_EVENT, PER_PLACE * event.venue().peopleCount()))
+              : new Limit("order " + event.group() + "/" + order, PER_ORDER));
     }
     return limits;
   }

@@ -1,4 +1,4 @@
-package io.seatkeeper.server.mail;
+package io.seatkeeper.server.api.mailguard;
 
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.SequencedMap;
 
 /** Counts the emails of the last hour against several limits at once. Thread-safe. */
-public final class MailAllowances {
+final class MailAllowances {
   private static final long HOUR_MILLIS = Duration.ofHours(1).toMillis();
 
   /** By scope, when each email was counted, the oldest first. The least recent scope is first. */
@@ -15,7 +15,7 @@ public final class MailAllowances {
   private long repeats;
 
   /** A network, order or event, and how many emails it may cause in an hour. */
-  public record Limit(String scope, long perHour) {}
+  record Limit(String scope, long perHour) {}
 
   /**
    * Counts an email against all limits, or against none if one is reached.
@@ -23,7 +23,7 @@ public final class MailAllowances {
    * @param once whether an address that is already counted is free
    * @return 0, or the milliseconds until it would be counted
    */
-  public synchronized long take(List<Limit> limits, String address, boolean once, long nowMillis) {
+  synchronized long take(List<Limit> limits, String address, boolean once, long nowMillis) {
     while (!scopes.isEmpty() && current(scopes.firstEntry().getKey(), nowMillis).isEmpty()) {
       scopes.pollFirstEntry();
     }
@@ -46,7 +46,7 @@ public final class MailAllowances {
   }
 
   /** Stops counting the first email to an address. */
-  public synchronized void giveBack(List<Limit> limits, String address, long nowMillis) {
+  synchronized void giveBack(List<Limit> limits, String address, long nowMillis) {
     limits.forEach(limit -> current(limit.scope, nowMillis).remove(address));
   }
 
