@@ -14,7 +14,7 @@ ENV SEATKEEPER_HOME="/opt/seatkeeper"
 
 # Sells a small house once, so that the JVM keeps the classes it loaded: starts take less than half the processor time.
 # Not how often it ran what: a node is compiled for its own sale.
-RUN ["java", "@/opt/seatkeeper/jvm.options", "-XX:+IgnoreUnrecognizedVMOptions", "-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTRecordTraining", "-XX:AOTCacheOutput=/opt/seatkeeper/seatkeeper.aot", "-jar", "/opt/seatkeeper/seatkeeper-server.jar", "prepare"]
+RUN ["java", "@/opt/seatkeeper/jvm.options", "-XX:+IgnoreUnrecognizedVMOptions", "-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTRecordTraining", "-XX:-AOTAdapterCaching", "-XX:AOTCacheOutput=/opt/seatkeeper/seatkeeper.aot", "-jar", "/opt/seatkeeper/seatkeeper-server.jar", "prepare"]
 
 # What may differ from one installation to the next; the heap follows the container's memory limit.
 ENV JDK_JAVA_OPTIONS="-XX:MaxRAMPercentage=60 -XX:+ExitOnOutOfMemoryError"
