@@ -63,11 +63,20 @@ final class ClusterLogBackup {
       EntryRange range = node.rangeWith((last == null ? begin.begin().index() : last.index()) + 1);
       if (range != null) {
         ranges.add(range);
-        last = range.last();
+        last =
+            last == null || range.last().wallMillis() != 0
+                ? range.last()
+                : new LogPosition(range.last().term(), range.last().index(), last.wallMillis());
         continue;
       }
       last = last == null ? load(begin).position : last;
       NodeLogBackup other = continuing(last);
+      if (other == null && last.wallMillis() < begin.beginWallMillis()) {
+        // Entries without commands have no time, so it may be known only to the state.
+        long wallMillis = Math.max(last.wallMillis(), load(begin).position.wallMillis());
+        last = new LogPosition(last.term(), last.index(), wallMillis);
+        other = continuing(last);
+      }
       if (other == null) {
         copies.put(new BackedUpLog(begin.node(), begin.state(), List.copyOf(ranges)), last);
         return;

@@ -28,6 +28,9 @@ final class NodeLogBackup {
   private List<String> inventory = List.of();
 
   /** The last entry that was found, whether or not it can be applied. */
+  private long lastIndex = -1;
+
+  /** The last of those entries that has a time of its own. */
   private LogPosition seen = LogPosition.START;
 
   /** The files show that the node had backed up at least this index. */
@@ -52,7 +55,7 @@ final class NodeLogBackup {
       long before = file.getKey() - 1;
       knownIndex = Math.max(knownIndex, before);
       // A node leaves a gap only by continuing from a snapshot, or by expiring what precedes one.
-      if (before > seen.index()
+      if (before > lastIndex
           && listed.stream().noneMatch(state -> state.after().index() == before)
           && (listed.isEmpty() || listed.getFirst().after().index() < before)) {
         damage.add("The entries or the snapshot before %s are missing.".formatted(file.getValue()));
@@ -61,7 +64,7 @@ final class NodeLogBackup {
         scan(file.getValue(), before, files.higherKey(file.getKey()));
       } catch (IOException e) {
         noteFailure(file.getValue(), e);
-        knownIndex = Math.max(knownIndex, Math.max(before, seen.index()) + 1);
+        knownIndex = Math.max(knownIndex, Math.max(before, lastIndex) + 1);
       }
     }
     if (files.isEmpty() && Files.isDirectory(folder.place())) {
@@ -101,7 +104,8 @@ final class NodeLogBackup {
         last = last.after(entry);
         LogPosition first = follows && !found.isEmpty() ? found.removeLast().first() : last;
         found.add(new EntryRange(file, incarnation, first, last));
-        seen = last.index() > seen.index() ? last : seen;
+        lastIndex = Math.max(lastIndex, last.index());
+        seen = entry.wallMillis() != 0 && last.index() > seen.index() ? last : seen;
       }
       knownIndex = Math.max(knownIndex, last.index());
       // After a crash, the node writes the entries of a damaged tail again, to the next file.
