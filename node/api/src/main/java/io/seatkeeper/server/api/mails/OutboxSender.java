@@ -221,7 +221,7 @@ public final class OutboxSender implements AutoCloseable {
     if (email == null || !limiter.permits(email.counts(), identity(email, mail), time.millis())) {
       results.add(
           email == null
-              ? new Result(mail, "", BuyerMail.DROPPED, "", null)
+              ? unneeded(mail)
               : new Result(mail, email.to(), BuyerMail.DROPPED, TOO_MANY, null));
       return null;
     }
@@ -238,7 +238,12 @@ public final class OutboxSender implements AutoCloseable {
         return null;
       }
       case REFUSED -> {
-        results.add(new Result(mail, email.to(), BuyerMail.REFUSED, answer.reason(), null));
+        // The list of failures must not bring back an address that was erased meanwhile.
+        boolean gone = ContactMails.isToContact(mail) && way.writer().write(mail) == null;
+        results.add(
+            gone
+                ? unneeded(mail)
+                : new Result(mail, email.to(), BuyerMail.REFUSED, answer.reason(), null));
         return null;
       }
       case AWAY -> pause(answer.reason());
@@ -254,6 +259,10 @@ public final class OutboxSender implements AutoCloseable {
       }
     }
     return Delay.NONE;
+  }
+
+  private static Result unneeded(Waiting mail) {
+    return new Result(mail, "", BuyerMail.DROPPED, "", null);
   }
 
   /** Emails that were queued together share their revision. */
