@@ -136,7 +136,9 @@ class SeatNodeTest {
       long before = node.shard().status().commandsSubmitted();
 
       for (int time = 0; time < 20; time++) {
-        assertThat(submit(node, hold(event, 1)))
+        // The shortcut does not wait for the state's lock, so no background reader may have it.
+        Request late = Request.unkeyed(hold(event, 1));
+        assertThat(node.shard().<Outcome>read(_ -> node.shard().submit(late).resultNow().outcome()))
             .isEqualTo(new Refused(Rejection.OBJECT_NOT_FREE, "A-1"));
       }
 
