@@ -73,8 +73,7 @@ final class RestoreCommand extends AdminCommand.Order {
             + ": later sales, refunds and key revocations are lost. Check the payment provider"
             + " with 'admin later-sales --stripe', and revoke such keys again.");
     System.out.println(
-        "All sessions have ended. Scanner codes stay valid, also later ones: after a break-in,"
-            + " revoke them under Check-in.");
+        "All sessions have ended, and so have the later scanner codes that the backup knows.");
     System.out.println("Founded cluster " + report.cluster() + " from the backup.");
     System.out.println("Start its first node: seatkeeper serve --config FILE");
     if (report.laterSales() > 0) {

@@ -108,7 +108,7 @@ public final class CheckInEndpoints {
             .allowing(READER, DOOR, BOX_OFFICE));
   }
 
-  private ApiResponse make(Exchange exchange) {
+  private ApiResponse make(Exchange exchange) throws InterruptedException {
     NewDoorPass body = exchange.body(NEW);
     List<ShowTimeParser> times = new ArrayList<>();
     for (String key : body.events()) {
@@ -126,7 +126,7 @@ public final class CheckInEndpoints {
         new MadeDoorPass(
             token.text(),
             token.entrance(),
-            until.toString(),
+            token.until().toString(),
             link,
             exchange.origin() + link,
             code.path(),

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.tickets;
 
+import io.avaje.jsonb.Json;
 import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.workspace.WorkspaceKey;
@@ -9,6 +10,7 @@ import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.context.DocumentStore;
 import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.quarantine.Restores;
 import io.seatkeeper.server.api.tickets.CheckInBodies.DoorSeries;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.auth.HoldTokenSigner;
@@ -17,10 +19,15 @@ import io.seatkeeper.server.auth.ScannerToken.Door;
 import io.seatkeeper.server.auth.ScannerTokenSigner;
 import io.seatkeeper.server.auth.SigningKey;
 import io.seatkeeper.server.auth.StaffGrants;
+import io.seatkeeper.server.auth.WorkspaceKeys;
+import io.seatkeeper.server.problem.ProblemException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Base64;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -30,11 +37,23 @@ import org.jspecify.annotations.Nullable;
  * event.
  */
 public final class ScannerKeys {
+  private static final String ISSUED = "scanners";
+  private static final int MAX_ISSUED = 1_000;
+
+  private final Restores restores;
+  private final DocumentStore<IssuedTokens> issued;
   private final TimeSource time;
   private final Shard catalogue;
   private final DocumentStore<DoorSeries> series;
   private final DocumentStore<StaffGrants> staff;
   private final Map<String, Keys> workspaces = new ConcurrentHashMap<>();
+
+  /** When the latest tokens were issued, by a hash. A restore keeps this document's last state. */
+  @Json
+  record IssuedTokens(List<Issued> tokens) {}
+
+  @Json
+  record Issued(String hash, long wallMillis) {}
 
   private record Keys(ScannerTokenSigner passes, SigningKey tickets) {
     static @Nullable Keys of(ShardView view, String workspace) {
@@ -50,7 +69,12 @@ public final class ScannerKeys {
     }
   }
 
-  public ScannerKeys(Shard catalogue, CommandDispatcher dispatcher, TimeSource time) {
+  public ScannerKeys(
+      Shard catalogue, CommandDispatcher dispatcher, Restores restores, TimeSource time) {
+    this.restores = restores;
+    this.issued =
+        new DocumentStore<>(
+            catalogue, dispatcher, "sessions/", IssuedTokens.class, new IssuedTokens(List.of()));
     this.time = time;
     this.catalogue = catalogue;
     this.staff =
@@ -62,13 +86,52 @@ public final class ScannerKeys {
   }
 
   /** A new pass, which ends with the key that asks for it. */
-  ScannerToken make(Credential asking, List<String> events, String entrance, Instant until) {
+  ScannerToken make(Credential asking, List<String> events, String entrance, Instant until)
+      throws InterruptedException {
     String workspace = asking.workspace();
     ScannerTokenSigner passes = keys(workspace).passes;
     long maker = listed(workspace).contains(asking.keyHash()) ? passes.maker(asking.keyHash()) : 0;
     List<Door> doors =
         events.stream().distinct().map(event -> new Door(event, series(workspace, event))).toList();
-    return passes.make(maker, doors, entrance, until);
+    ScannerToken token = passes.make(maker, doors, entrance, until);
+    // The same request gives the same token, which must not revive an abandoned one.
+    while (isAbandoned(token)) {
+      token = passes.make(maker, doors, entrance, token.until().plusSeconds(1));
+    }
+    if (issueOf(token).isEmpty()) {
+      Issued now = new Issued(hashOf(token), time.millis());
+      try {
+        issued.change(
+            workspace,
+            ISSUED,
+            known ->
+                new IssuedTokens(
+                    Stream.concat(Stream.of(now), known.tokens.stream())
+                        .limit(MAX_ISSUED)
+                        .toList()));
+      } catch (ProblemException _) {
+        // The doors must open while the catalogue is full or has no leader.
+      }
+    }
+    return token;
+  }
+
+  /** Whether a token was issued after the point of a restore. */
+  private boolean isAbandoned(ScannerToken token) {
+    return issueOf(token).filter(issue -> restores.isAbandoned(issue.wallMillis)).isPresent();
+  }
+
+  private Optional<Issued> issueOf(ScannerToken token) {
+    String hash = hashOf(token);
+    return issued.of(token.workspace(), ISSUED).record().tokens.stream()
+        .filter(each -> each.hash.equals(hash))
+        .findFirst();
+  }
+
+  /** Of its bytes, because base 64 has several spellings for them. */
+  private static String hashOf(ScannerToken token) {
+    return WorkspaceKeys.hash(HexFormat.of().formatHex(Base64.getUrlDecoder().decode(token.text())))
+        .substring(0, 16);
   }
 
   /** Ends all passes that open an event's door. */
@@ -119,7 +182,7 @@ public final class ScannerKeys {
     boolean revoked =
         token.maker() != 0
             && listed(workspace).stream().noneMatch(hash -> passes.maker(hash) == token.maker());
-    if (closed || revoked) {
+    if (closed || revoked || isAbandoned(token)) {
       throw ScannerTokenSigner.over();
     }
     return token;

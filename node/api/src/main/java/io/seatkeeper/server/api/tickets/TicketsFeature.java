@@ -42,7 +42,8 @@ public final class TicketsFeature extends ApiFeature {
     attach(barcodes);
     addRoutes(
         new CheckInEndpoints(
-                new ScannerKeys(context.catalogue(), context.dispatcher(), context.time()),
+                new ScannerKeys(
+                    context.catalogue(), context.dispatcher(), context.restores(), context.time()),
                 context.events(),
                 shows.book,
                 scans,

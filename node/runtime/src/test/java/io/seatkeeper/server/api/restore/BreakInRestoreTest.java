@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestStaff;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -107,6 +110,28 @@ class BreakInRestoreTest {
     assertThat(String.join("\n", scene.restore(true).notices()))
         .containsSubsequence(
             "gala", "2099-05-08", "2099-05-01", "gala was cancelled", "'Postponed'");
+  }
+
+  @Test
+  void shouldEndOnlyTheScannerCodesFromAfterTheRestorePoint() throws Exception {
+    Object earlier = scannerCode("Main");
+    scene.mark();
+    Object later = scannerCode("Side");
+
+    scene.restore(true);
+
+    assertThat(Stream.of(earlier, later, scannerCode("Side")))
+        .map(code -> scene.server.post("/v1/door", JsonObject.of("pass", code).encode()).status())
+        .containsExactly(200, 403, 200);
+  }
+
+  private Object scannerCode(String entrance) {
+    return scene
+        .send(
+            "POST",
+            "/v1/door-passes",
+            JsonObject.of("events", List.of("gala"), "entrance", entrance).encode())
+        .json("pass");
   }
 
   private TestStaff joined(String role) {
