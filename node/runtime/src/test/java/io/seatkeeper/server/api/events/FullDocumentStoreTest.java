@@ -15,6 +15,7 @@ import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
 import io.seatkeeper.server.ticketing.ticket.Scan;
+import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -140,6 +141,9 @@ class FullDocumentStoreTest {
       assertThat(scan(100).code()).isEqualTo("TOO_MUCH_STATE");
       sound(shop.pay(shop.order("Stalls-A-1"), TestCard.SUCCEEDS));
       server.advanceUntil("the webhook is called", Duration.ofMillis(250), () -> calls.get() > 0);
+      Until.holds(
+          "its delivery is stored",
+          () -> server.get("/v1/webhooks").body().contains("\"delivered\""));
       shop.delete();
       long before = usedBytes();
       sound(server.delete("/v1/deleted-events/gala"));
