@@ -92,7 +92,7 @@ public record RestorePoint(VerifiedBackup backup, long wallMillis, Map<String, B
         (found.isEmpty()
                 ? folder + " does not cover this point in time: "
                 : "The backups of several clusters cover this point in time, or are damaged before"
-                      + " it. Specify the folder of one: ")
+                    + " it. Specify the folder of one: ")
             + String.join("; ", newest)
             + ".");
   }
