@@ -23,13 +23,23 @@ class SteadyHoldWorkloadTest {
       workload.mark();
       long startNanos = System.nanoTime();
       // Nobody is answered while somebody else has the node.
-      long heldNanos = node.stand(300);
+      long heldNanos;
+      synchronized (node) {
+        // Responses that are already on their way would shorten the gap.
+        Until.holds(
+            "the clients wait",
+            () -> {
+              workload.mark();
+              return workload.longestGapMillis() > 300;
+            });
+        heldNanos = node.stand(300);
+      }
       long freeNanos = System.nanoTime();
 
       workload.awaitEveryClient(PATIENCE_MILLIS);
 
       double elapsedMillis = (System.nanoTime() - startNanos) / 1e6;
-      assertThat(workload.longestGapMillis()).isBetween(heldNanos / 1e6 - 5, elapsedMillis + 1_000);
+      assertThat(workload.longestGapMillis()).isBetween(heldNanos / 1e6, elapsedMillis + 1_000);
 
       workload.mark();
       workload.awaitEveryClient(PATIENCE_MILLIS);
