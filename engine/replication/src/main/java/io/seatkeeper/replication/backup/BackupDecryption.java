@@ -33,6 +33,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Makes a plain copy of a backup that {@link BackupEncryption} has encrypted. */
 public final class BackupDecryption {
+  private static final int MAX_LISTINGS = 10;
+
   private static final byte[] AGE = "age-encryption.org/v1".getBytes(US_ASCII);
   private static final String PRIVATE_KEY = "AGE-SECRET-KEY-1";
 
@@ -98,17 +100,17 @@ public final class BackupDecryption {
   public void copy(Path backup, Path target) throws IOException {
     List<ClusterBackupFolder> clusters = ClusterBackupFolder.in(backup);
     if (clusters.isEmpty()) {
-      copyTree(backup, target);
+      copyTree(backup, target, 1);
     }
     for (ClusterBackupFolder cluster : clusters) {
-      copyTree(cluster.place(), target.resolve(String.valueOf(cluster.place().getFileName())));
+      copyTree(cluster.place(), target.resolve(String.valueOf(cluster.place().getFileName())), 1);
     }
     if (firstFailure != null && (clusters.isEmpty() || !decryptedAny)) {
       throw firstFailure;
     }
   }
 
-  private void copyTree(Path from, Path to) throws IOException {
+  private void copyTree(Path from, Path to, int attempt) throws IOException {
     Files.createDirectories(to);
     List<Path> children;
     try (Stream<Path> all = Files.list(from)) {
@@ -119,15 +121,18 @@ public final class BackupDecryption {
       String name = String.valueOf(child.getFileName());
       try {
         if (Files.isDirectory(child)) {
-          copyTree(child, to.resolve(name));
+          copyTree(child, to.resolve(name), 1);
         } else if (!name.endsWith(LogBackupWriter.UNFINISHED)) {
           copyFile(child, to.resolve(name));
         }
-      } catch (NoSuchFileException _) {
+      } catch (NoSuchFileException e) {
         if (!Files.isSymbolicLink(child)) {
+          if (attempt == MAX_LISTINGS) {
+            throw new IOException("The files in " + from + " keep changing. Try again.", e);
+          }
           // It has expired since it was listed, and what replaces it was not listed.
           DurableFiles.deleteTree(to);
-          copyTree(from, to);
+          copyTree(from, to, attempt + 1);
           return;
         }
       }

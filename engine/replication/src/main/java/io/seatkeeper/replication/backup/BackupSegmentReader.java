@@ -31,7 +31,7 @@ final class BackupSegmentReader implements Closeable {
   private boolean skippedDamage;
   private boolean torn;
 
-  /** What the file's header says. */
+  /** The fields of the file's header. */
   enum Kind {
     PLAIN,
     ENCRYPTED,

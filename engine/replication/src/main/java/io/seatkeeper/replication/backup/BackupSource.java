@@ -18,7 +18,7 @@ public sealed interface BackupSource permits RestorePoint, FullBackup {
   NodeIdentity restore(Path dataDirectory, DataDirectory.Filling finish)
       throws IOException, InterruptedException;
 
-  /** How far each log reaches, and what is damaged. */
+  /** The extent of each log, and any damage. */
   BackupCondition condition() throws IOException;
 
   /** The sales as a restore brings them back. */

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What is intact and what is damaged in one node's backup of one log. */
+/** The intact and the damaged parts of one node's backup of one log. */
 final class NodeLogBackup {
   private final LogBackupFolder folder;
   private final long incarnation;

@@ -50,7 +50,7 @@ record VerifiedBackup(ClusterBackupFolder cluster, Map<String, ClusterLogBackup>
     return logs.values().stream().anyMatch(log -> log.isCutShort() && log.reach() < wallMillis);
   }
 
-  /** What brings each log to a point in time; nothing if one log does not have it. */
+  /** The files that restore each log to a point in time; none if a log does not reach it. */
   Map<String, BackedUpLog> copiesAt(long wallMillis) throws IOException, InterruptedException {
     Map<String, BackedUpLog> copies = new TreeMap<>();
     for (String log : salesLogs()) {

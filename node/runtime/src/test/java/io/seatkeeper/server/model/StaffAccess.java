@@ -39,7 +39,7 @@ final class StaffAccess {
   /** A key that issues links, and the key that can revoke it. */
   private record Issuer(String name, String key, String owner) {}
 
-  /** What a restore compares. */
+  /** The fields that a restore compares. */
   record Mark(String id, int role, boolean active, String link, int changes, String issuer) {}
 
   StaffAccess(Run run) {

@@ -33,7 +33,7 @@ record LoginAttempts(List<String> trusted, List<Failures> failures) {
     }
   }
 
-  /** How long a source must wait before its next attempt; 0 or less for not at all. */
+  /** The delay before a source's next attempt; 0 or less for none. */
   long waitMillis(String source, long nowMillis) {
     Failures own = of(source, nowMillis);
     long until =
