@@ -297,6 +297,9 @@ EOT
       # Code is loaded from what the libraries unpack, which a tmpfs of Docker does not allow.
       env {
         JDK_JAVA_OPTIONS = "-XX:MaxRAMPercentage=60 -XX:+ExitOnOutOfMemoryError -Djava.io.tmpdir=/local"
+
+        # Not a setting, which older images would reject.
+        SEATKEEPER_ZONE = "${node.datacenter}"
       }
 
       volume_mount {

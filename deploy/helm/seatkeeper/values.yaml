@@ -20,7 +20,7 @@ clusterDomain: cluster.local
 nodes:
   # How many. Scale by `helm upgrade`: each node has its own configuration file, which kubectl scale does not write.
   replicas: 3
-  # How many of them vote, at most. Four nodes with three voters repair themselves when a machine is lost.
+  # The voters of each log, which the cluster spreads over all nodes and zones. Four nodes with three voters repair themselves when a machine is lost.
   voters: 3
   # true at the installation only: the first node bootstraps a cluster once all seeds confirm that they are empty. An upgrade
   # rejects it.

@@ -75,6 +75,17 @@ groups:
           action: 'Stop nothing. Start the missing node again, or give the cluster a spare one.'
           runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeeperquorumatrisk'
 
+      - alert: SeatkeeperFaultToleranceReduced
+        # The cluster moves voters by itself, but not during an upgrade or a rush.
+        expr: max by (cluster) (seatkeeper_fault_tolerance) < max by (cluster) (seatkeeper_fault_tolerance_attainable)
+        for: 15m
+        labels:
+          severity: ticket
+        annotations:
+          summary: 'Cluster {{ $labels.cluster }} survives fewer failures than its nodes would allow.'
+          action: 'Run admin members. Finish any upgrade, and end any drain.'
+          runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeeperfaulttolerancereduced'
+
       - alert: SeatkeeperVoteAwaited
         # A vote is given within seconds, or after repair-after-millis where a voter stays away.
         expr: max by (cluster, instance, shard) (seatkeeper_vote_awaited) == 1

@@ -437,3 +437,25 @@ tests:
               action: 'Ask it why: curl http://n3:8080/health/ready. Stop or replace no other node.'
               runbook_url: 'https://wiki.example/operations#seatkeepervoteawaited'
       - {eval_time: 30m, alertname: SeatkeeperVoteAwaited, exp_alerts: []}
+
+  # A third region is added, and the voters stay where they are for 20 minutes. A partitioned node sees no peers.
+  - interval: 1m
+    external_labels: {runbooks: 'https://wiki.example/operations'}
+    input_series:
+      - series: 'seatkeeper_fault_tolerance{cluster="main", instance="n1"}'
+        values: '1x24 3x30'
+      - series: 'seatkeeper_fault_tolerance{cluster="main", instance="n2"}'
+        values: '0x55'
+      - series: 'seatkeeper_fault_tolerance_attainable{cluster="main", instance="n1"}'
+        values: '1x4 3x50'
+    alert_rule_test:
+      - {eval_time: 19m, alertname: SeatkeeperFaultToleranceReduced, exp_alerts: []}
+      - eval_time: 21m
+        alertname: SeatkeeperFaultToleranceReduced
+        exp_alerts:
+          - exp_labels: {cluster: main, severity: ticket}
+            exp_annotations:
+              summary: 'Cluster main survives fewer failures than its nodes would allow.'
+              action: 'Run admin members. Finish any upgrade, and end any drain.'
+              runbook_url: 'https://wiki.example/operations#seatkeeperfaulttolerancereduced'
+      - {eval_time: 50m, alertname: SeatkeeperFaultToleranceReduced, exp_alerts: []}

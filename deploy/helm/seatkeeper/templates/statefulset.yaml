@@ -124,6 +124,11 @@ spec:
                 fieldRef:
                   fieldPath: metadata.name
             {{- include "seatkeeper.environment" . | nindent 12 }}
+            # Kubernetes 1.35 and later copy this label from the machine. Not a setting, which older images would reject.
+            - name: SEATKEEPER_ZONE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.labels['topology.kubernetes.io/zone']
           ports:
             - name: http
               containerPort: {{ int .Values.ports.http }}

@@ -33,17 +33,18 @@ export class ClusterNodes extends OfficePart {
   }
 
   render() {
-    const { nodes } = this.cluster;
+    const { nodes, placement } = this.cluster;
     return html`<section aria-labelledby="nodes" class="stack tight"><h2 id="nodes">${text(this.cluster.alone ? 'nodes.one' : 'nodes.title')}</h2>
+      ${placement ? html`<p id="survives" class="hint">${survival(placement.survives)}</p>` : nothing}
       <ul class="nodes ${this.cluster.alone ? 'alone' : ''}">${nodes.map((node) => html`<li>${this.renderNode(node)}</li>`)}</ul></section>`;
   }
 
   renderNode(node) {
-    const { name, region, address, self, mayVote, leads, alive, watchers, draining, reason } = node;
+    const { name, region, zone, address, self, mayVote, leads, alive, watchers, draining, reason } = node;
     const clock = clockOf(name, this.cluster.nodes);
     return html`<article class="card ${alive ? '' : 'gone'}" id="node-${name}" aria-labelledby="name-${name}">
       <div class="stack tight">
-        <div class="line ends"><h3 id="name-${name}">${this.cluster.alone ? text('nodes.alone') : name} ${region ? html`<small>${region}</small>` : nothing}
+        <div class="line ends"><h3 id="name-${name}">${this.cluster.alone ? text('nodes.alone') : name} ${region ? html`<small>${zone ? `${region} · ${zone}` : region}</small>` : nothing}
           ${self && !this.cluster.alone && !this.inTurn ? html`<span class="here">${text('nodes.answers')}</span>` : nothing}</h3>${pill(nodeWords(node))}</div>
         ${reason && !draining ? html`<p class="hint">${reason}</p>` : nothing}
         <dl>
@@ -86,6 +87,11 @@ export class ClusterNodes extends OfficePart {
     return html`<div class="line"><button class="small ${draining ? '' : 'plain'}" id="drain-${name}" aria-disabled=${!usable}
       @click=${() => usable && this.tell('wish', { kind: draining ? 'end' : 'drain', node: name })}>${text(draining ? 'nodes.endDraining' : 'nodes.drain')}</button></div>`;
   }
+}
+
+/** @param {string} domain the largest failure that the cluster survives */
+function survival(domain) {
+  return { node: text('nodes.survivesNode'), zone: text('nodes.survivesZone'), region: text('nodes.survivesRegion') }[domain] ?? text('nodes.survivesNone');
 }
 
 customElements.define('cluster-nodes', ClusterNodes);

@@ -87,7 +87,10 @@ export class Lease {
   async recall() {
     const { desk, basket, token } = this;
     // The node asked now need not be the one that knows best what was held before.
-    const known = token && await desk.insist(() => desk.ask('GET', `/v1/hold-tokens/${token}?consistency=linearizable`));
+    const path = `/hold-tokens/${token}?consistency=linearizable`;
+    // The event's route waits for no other shard. During an upgrade, older nodes do not have it.
+    const known = token && await desk.insist(() => desk.ask('GET', desk.base + path)
+      .catch((error) => (error.status === 404 ? desk.ask('GET', `/v1${path}`) : Promise.reject(error))));
     const living = Boolean(known) && known.remainingMillis > 0;
     const mine = living ? known.objects.filter((/** @type {{event: string}} */ { event }) => event === desk.event) : [];
     if (mine.length === 0) {

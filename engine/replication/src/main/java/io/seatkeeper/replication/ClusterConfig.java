@@ -1,5 +1,6 @@
 package io.seatkeeper.replication;
 
+import io.seatkeeper.replication.placement.Locality;
 import io.seatkeeper.replication.tls.TlsFiles;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -8,12 +9,12 @@ import org.jspecify.annotations.Nullable;
  * A node's cluster configuration.
  *
  * @param name the node's name, {@code [a-z0-9][a-z0-9-]{0,31}}, unique in the cluster
- * @param region where it stands, {@code [a-z0-9][a-z0-9-]{0,31}}
+ * @param locality its region and zone
  * @param address {@code host:port} where the other nodes reach it
  * @param listenHost the host it listens for them on
  * @param seeds addresses of nodes to ask when it knows no others
  * @param votes whether it may vote; a node without a vote follows the logs and answers reads
- * @param voters how many nodes of those that may vote do, at most; 1 to 7
+ * @param voters the number of voters in each log, at most; 1 to 7
  * @param repairAfterMillis how long a voter must be gone before another node takes its place
  * @param electionTimeoutMillis how long a leader must be silent before another one is elected
  * @param firstElectionMillis the same from the node's start until it knows a leader
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record ClusterConfig(
     String name,
-    String region,
+    Locality locality,
     String address,
     String listenHost,
     List<String> seeds,
@@ -43,6 +44,33 @@ public record ClusterConfig(
   public ClusterConfig {
     seeds = List.copyOf(seeds);
     port(address);
+  }
+
+  /** A node without a zone. */
+  public ClusterConfig(
+      String name,
+      String region,
+      String address,
+      String listenHost,
+      List<String> seeds,
+      boolean votes,
+      int voters,
+      long repairAfterMillis,
+      long electionTimeoutMillis,
+      long firstElectionMillis,
+      @Nullable TlsFiles tls) {
+    this(
+        name,
+        new Locality(region, ""),
+        address,
+        listenHost,
+        seeds,
+        votes,
+        voters,
+        repairAfterMillis,
+        electionTimeoutMillis,
+        firstElectionMillis,
+        tls);
   }
 
   /** A node with one election timeout, from its start on. */
@@ -76,7 +104,7 @@ public record ClusterConfig(
     String host = address.substring(0, address.lastIndexOf(':'));
     return new ClusterConfig(
         name,
-        "local",
+        Locality.DEFAULT.region(),
         address,
         host,
         seeds,
@@ -91,7 +119,7 @@ public record ClusterConfig(
   public ClusterConfig withTls(@Nullable TlsFiles files) {
     return new ClusterConfig(
         name,
-        region,
+        locality,
         address,
         listenHost,
         seeds,
@@ -105,9 +133,14 @@ public record ClusterConfig(
 
   /** The same in a region, with or without a vote. */
   public ClusterConfig standing(String itsRegion, boolean mayVote) {
+    return standing(new Locality(itsRegion, ""), mayVote);
+  }
+
+  /** The same in a region and zone, with or without a vote. */
+  public ClusterConfig standing(Locality itsLocality, boolean mayVote) {
     return new ClusterConfig(
         name,
-        itsRegion,
+        itsLocality,
         address,
         listenHost,
         seeds,
@@ -123,7 +156,7 @@ public record ClusterConfig(
   public ClusterConfig repairingAfter(long millis) {
     return new ClusterConfig(
         name,
-        region,
+        locality,
         address,
         listenHost,
         seeds,
@@ -139,7 +172,7 @@ public record ClusterConfig(
   public ClusterConfig withElectionTimeouts(long firstMillis, long laterMillis) {
     return new ClusterConfig(
         name,
-        region,
+        locality,
         address,
         listenHost,
         seeds,
@@ -183,5 +216,9 @@ public record ClusterConfig(
   private static IllegalArgumentException unusable(String address) {
     return new IllegalArgumentException(
         "'" + address + "' is not a valid address. Use host:port, with a port from 1 to 65535.");
+  }
+
+  public String region() {
+    return locality.region();
   }
 }

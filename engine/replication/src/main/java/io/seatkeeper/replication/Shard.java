@@ -166,4 +166,9 @@ public interface Shard {
   default @Nullable Refused whyRefused(Command command) {
     return null;
   }
+
+  /** Whether this replica has been level with a leader since the node started. */
+  default boolean hasCaughtUp() {
+    return true;
+  }
 }

@@ -43,6 +43,18 @@ public record ShardRouter(List<Shard> shards) {
     return having;
   }
 
+  /** The shards that have an event, as far as this node has heard: two during a move. */
+  public List<Shard> allHaving(String event) {
+    return ofEvents().stream()
+        .filter(shard -> shard.read(view -> stateOf(view, event) != null))
+        .toList();
+  }
+
+  /** Whether an event is on a shard and not frozen for a move. */
+  public static boolean isActiveOn(Shard shard, String event) {
+    return shard.read(view -> stateOf(view, event) == GroupState.ACTIVE);
+  }
+
   private static @Nullable GroupState stateOf(ShardView view, String key) {
     EventView event = view.eventByKey(key);
     return event == null ? null : view.group(event.group()).state();

@@ -90,6 +90,19 @@ class HaproxyLeaderTest {
   }
 
   @Test
+  void shouldFollowALeaderAmongNineNodes() throws IOException {
+    haproxy.close();
+    urls =
+        Stream.concat(urls.stream(), IntStream.rangeClosed(4, 9).mapToObj(node -> play("n" + node)))
+            .toList();
+    start(Map.of());
+
+    leader = "n9";
+
+    awaitChangesAt("n9");
+  }
+
+  @Test
   void shouldSpreadReadsAndJoins() {
     assertThat(afterEachChange("GET", "/v1/events/gala/objects")).containsAnyOf("n1", "n3");
     assertThat(afterEachChange("POST", "/v1/events/gala/line")).containsAnyOf("n1", "n3");

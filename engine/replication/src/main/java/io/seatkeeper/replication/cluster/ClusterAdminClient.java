@@ -7,6 +7,7 @@ import io.seatkeeper.replication.peer.PeerReader;
 import io.seatkeeper.replication.peer.PeerRefusedException;
 import io.seatkeeper.replication.peer.PeerService;
 import io.seatkeeper.replication.peer.PeerWriter;
+import io.seatkeeper.replication.placement.PlacementStep;
 import io.seatkeeper.replication.time.TimeSource;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -164,7 +165,17 @@ public final class ClusterAdminClient {
     router.drain(answering(), node, draining);
   }
 
-  private List<PeerStatus> answering() {
+  /**
+   * Executes a step of the planner, and returns when it is done.
+   *
+   * @throws PeerRefusedException when the step is not safe now
+   */
+  public void execute(PlacementStep step) {
+    router.execute(this::answering, step);
+  }
+
+  /** The latest status of every reachable node, this one first. */
+  public List<PeerStatus> answering() {
     return nodes().stream().filter(Seen::answers).map(Seen::hello).toList();
   }
 

@@ -12,10 +12,13 @@ import io.seatkeeper.replication.peer.PeerMethod;
 import io.seatkeeper.replication.peer.PeerReader;
 import io.seatkeeper.replication.peer.PeerRefusedException;
 import io.seatkeeper.replication.peer.PeerService;
+import io.seatkeeper.replication.placement.FaultTolerance;
+import io.seatkeeper.replication.placement.Topology;
 import io.seatkeeper.replication.raft.RaftMemberRpcClient;
 import io.seatkeeper.replication.raft.RaftNode;
 import io.seatkeeper.replication.state.AppliedShard;
 import io.seatkeeper.replication.storage.NodeIdentity;
+import io.seatkeeper.replication.thread.ProcessLoad;
 import io.seatkeeper.replication.time.PeerLivenessWindow;
 import io.seatkeeper.replication.time.TimeSource;
 import java.io.IOException;
@@ -23,14 +26,12 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +58,7 @@ public final class ClusterParticipant implements AutoCloseable {
   private final Map<String, String> callers = new ConcurrentHashMap<>();
   private final ClusterAdminClient clusterAdminClient;
   private final QuorumTracker votes;
+  private final ProcessLoad load = new ProcessLoad(TimeSource.SYSTEM::nanos);
   private volatile boolean draining;
   private volatile @Nullable Mover mover;
   private volatile @Nullable Long openedNanos;
@@ -87,7 +89,14 @@ public final class ClusterParticipant implements AutoCloseable {
     List<RaftGroupMember> groups = replicas.stream().map(Replica::member).toList();
     this.controller =
         new MembershipController(
-            raft, cluster, groups, peerMonitor, ages::nameOf, config.scheduler(), steps);
+            raft,
+            cluster,
+            groups,
+            peerMonitor,
+            ages::nameOf,
+            this::topology,
+            config.scheduler(),
+            steps);
     this.removal =
         new NodeRemoval(replicas.getFirst(), controller, peerMonitor, this::nameOf, peers);
     this.disk = new HungDiskDetector(groups, peerMonitor, config.patience().hungDiskMillis(), time);
@@ -153,7 +162,7 @@ public final class ClusterParticipant implements AutoCloseable {
         logs.add(
             new PeerStatus.Log(
                 replica.group(),
-                role(info),
+                replica.member().role(),
                 info.getCurrentTerm(),
                 reached.index(),
                 reached.stateHash(),
@@ -181,7 +190,8 @@ public final class ClusterParticipant implements AutoCloseable {
         NodeBuildInfo.own(),
         disk.isTrusted(),
         said,
-        openMillis());
+        openMillis(),
+        new PeerStatus.Profile(cluster.locality().zone(), load.permille()));
   }
 
   /** The node is open for requests from now on. */
@@ -192,13 +202,6 @@ public final class ClusterParticipant implements AutoCloseable {
   private long openMillis() {
     Long opened = openedNanos;
     return opened == null ? 0 : 1 + (time.nanos() - opened) / 1_000_000;
-  }
-
-  /** A leader is one once it has applied what was there before it: the others go by it. */
-  static String role(DivisionInfo info) {
-    RaftPeerRole role =
-        info.isLeader() && !info.isLeaderReady() ? RaftPeerRole.CANDIDATE : info.getCurrentRole();
-    return role.name().toLowerCase(Locale.ROOT);
   }
 
   private List<PeerStatus.Clock> clocks() {
@@ -236,6 +239,15 @@ public final class ClusterParticipant implements AutoCloseable {
   /** Who votes in each log, whom it misses, and whether this node should have a vote. */
   public List<QuorumStatus> votes() {
     return votes.all();
+  }
+
+  private Topology topology() {
+    return TopologyReader.read(clusterAdminClient.answering());
+  }
+
+  /** The largest failure that the cluster survives, as this node sees it. */
+  public FaultTolerance faultTolerance() {
+    return FaultTolerance.of(topology(), cluster.voters());
   }
 
   /** Whether this node's wall clock agrees, within a second, with those of a majority. */

@@ -364,6 +364,18 @@ public final class ClusterSetup implements AutoCloseable {
             + " now. Check 'admin shards' and try again.");
   }
 
+  /**
+   * Sets the region in which a log should be led.
+   *
+   * @param region empty for any
+   * @throws PeerRefusedException when there is no such log or region
+   */
+  public void preferRegion(String log, String region) {
+    byte[] request = new PeerWriter().text(log).text(region).toBytes();
+    OperatorCommandRouter.answer(
+        peers.call(catalogueLeader(), PeerMethod.PREFER_REGION, request, GROUPS_MILLIS));
+  }
+
   /** Which placement group is where, by the catalogue's leader. */
   public List<ShardPlacementView> placements() {
     return ShardPlacementsMessage.of(

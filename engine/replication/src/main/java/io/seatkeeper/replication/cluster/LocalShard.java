@@ -54,7 +54,7 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
   private static final long EPOCH = 1;
 
   /** A replica that lacks no more than this has caught up. */
-  private static final long LITTLE_BEHIND = 200;
+  public static final long LITTLE_BEHIND = 200;
 
   private final String group;
   private final long incarnation;
@@ -77,6 +77,7 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
   private volatile LongConsumer tellFollowers = _ -> {};
   private volatile BooleanSupplier onlyVoter = () -> false;
   private volatile boolean caughtUp;
+  private volatile long writtenIndex;
 
   /** Says how far the log is acknowledged, by word of its leader. */
   interface LatestIndex {
@@ -111,6 +112,7 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
     this.audit = audit;
     this.health = health;
     this.waiters = new IndexWaiters(mostWaiters, Thread::startVirtualThread);
+    this.writtenIndex = Math.max(0, applied.index());
     this.archives = archivesOf.apply(this);
   }
 
@@ -343,20 +345,35 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
 
   @Override
   public void applied(AppliedShard.Entry entry, @Nullable Long ownCallId) {
+    boolean tick = isTick(entry);
+    if (!tick) {
+      writtenIndex = entry.index();
+    }
     entry.deleted().forEach(audit.get()::keep);
     audit.get().append(entry.index(), entry.logMillis(), entry.wallMillis(), entry.changes());
     listeners.onEntry(entry.index(), entry.logMillis(), entry.wallMillis(), entry.changes());
     waiters.reached(entry.index());
     if (ownCallId != null) {
       batcher.applied(ownCallId, entry, tokenAt(entry.index()));
-      if (batcher.isIdle() && !isTick(entry)) {
+      if (batcher.isIdle() && !tick) {
         tellFollowers.accept(entry.index());
       }
     }
   }
 
+  /** The latest applied entry other than a tick, of which followers hear late. */
+  public CausalToken lastWrite() {
+    return tokenAt(writtenIndex);
+  }
+
+  @Override
+  public boolean hasCaughtUp() {
+    return caughtUp || isReady();
+  }
+
   /** The whole state was replaced as of an index. */
   void replaced(long index) {
+    writtenIndex = index;
     listeners.onReplaced(index);
     waiters.reached(index);
   }
@@ -372,6 +389,11 @@ public final class LocalShard implements Shard, ShardStateMachine.EntryFollower 
     this.latest = source;
     this.tellFollowers = teller;
     this.onlyVoter = alone;
+  }
+
+  /** Continues the time of a log without a leader from a peer's estimate. */
+  public void estimateTime(long logMillis) {
+    time.estimate(logMillis);
   }
 
   /** How the shard's time goes on here. */

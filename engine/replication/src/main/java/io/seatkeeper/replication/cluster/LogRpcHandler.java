@@ -8,6 +8,7 @@ import io.seatkeeper.replication.peer.PeerReader;
 import io.seatkeeper.replication.peer.PeerRefusedException;
 import io.seatkeeper.replication.peer.PeerService;
 import io.seatkeeper.replication.peer.PeerWriter;
+import io.seatkeeper.replication.placement.PlacementStep;
 import io.seatkeeper.replication.raft.RaftNode;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import java.io.IOException;
@@ -31,6 +32,7 @@ record LogRpcHandler(
     service.handleAside(PeerMethod.ADMIT, request -> admit(new PeerReader(request)));
     service.handleAside(PeerMethod.REMOVE, request -> remove(new PeerReader(request)));
     service.handleAside(PeerMethod.TRANSFER, request -> transfer(new PeerReader(request)));
+    service.handleAside(PeerMethod.PLACE, request -> place(new PeerReader(request)));
     service.handleAside(PeerMethod.BEHAVIOUR, request -> switchBehaviour(new PeerReader(request)));
     service.handleAside(PeerMethod.GROUPS, _ -> groups());
     service.handle(PeerMethod.FORWARD, this::forward);
@@ -93,6 +95,15 @@ record LogRpcHandler(
 
   private byte[] transfer(PeerReader request) {
     membership.transfer(request.text(), request.text());
+    return new byte[0];
+  }
+
+  private byte[] place(PeerReader request) throws IOException {
+    String log = request.text();
+    membership.execute(
+        request.yes()
+            ? new PlacementStep.MoveVoter(log, request.text(), request.text())
+            : new PlacementStep.TransferLeader(log, request.text()));
     return new byte[0];
   }
 

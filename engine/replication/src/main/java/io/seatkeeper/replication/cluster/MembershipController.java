@@ -4,6 +4,9 @@ import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.replication.NodeHealth;
 import io.seatkeeper.replication.cluster.PeerMonitor.Neighbour;
 import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.placement.PlacementPlanner;
+import io.seatkeeper.replication.placement.PlacementStep;
+import io.seatkeeper.replication.placement.Topology;
 import io.seatkeeper.replication.raft.RaftNode;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
@@ -11,12 +14,15 @@ import io.seatkeeper.replication.time.TimeSource;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftPeer;
@@ -27,8 +33,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Changes the membership of the logs that this node leads: adds nodes, promotes a caught-up
- * follower when a voter is missing, and triggers leader balancing. Makes one change at a time, each
- * valid only for the membership it was decided on.
+ * follower when a voter is missing, and executes the planner's steps. Makes one change at a time,
+ * each valid only for the membership it was decided on.
  */
 final class MembershipController implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(MembershipController.class);
@@ -40,7 +46,8 @@ final class MembershipController implements AutoCloseable {
   private final List<RaftGroupMember> groups;
   private final PeerMonitor peerMonitor;
   private final UnaryOperator<String> names;
-  private final LeadershipBalancer leadershipBalancer;
+  private final Supplier<Topology> topology;
+  private final LeadershipTransfer leadership;
   private final MembershipStep.Listener steps;
   private final TimeSource time;
   private final long startedNanos;
@@ -55,6 +62,7 @@ final class MembershipController implements AutoCloseable {
       List<RaftGroupMember> groups,
       PeerMonitor peerMonitor,
       UnaryOperator<String> names,
+      Supplier<Topology> topology,
       Scheduler scheduler,
       MembershipStep.Listener steps) {
     this.node = node;
@@ -63,8 +71,8 @@ final class MembershipController implements AutoCloseable {
     this.peerMonitor = peerMonitor;
     this.names = names;
     this.time = scheduler.time();
-    this.leadershipBalancer =
-        new LeadershipBalancer(node, cluster, groups, peerMonitor, names, time);
+    this.leadership = new LeadershipTransfer(node, groups, peerMonitor);
+    this.topology = topology;
     this.steps = steps;
     this.startedNanos = time.nanos();
     this.task =
@@ -114,12 +122,38 @@ final class MembershipController implements AutoCloseable {
    * @throws PeerRefusedException when this node does not lead it, or it could not be handed over
    */
   void transfer(String group, String target) {
-    leadershipBalancer.transfer(member(group), target);
+    leadership.transfer(member(group), target);
+  }
+
+  /** Executes a step of the planner, if this node leads its log and the step is still safe. */
+  synchronized void execute(PlacementStep step) throws IOException {
+    RaftGroupMember member = member(step.log());
+    member.requireLeading();
+    switch (step) {
+      case PlacementStep.TransferLeader transfer -> leadership.rebalance(member, transfer.to());
+      case PlacementStep.MoveVoter move -> moveVoter(member, move);
+    }
+  }
+
+  private void moveVoter(RaftGroupMember member, PlacementStep.MoveVoter move) throws IOException {
+    RaftMembers members = RaftMembers.of(member.members());
+    RaftPeer from = member.members().getPeer(RaftPeerId.valueOf(move.from()));
+    RaftPeer to = members.find(RaftPeerId.valueOf(move.to()));
+    boolean safe = promotable(member, members).contains(to) && member.isAnsweredBy(move.to());
+    for (RaftPeer voter : members.voters()) {
+      safe &= member.isSelf(voter) || leadership.isInSync(member, voter);
+    }
+    if (from == null || to == null || member.isSelf(from) || !safe) {
+      throw new PeerRefusedException(
+          "The members of " + move.log() + " have changed, or one of them has not caught up.");
+    }
+    promote(member, to, from, "to balance the cluster");
+    admit(move.log(), from, false);
   }
 
   /** Hands every leadership to a caught-up voter; used before a node stops. */
   void handOverAll() {
-    leadershipBalancer.handOverAll();
+    leadership.handOverAll();
   }
 
   private RaftGroupMember member(String group) {
@@ -192,7 +226,7 @@ final class MembershipController implements AutoCloseable {
     if (failure != null && NodeHealth.root(failure) instanceof IllegalStateException) {
       // Elected in the middle of a change, the library keeps a sender for whom that change let
       // go, and then cannot take it in again. A leader that was elected afterwards can.
-      leadershipBalancer.handOver(member);
+      leadership.handOver(member);
     }
     throw new PeerRefusedException(
         "The members of "
@@ -203,10 +237,9 @@ final class MembershipController implements AutoCloseable {
 
   private void attend(RaftGroupMember member) {
     try {
-      if (!member.isOpen() || !member.division().getInfo().isLeaderReady()) {
-        leadershipBalancer.follows(member);
-      } else if (!locate(member) && !repair(member)) {
-        leadershipBalancer.leads(member);
+      if (member.isOpen() && member.division().getInfo().isLeaderReady() && !locate(member)) {
+        repair(member);
+        removeSuperseded(member);
       }
     } catch (IOException | PeerRefusedException e) {
       LOGGER
@@ -217,42 +250,70 @@ final class MembershipController implements AutoCloseable {
   }
 
   /**
-   * Gives a follower the vote where one is missing; whether anything was changed. Whoever stands in
-   * a lost voter's place gets that one's vote at once: until then the next loss may be one too
-   * many.
+   * Gives a follower the vote where one is missing. Whoever stands in a lost voter's place gets
+   * that one's vote at once: until then the next loss may be one too many.
    */
-  private boolean repair(RaftGroupMember member) throws IOException {
+  private synchronized void repair(RaftGroupMember member) throws IOException {
     RaftMembers members = RaftMembers.of(member.members());
-    List<RaftPeer> ready = new ArrayList<>();
-    for (RaftPeer follower : members.listeners()) {
-      if (mayVote(follower) && leadershipBalancer.isCaughtUp(member, follower)) {
-        ready.add(follower);
-      }
-    }
+    List<RaftPeer> ready = promotable(member, members);
     if (ready.isEmpty()) {
-      return false;
+      return;
     }
-    List<SilentVoter> others = otherVoters(member, members);
+    List<SilentVoter> others = silences(member, members.voters());
     for (RaftPeer follower : ready) {
       RaftPeer replaced =
           SilentVoter.succeededBy(others, follower, names.apply(follower.getId().toString()))
               .orElse(null);
       if (replaced != null) {
         promote(member, follower, replaced, "which it replaces");
-        return true;
+        return;
       }
     }
     RaftPeer lost = SilentVoter.lost(others, cluster.repairAfterMillis()).orElse(null);
     boolean room = members.voters().size() < cluster.voters();
     if (lost != null || room) {
-      promote(member, ready.getFirst(), lost, "which has been unreachable for too long");
+      promote(member, best(member, ready, lost), lost, "which has been unreachable for too long");
     }
-    return lost != null || room;
   }
 
-  private boolean mayVote(RaftPeer peer) {
-    Neighbour neighbour = peerMonitor.byId(peer.getId().toString());
-    return neighbour != null && neighbour.hello().votes();
+  /** A wiped node rejoins with a new id. Where its old id had no vote, no repair removes that. */
+  private synchronized void removeSuperseded(RaftGroupMember member) throws IOException {
+    RaftMembers members = RaftMembers.of(member.members());
+    for (SilentVoter old : silences(member, members.listeners())) {
+      for (RaftPeer other : members.all()) {
+        String id = other.getId().toString();
+        boolean self = member.isSelf(other);
+        if (old.isSucceededBy(other, self ? cluster.name() : names.apply(id))
+            && !other.equals(old.peer())
+            && (self || member.isAnsweredBy(id))) {
+          members.remove(old.peer().getId());
+          change(member, members, "removes " + old.peer().getId() + ", which " + id + " replaces");
+          return;
+        }
+      }
+    }
+  }
+
+  /** The non-voters that may vote and have caught up. */
+  private List<RaftPeer> promotable(RaftGroupMember member, RaftMembers members)
+      throws IOException {
+    List<RaftPeer> ready = new ArrayList<>();
+    for (RaftPeer follower : members.listeners()) {
+      Neighbour neighbour = peerMonitor.byId(follower.getId().toString());
+      if (neighbour != null
+          && neighbour.hello().votes()
+          && leadership.isCaughtUp(member, follower)) {
+        ready.add(follower);
+      }
+    }
+    return ready;
+  }
+
+  private RaftPeer best(RaftGroupMember member, List<RaftPeer> ready, @Nullable RaftPeer leaving) {
+    Comparator<String> order =
+        new PlacementPlanner(topology.get(), Map.of())
+            .replacementOrder(member.group(), leaving == null ? "" : leaving.getId().toString());
+    return Collections.min(ready, Comparator.comparing(peer -> peer.getId().toString(), order));
   }
 
   /**
@@ -289,30 +350,31 @@ final class MembershipController implements AutoCloseable {
       throws IOException {
     RaftMembers members = RaftMembers.of(member.members());
     if (members.votes(leaving.getId())) {
-      for (RaftPeer follower : members.listeners()) {
-        if ((heir == null || follower.getId().equals(heir.getId()))
-            && mayVote(follower)
-            && leadershipBalancer.isCaughtUp(member, follower)) {
-          promote(member, follower, leaving, "which is leaving");
-          return;
+      List<RaftPeer> ready = promotable(member, members);
+      // Where the heir has a vote already, any other node keeps the number of voters up.
+      if (heir != null && !members.votes(heir.getId())) {
+        ready.removeIf(follower -> !follower.getId().equals(heir.getId()));
+        if (ready.isEmpty()) {
+          throw new PeerRefusedException(
+              "The new node has not caught up with " + member.group() + " yet. Try again later.");
         }
       }
-    }
-    if (heir != null && !members.votes(heir.getId())) {
-      throw new PeerRefusedException(
-          "The new node has not caught up with " + member.group() + " yet. Try again later.");
+      if (!ready.isEmpty()) {
+        promote(member, best(member, ready, leaving), leaving, "which is leaving");
+        return;
+      }
     }
     members.remove(leaving.getId());
     change(member, members, "removes " + leaving.getId() + " permanently");
   }
 
-  /** How long each voter but this node has been silent. */
-  private List<SilentVoter> otherVoters(RaftGroupMember member, RaftMembers members)
+  /** The silence of each of some members, other than this node. */
+  private List<SilentVoter> silences(RaftGroupMember member, List<RaftPeer> peers)
       throws IOException {
     Map<RaftPeerId, Long> logMillis = member.silentMillis();
     long now = time.nanos();
     List<SilentVoter> others = new ArrayList<>();
-    for (RaftPeer voter : members.voters()) {
+    for (RaftPeer voter : peers) {
       if (!member.isSelf(voter)) {
         String id = voter.getId().toString();
         Neighbour neighbour = peerMonitor.byId(id);

@@ -1,30 +1,17 @@
 package io.seatkeeper.replication.cluster;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import io.seatkeeper.core.command.Bytes;
-import io.seatkeeper.core.command.Command.PaperCommand;
-import io.seatkeeper.core.command.Command.StorePaper;
-import io.seatkeeper.core.command.Request;
-import io.seatkeeper.core.outcome.Outcome.PaperStored;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.version.VersionedFeature;
-import io.seatkeeper.core.workspace.WorkspaceView;
-import io.seatkeeper.replication.NodeHealth;
-import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.cluster.PeerMonitor.Neighbour;
 import io.seatkeeper.replication.peer.PeerChannels;
 import io.seatkeeper.replication.peer.PeerMethod;
 import io.seatkeeper.replication.peer.PeerReader;
 import io.seatkeeper.replication.peer.PeerRefusedException;
 import io.seatkeeper.replication.peer.PeerWriter;
+import io.seatkeeper.replication.state.ClusterDocuments;
 import io.seatkeeper.replication.storage.DataDirectory;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.UnaryOperator;
 import org.apache.ratis.protocol.RaftPeer;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +22,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class NodeRemoval {
   private static final String REMOVED = "log/removed.";
-  private static final long ANSWER_SECONDS = 10;
   private static final long LEAVE_MILLIS = 3_000;
 
   private final Replica catalogue;
@@ -112,7 +98,8 @@ final class NodeRemoval {
         throw new PeerRefusedException(
             "No other node can lead " + member.group() + " now. Try again later.");
       }
-      note(leaving);
+      new ClusterDocuments(catalogue.shard())
+          .store(REMOVED + leaving.getId(), leaving.getAddress());
       controller.letGo(member, leaving, next);
     }
   }
@@ -158,40 +145,6 @@ final class NodeRemoval {
     return peer.getId() + " at " + peer.getAddress();
   }
 
-  private void note(RaftPeer leaving) {
-    List<WorkspaceView> workspaces = catalogue.shard().read(ShardView::workspaces);
-    if (workspaces.isEmpty()) {
-      throw new PeerRefusedException("The cluster has no workspace yet. Start a node first.");
-    }
-    Bytes where = Bytes.copyOf(leaving.getAddress().getBytes(UTF_8));
-    StorePaper paper =
-        new StorePaper(
-            workspaces.getFirst().workspace(),
-            REMOVED + leaving.getId(),
-            PaperCommand.ANY_REVISION,
-            where);
-    try {
-      Reply reply =
-          catalogue.shard().submit(Request.unkeyed(paper)).get(ANSWER_SECONDS, TimeUnit.SECONDS);
-      if (!(reply.outcome() instanceof PaperStored)) {
-        throw new PeerRefusedException(
-            "The catalogue did not record the removal: " + reply.outcome() + ".");
-      }
-      catalogue
-          .shard()
-          .await(reply.token(), Duration.ofSeconds(ANSWER_SECONDS))
-          .get(ANSWER_SECONDS, TimeUnit.SECONDS);
-    } catch (ExecutionException | TimeoutException e) {
-      throw new PeerRefusedException(
-          "The catalogue is not responding: "
-              + NodeHealth.rootMessage(e)
-              + ". The command is safe to repeat.");
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new PeerRefusedException("This node is stopping.");
-    }
-  }
-
   /**
    * Keeps a removed node from being taken in again. Once it is out of every log it is told to end.
    *
@@ -199,14 +152,7 @@ final class NodeRemoval {
    */
   void refuse(String group, RaftPeer peer) {
     String id = peer.getId().toString();
-    boolean removed =
-        catalogue
-            .shard()
-            .read(
-                view ->
-                    view.workspaces().stream()
-                        .anyMatch(each -> view.paper(each.workspace(), REMOVED + id) != null));
-    if (removed) {
+    if (new ClusterDocuments(catalogue.shard()).read(REMOVED).containsKey(id)) {
       if (group.equals(DataDirectory.MAIN)) {
         var _ =
             peers.call(

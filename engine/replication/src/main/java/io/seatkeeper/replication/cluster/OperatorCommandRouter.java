@@ -5,6 +5,7 @@ import io.seatkeeper.replication.peer.PeerReader;
 import io.seatkeeper.replication.peer.PeerRefusedException;
 import io.seatkeeper.replication.peer.PeerUnreachableException;
 import io.seatkeeper.replication.peer.PeerWriter;
+import io.seatkeeper.replication.placement.PlacementStep;
 import io.seatkeeper.replication.time.TimeSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -20,7 +21,7 @@ import java.util.function.Supplier;
 record OperatorCommandRouter(Way way, TimeSource time) {
   private static final long TRANSFER_MILLIS = 10_000;
   private static final long DRAIN_MILLIS = 30_000;
-  private static final long REMOVE_MILLIS = 90_000;
+  private static final long MEMBERSHIP_MILLIS = 90_000;
   private static final long LEADER_NANOS = 10_000_000_000L;
   private static final long PAUSE_NANOS = 200_000_000;
 
@@ -53,6 +54,17 @@ record OperatorCommandRouter(Way way, TimeSource time) {
         "There is no leader for a shard named "
             + shard
             + " now. Check 'admin shards' and try again.");
+  }
+
+  /** Has the leader of a log execute a step of the planner. */
+  void execute(Supplier<List<PeerStatus>> look, PlacementStep step) {
+    PeerWriter request = new PeerWriter().text(step.log());
+    switch (step) {
+      case PlacementStep.MoveVoter move -> request.yes(true).text(move.from()).text(move.to());
+      case PlacementStep.TransferLeader transfer -> request.yes(false).text(transfer.to());
+    }
+    answer(
+        way.ask(leader(look, step.log()), PeerMethod.PLACE, request.toBytes(), MEMBERSHIP_MILLIS));
   }
 
   /**
@@ -110,7 +122,7 @@ record OperatorCommandRouter(Way way, TimeSource time) {
       Supplier<List<PeerStatus>> look, String log, String node, String heir, boolean onlyAsks) {
     byte[] request = new PeerWriter().text(log).text(node).text(heir).yes(onlyAsks).toBytes();
     return new PeerReader(
-            answer(way.ask(leader(look, log), PeerMethod.REMOVE, request, REMOVE_MILLIS)))
+            answer(way.ask(leader(look, log), PeerMethod.REMOVE, request, MEMBERSHIP_MILLIS)))
         .text();
   }
 

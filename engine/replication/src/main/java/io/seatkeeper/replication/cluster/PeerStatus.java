@@ -4,9 +4,11 @@ import io.seatkeeper.replication.NodeBuildInfo;
 import io.seatkeeper.replication.peer.PeerReader;
 import io.seatkeeper.replication.peer.PeerRefusedException;
 import io.seatkeeper.replication.peer.PeerWriter;
+import io.seatkeeper.replication.placement.Locality;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The status that a node reports to its peers.
@@ -27,6 +29,7 @@ import java.util.List;
  * @param diskTrusted whether its disk may carry sales
  * @param ages how old data directories are
  * @param openMillis for how long it has been open for requests; 0 while it is not
+ * @param profile null for a build that neither places voters nor shares work
  */
 public record PeerStatus(
     String node,
@@ -44,9 +47,13 @@ public record PeerStatus(
     NodeBuildInfo build,
     boolean diskTrusted,
     Ages ages,
-    long openMillis) {
+    long openMillis,
+    @Nullable Profile profile) {
   /** What stands for the time of a node that does not say it: it is not waited for. */
   static final long OPEN_UNSAID = Long.MAX_VALUE;
+
+  /** A node that has been open for less is still slow, because its code is being compiled. */
+  public static final long WARM_MILLIS = 30_000;
 
   public PeerStatus {
     clocks = List.copyOf(clocks);
@@ -84,7 +91,24 @@ public record PeerStatus(
         build,
         true,
         Ages.UNSAID,
-        OPEN_UNSAID);
+        OPEN_UNSAID,
+        null);
+  }
+
+  /**
+   * The facts by which work is assigned to a node.
+   *
+   * @param loadPermille the share of its processors that it has used recently
+   */
+  public record Profile(String zone, long loadPermille) {}
+
+  public Locality locality() {
+    return new Locality(region, profile == null ? "" : profile.zone);
+  }
+
+  /** Whether the node is open, and neither draining nor short of a working disk. */
+  public boolean isAvailable() {
+    return openMillis > 0 && !draining && diskTrusted;
   }
 
   /**
@@ -152,30 +176,34 @@ public record PeerStatus(
   }
 
   byte[] toBytes() {
-    return new PeerWriter()
-        .text(node)
-        .text(cluster)
-        .number(incarnation)
-        .number(shards)
-        .text(name)
-        .text(region)
-        .text(address)
-        .yes(votes)
-        .yes(draining)
-        .number(wallMillis)
-        .list(
-            clocks,
-            (to, clock) ->
-                to.text(clock.node()).number(clock.offsetMillis()).number(clock.errorMillis()))
-        .list(groups, PeerStatus::write)
-        .text(build.version())
-        .number(build.behaviour())
-        .list(groups, (to, log) -> to.number(log.behaviour()))
-        .yes(diskTrusted)
-        .number(ages.own())
-        .number(ages.askers())
-        .number(openMillis)
-        .toBytes();
+    PeerWriter writer =
+        new PeerWriter()
+            .text(node)
+            .text(cluster)
+            .number(incarnation)
+            .number(shards)
+            .text(name)
+            .text(region)
+            .text(address)
+            .yes(votes)
+            .yes(draining)
+            .number(wallMillis)
+            .list(
+                clocks,
+                (to, clock) ->
+                    to.text(clock.node()).number(clock.offsetMillis()).number(clock.errorMillis()))
+            .list(groups, PeerStatus::write)
+            .text(build.version())
+            .number(build.behaviour())
+            .list(groups, (to, log) -> to.number(log.behaviour()))
+            .yes(diskTrusted)
+            .number(ages.own())
+            .number(ages.askers())
+            .number(openMillis);
+    if (profile != null) {
+      writer.text(profile.zone).number(profile.loadPermille);
+    }
+    return writer.toBytes();
   }
 
   private static void write(PeerWriter writer, Log log) {
@@ -241,7 +269,8 @@ public record PeerStatus(
         build,
         !reader.hasMore() || reader.yes(),
         reader.hasMore() ? new Ages(reader.number(), reader.number()) : Ages.UNSAID,
-        reader.hasMore() ? reader.number() : OPEN_UNSAID);
+        reader.hasMore() ? reader.number() : OPEN_UNSAID,
+        reader.hasMore() ? new Profile(reader.text(), reader.number()) : null);
   }
 
   private static Log readLog(PeerReader reader) {

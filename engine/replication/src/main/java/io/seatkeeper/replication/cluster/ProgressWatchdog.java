@@ -128,7 +128,7 @@ public final class ProgressWatchdog implements AutoCloseable {
           .electing()
           .isTooLong(
               replica.member().votesAskedFor(),
-              replica.member().division().getInfo().isCandidate())) {
+              replica.member().division().getInfo().isCandidate() && replica.member().votes())) {
         // The library gives up for good where it cannot write a vote down.
         health.breaks(
             StopReason.DISK,

@@ -105,7 +105,12 @@ final class QuorumTracker {
           : "This node's vote in " + log + " does not count yet.";
     }
     boolean room = status.voters().size() < cluster.voters();
-    if (!cluster.votes() || (!room && status.missing().isEmpty())) {
+    boolean replaces = status.missing().stream().anyMatch(this::isReplaced);
+    // Only a spare node waits for any lost vote. Otherwise one failure would leave no node ready.
+    boolean standsIn =
+        !status.missing().isEmpty()
+            && replicas.stream().noneMatch(each -> each.member().votesForGood());
+    if (!cluster.votes() || !(room || replaces || standsIn)) {
       return null;
     }
     if (!status.led()) {
@@ -114,7 +119,7 @@ final class QuorumTracker {
     if (!replica.isBegun() || !replica.shard().status().ready()) {
       return "This node will become a voter in " + log + " once it has caught up.";
     }
-    return room || status.missing().stream().anyMatch(this::isReplaced)
+    return room || replaces
         ? "This node will become a voter in " + log + " shortly."
         : status.missing().getFirst().called()
             + ", a voter of "

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -259,19 +260,16 @@ public final class RaftGroupMember implements CommandBatcher.EntryLog {
     return othersLead;
   }
 
-  /** Whether this node has no vote here by the log, but follows as if it had one. */
-  public boolean listensUnawares() {
-    try {
-      RaftServer.Division division = division();
-      return division.getInfo().isFollower()
-          && division.getRaftConf().getPeer(node.server().getId(), RaftPeerRole.LISTENER) != null;
-    } catch (IOException e) {
-      return false;
-    }
+  /** A leader counts as one once it has applied all earlier entries, because peers rely on that. */
+  String role() throws IOException {
+    DivisionInfo info = division().getInfo();
+    RaftPeerRole role =
+        info.isLeader() && !info.isLeaderReady() ? RaftPeerRole.CANDIDATE : info.getCurrentRole();
+    return (isNonVoter() ? RaftPeerRole.LISTENER : role).name().toLowerCase(Locale.ROOT);
   }
 
   /** Whether this node has a vote here by the log, after a change that is under way. */
-  boolean votes() throws IOException {
+  public boolean votes() throws IOException {
     return members().getCurrentPeers().stream().anyMatch(this::isSelf);
   }
 
@@ -297,12 +295,9 @@ public final class RaftGroupMember implements CommandBatcher.EntryLog {
     }
   }
 
-  /** Whether this node was let go or is to follow, but would ask to be elected all the same. */
-  boolean standsWithoutVote() throws IOException {
-    RaftServer.Division division = division();
-    return !division.getInfo().isListener()
-        && !division.getRaftConf().getCurrentPeers().isEmpty()
-        && !votes();
+  /** Whether the log's voters are known, and this node is not one of them. */
+  public boolean isNonVoter() throws IOException {
+    return !members().getCurrentPeers().isEmpty() && !votes();
   }
 
   /** Has this node ask to be elected where it misses a leader, or not. */
@@ -323,7 +318,7 @@ public final class RaftGroupMember implements CommandBatcher.EntryLog {
    * follower again, and soon misses its leader. The asker's log is said to be empty, so it gets no
    * vote.
    */
-  void missLeaderAgain() throws IOException {
+  public void missLeaderAgain() throws IOException {
     DivisionInfo info = division().getInfo();
     Optional<RaftPeer> another =
         members().getCurrentPeers().stream().filter(peer -> !isSelf(peer)).findAny();

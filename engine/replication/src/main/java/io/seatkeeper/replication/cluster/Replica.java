@@ -249,7 +249,7 @@ public final class Replica implements ShardStateMachine.Restorer {
     SnapshotId snapshot = snapshots.store().newest();
     return new ReplicaStatus(
         group,
-        ClusterParticipant.role(info),
+        member().role(),
         member().votes(),
         info.getCurrentTerm(),
         info.getLeaderId() == null ? "" : info.getLeaderId().toString(),

@@ -82,6 +82,13 @@ final class ShardTime {
     led = null;
   }
 
+  /** Starts the time from an estimate, unless it is running. */
+  void estimate(long logMillis) {
+    if (heard == null) {
+      heard = new Heard(logMillis, applied.index(), time.nanos(), time.nanos());
+    }
+  }
+
   /** This node is about to lead no more, if it does. */
   void follows() {
     if (batcher.isLeading()) {

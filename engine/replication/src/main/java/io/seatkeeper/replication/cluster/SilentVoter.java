@@ -35,12 +35,13 @@ record SilentVoter(RaftPeer peer, String name, long heardMillis, long logMillis)
    */
   static Optional<RaftPeer> succeededBy(
       List<SilentVoter> others, RaftPeer follower, String followersName) {
-    return longestSilent(
-        others,
-        other ->
-            !other.isPresent()
-                && (other.peer.getAddress().equals(follower.getAddress())
-                    || (!other.name.isEmpty() && other.name.equals(followersName))));
+    return longestSilent(others, other -> other.isSucceededBy(follower, followersName));
+  }
+
+  boolean isSucceededBy(RaftPeer other, String othersName) {
+    return !isPresent()
+        && (peer.getAddress().equals(other.getAddress())
+            || (!name.isEmpty() && name.equals(othersName)));
   }
 
   /**

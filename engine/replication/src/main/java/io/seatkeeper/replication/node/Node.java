@@ -11,9 +11,9 @@ import io.seatkeeper.replication.ReplicaStatus;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardReplicationStatus;
 import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.replication.cluster.ClusterAdminClient;
 import io.seatkeeper.replication.cluster.ClusterParticipant;
 import io.seatkeeper.replication.cluster.DiskRollbackDetector;
-import io.seatkeeper.replication.cluster.ElectionEligibility;
 import io.seatkeeper.replication.cluster.MembershipStep;
 import io.seatkeeper.replication.cluster.ProgressWatchdog;
 import io.seatkeeper.replication.cluster.RaftGroupMember;
@@ -21,7 +21,11 @@ import io.seatkeeper.replication.cluster.Replica;
 import io.seatkeeper.replication.cluster.ReplicationStatusReader;
 import io.seatkeeper.replication.cluster.RestoredDiskHandler;
 import io.seatkeeper.replication.cluster.SupersededClusterCheck;
+import io.seatkeeper.replication.coordination.PeerWorkerPool;
+import io.seatkeeper.replication.coordination.PlacementController;
+import io.seatkeeper.replication.coordination.WorkerPool;
 import io.seatkeeper.replication.election.EarlyElection;
+import io.seatkeeper.replication.election.ElectionEligibility;
 import io.seatkeeper.replication.peer.PeerChannels;
 import io.seatkeeper.replication.peer.PeerService;
 import io.seatkeeper.replication.personaldata.PersonalDataBootstrap;
@@ -40,11 +44,13 @@ import io.seatkeeper.replication.storage.StopReason;
 import io.seatkeeper.replication.storage.StorageException;
 import io.seatkeeper.replication.time.Scheduler;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
@@ -70,7 +76,9 @@ public final class Node implements AutoCloseable {
   private final ElectionEligibility electionEligibility;
   private final @Nullable EarlyElection election;
   private final ProgressWatchdog progress;
-  private @Nullable Stop lastStop;
+  private final @Nullable PlacementController placement;
+  private final WorkerPool workers;
+  private final @Nullable Stop lastStop;
   private final PersonalDataLog people;
   private final DurableMarkerTask marker;
   private final AtomicBoolean closed = new AtomicBoolean();
@@ -96,12 +104,7 @@ public final class Node implements AutoCloseable {
     this.tls = PeerTls.open(cluster);
     PeerChannels peers =
         cluster == null ? null : new PeerChannels(tls == null ? null : tls.client());
-    if (cluster != null && tls == null) {
-      LOGGER.warn(
-          "Nodes communicate in PLAIN TEXT: anyone who can reach {} can read and change everything."
-              + " Give every node certificates (cluster.tls).",
-          cluster.address());
-    }
+    PeerTls.warnIfPlainText(cluster);
     List<Replica> replicas = new ArrayList<>();
     Map<String, StateMachine> stateMachines = new LinkedHashMap<>();
     for (String group : identity.logs()) {
@@ -140,6 +143,14 @@ public final class Node implements AutoCloseable {
         cluster == null || peers == null
             ? null
             : new ClusterParticipant(identity, config, raft, replicas, peers, service, ages, steps);
+    if (participant == null || peers == null) {
+      this.placement = null;
+      this.workers = WorkerPool.NONE;
+    } else {
+      ClusterAdminClient admin = participant.operator();
+      this.placement = new PlacementController(admin, shard(), service, config.scheduler());
+      this.workers = new PeerWorkerPool(admin, replicas, peers, service, config.time());
+    }
     new NodeRpcHandler(directory, health, config.time()).answerAt(service);
     this.statusReader =
         new ReplicationStatusReader(replicas, participant == null ? id -> id : participant::nameOf);
@@ -168,8 +179,8 @@ public final class Node implements AutoCloseable {
 
   /**
    * Opens the directory, loads the newest snapshots, replays the logs, and returns once every shard
-   * takes requests. A node without a cluster creates the directory when it is empty; a cluster's
-   * node must have been founded or joined before, and waits for a majority.
+   * that has a leader takes requests. A node without a cluster creates the directory when it is
+   * empty; a cluster's node must have been founded or joined before, and waits for a majority.
    *
    * @param fatalHandler called when the node breaks later on
    * @throws NodeStartException when the directory cannot be opened as it is; what was opened is
@@ -205,23 +216,6 @@ public final class Node implements AutoCloseable {
   }
 
   private static Node open(
-      NodeConfig config,
-      FatalHandler fatalHandler,
-      ReplicatedState.Factory states,
-      MembershipStep.Listener steps,
-      CommandTrace.Source traces) {
-    Node node = begin(config, fatalHandler, states, steps, traces);
-    if (node.logs.listenUnawares()) {
-      Stop lastStop = node.lastStop;
-      node.close();
-      node = begin(config, fatalHandler, states, steps, traces);
-      node.lastStop = lastStop;
-    }
-    node.cluster().ifPresent(ClusterParticipant::opened);
-    return node;
-  }
-
-  private static Node begin(
       NodeConfig config,
       FatalHandler fatalHandler,
       ReplicatedState.Factory states,
@@ -269,6 +263,8 @@ public final class Node implements AutoCloseable {
     health.recordsWith(directory.stop()::write);
     health.opened();
     people.start();
+    cluster().ifPresent(ClusterParticipant::opened);
+    placement().ifPresent(PlacementController::start);
     LOGGER.info(
         "Node {} is open at log index {}",
         directory.identity().node(),
@@ -292,7 +288,9 @@ public final class Node implements AutoCloseable {
     electionEligibility.start();
     Optional.ofNullable(election).ifPresent(EarlyElection::start);
     cluster.start();
-    new StartupGate(logs, health, config.time()).awaitMembership(cluster, clusterCheck);
+    Duration timeout =
+        Duration.ofMillis(Objects.requireNonNull(config.cluster()).electionTimeoutMillis());
+    new StartupGate(logs, health, config.time()).awaitMembership(cluster, clusterCheck, timeout);
   }
 
   private static void abandon(
@@ -346,6 +344,16 @@ public final class Node implements AutoCloseable {
   /** The node's part in its cluster; empty for a node that is alone for good. */
   public Optional<ClusterParticipant> cluster() {
     return Optional.ofNullable(participant);
+  }
+
+  /** Places the cluster's voters and leaders; empty for a standalone node. */
+  public Optional<PlacementController> placement() {
+    return Optional.ofNullable(placement);
+  }
+
+  /** The nodes that share background work with this one. */
+  public WorkerPool workers() {
+    return workers;
   }
 
   /** Until when the node's certificate is valid; empty where nodes speak plain text. */
@@ -460,6 +468,7 @@ public final class Node implements AutoCloseable {
 
   private void release() throws IOException {
     closed.set(true);
+    placement().ifPresent(PlacementController::close);
     if (participant != null) {
       participant.close();
     }

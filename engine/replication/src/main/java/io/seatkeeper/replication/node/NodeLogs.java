@@ -47,14 +47,6 @@ record NodeLogs(List<Replica> all) {
     return shards().stream().allMatch(shard -> shard.status().ready());
   }
 
-  /**
-   * Whether the node has no vote and would be a follower that may be elected all the same: the Raft
-   * library learns that from the log only when it opens it.
-   */
-  boolean listenUnawares() {
-    return all.stream().anyMatch(replica -> replica.member().listensUnawares());
-  }
-
   /** How a log's state is made. */
   static ReplicatedState.Factory statesOf(String group, ReplicatedState.Factory states) {
     return group.equals(NodeIdentity.PEOPLE) ? PersonalDataState.FACTORY : states;

@@ -58,7 +58,13 @@ public enum PeerMethod {
   /** Confirm that your data directory is empty. Only a node that waits for a cluster responds. */
   EMPTY(25, Lane.OTHER),
   /** Write the file of an archive from your own state. */
-  STORE_ARCHIVE(26, Lane.OTHER);
+  STORE_ARCHIVE(26, Lane.OTHER),
+  /** Execute a step of the placement planner, as the log's leader. */
+  PLACE(27, Lane.OTHER),
+  /** Store the region in which a log should be led. */
+  PREFER_REGION(28, Lane.OTHER),
+  /** Do a piece of background work for its coordinator. */
+  DELEGATE(29, Lane.OTHER);
 
   private static final Map<Byte, PeerMethod> BY_NUMBER =
       Stream.of(values()).collect(Collectors.toUnmodifiableMap(PeerMethod::number, each -> each));

@@ -45,6 +45,8 @@ final class LogReplicator extends LogAppenderBase {
   private final VoteSendPreconditions steps;
   private final Set<LogReplicator> running;
   private final FollowerProgress progress;
+  private final MemberStaging staging;
+  private final JointConsensusGate gate;
   private final AtomicLong callIds = new AtomicLong();
   private final Queue<Runnable> answers = new ConcurrentLinkedQueue<>();
   private final Semaphore wakes = new Semaphore(0);
@@ -71,6 +73,9 @@ final class LogReplicator extends LogAppenderBase {
     this.steps = steps;
     this.running = running;
     this.progress = new FollowerProgress(follower, TimeSource.SYSTEM::nanos);
+    this.gate = new JointConsensusGate(follower.getId(), TimeSource.SYSTEM::nanos);
+    this.staging = new MemberStaging(division, leader, follower);
+    staging.begin();
   }
 
   /** The only voter leads without asking, and tells its term with the first entries. */
@@ -82,6 +87,7 @@ final class LogReplicator extends LogAppenderBase {
     try {
       while (isRunning()) {
         long napMillis = takeTurn();
+        staging.advance();
         getLeaderState().checkHealth(getFollower());
         if (wakes.tryAcquire(napMillis, TimeUnit.MILLISECONDS)) {
           wakes.drainPermits();
@@ -173,7 +179,7 @@ final class LogReplicator extends LogAppenderBase {
    * @param request null where the library could not make one
    */
   private void send(@Nullable AppendEntriesRequestProto request) {
-    if (request == null) {
+    if (request == null || gate.withholds(request.getEntriesList())) {
       progress.pause();
       return;
     }

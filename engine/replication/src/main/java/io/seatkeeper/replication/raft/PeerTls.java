@@ -10,6 +10,7 @@ import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.apache.ratis.grpc.GrpcUtil;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * The certificates that a node presents to its peers and accepts from them; reloaded when the files
@@ -67,5 +68,16 @@ public final class PeerTls implements AutoCloseable {
   @Override
   public void close() {
     certificates.close();
+  }
+
+  /** Logs a warning if a cluster's node has no certificates. */
+  public static void warnIfPlainText(@Nullable ClusterConfig cluster) {
+    if (cluster != null && cluster.tls() == null) {
+      LoggerFactory.getLogger(PeerTls.class)
+          .warn(
+              "Nodes communicate in PLAIN TEXT: anyone who can reach {} can read and change"
+                  + " everything. Give every node certificates (cluster.tls).",
+              cluster.address());
+    }
   }
 }

@@ -15,13 +15,17 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
+import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles the Raft calls of a log's other members by delegating to the Raft library, with a few
@@ -137,9 +141,39 @@ final class RaftRpcHandler implements AutoCloseable {
     InstallSnapshotRequestProto request =
         RaftMemberRpcClient.read(InstallSnapshotRequestProto.parser(), bytes);
     RaftGroupId log = ownLog(request.getServerRequest());
-    InstallSnapshotReplyProto reply = server.installSnapshot(request);
+    InstallSnapshotReplyProto declined = declineIfCaughtUp(server.getDivision(log), request);
+    InstallSnapshotReplyProto reply = declined == null ? server.installSnapshot(request) : declined;
     vouchForTerm(log, Math.max(request.getLeaderTerm(), reply.getTerm()));
     return reply.toByteArray();
+  }
+
+  /**
+   * A leader offers its snapshot to every member that it adds again, and would then resend all
+   * later entries. Committed entries match the leader's, so it can continue after those.
+   */
+  private static @Nullable InstallSnapshotReplyProto declineIfCaughtUp(
+      RaftServer.Division division, InstallSnapshotRequestProto offer) {
+    RaftRpcRequestProto head = offer.getServerRequest();
+    if (!RaftPeerId.valueOf(head.getRequestorId()).equals(division.getInfo().getLeaderId())) {
+      return null;
+    }
+    // Read before the term, so that no later leader has committed it.
+    long committed = division.getRaftLog().getLastCommittedIndex();
+    if (offer.getLeaderTerm() != division.getInfo().getCurrentTerm()
+        || committed <= offer.getNotification().getFirstAvailableTermIndex().getIndex()) {
+      return null;
+    }
+    return InstallSnapshotReplyProto.newBuilder()
+        .setServerReply(
+            RaftRpcReplyProto.newBuilder()
+                .setRequestorId(head.getRequestorId())
+                .setReplyId(head.getReplyId())
+                .setRaftGroupId(head.getRaftGroupId())
+                .setSuccess(true))
+        .setTerm(offer.getLeaderTerm())
+        .setResult(InstallSnapshotResult.ALREADY_INSTALLED)
+        .setSnapshotIndex(committed)
+        .build();
   }
 
   private byte[] stand(byte[] bytes) throws IOException {

@@ -60,7 +60,8 @@ class DiskRollbackDetectorTest {
         NodeBuildInfo.UNSAID,
         true,
         new PeerStatus.Ages(age, known),
-        0);
+        0,
+        null);
   }
 
   @Test

@@ -22,6 +22,7 @@ import io.seatkeeper.replication.peer.PeerReader;
 import io.seatkeeper.replication.peer.PeerRefusedException;
 import io.seatkeeper.replication.peer.PeerWriter;
 import io.seatkeeper.replication.state.SeatEngineStateMachine;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -87,11 +88,15 @@ class PeerFormatTest {
 
   @Test
   void shouldReadTheHelloOfALaterBuildThatSaysMore() throws IOException {
-    byte[] said = hello(new NodeBuildInfo("0.2.0", 4), 3).toBytes();
+    ByteArrayOutputStream current = new ByteArrayOutputStream();
+    current.writeBytes(hello(new NodeBuildInfo("0.2.0", 4), 3).toBytes());
+    current.writeBytes(new PeerWriter().text("z1").number(250).toBytes());
+    byte[] said = current.toByteArray();
 
     PeerStatus read = PeerStatus.of(Arrays.copyOf(said, said.length + 5));
 
-    assertThat(read).isEqualTo(hello(new NodeBuildInfo("0.2.0", 4), 3));
+    assertThat(read.toBytes()).isEqualTo(said);
+    assertThat(read.profile()).isEqualTo(new PeerStatus.Profile("z1", 250));
     assertThat(read.build().knows(4)).isTrue();
     assertThat(read.build().knows(5)).isFalse();
   }

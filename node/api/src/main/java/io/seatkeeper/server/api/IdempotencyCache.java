@@ -14,6 +14,8 @@ import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.index.DocumentMirror;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.auth.RequestFingerprint;
@@ -36,14 +38,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.BiConsumer;
 import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Replays the first response to a request that is retried with the same idempotency key, on any
- * node and without running the endpoint again. Responses are stored as documents in the catalogue
- * (ADR 0056).
+ * node and without running the endpoint again. Responses are stored as documents in the catalogue,
+ * or for a step of a purchase in the event's shard (ADR 0056).
  */
 final class IdempotencyCache {
   private static final Logger LOG = LoggerFactory.getLogger(IdempotencyCache.class);
@@ -70,7 +73,7 @@ final class IdempotencyCache {
    *
    * @param secret encrypts it
    */
-  private record Slot(String workspace, String name, Bytes secret) {}
+  private record Slot(Shard shard, String workspace, String name, Bytes secret) {}
 
   /**
    * What the cache knows of a request.
@@ -127,7 +130,7 @@ final class IdempotencyCache {
               // A body that cannot be digested is for the endpoint to refuse.
               () ->
                   exchange.body().isReadable(route.bodyBytes())
-                      ? look(exchange, caller)
+                      ? look(exchange, caller, shardFor(exchange, route))
                       : Lookup.BYPASS,
               lookup -> {
                 if (lookup.first != null) {
@@ -145,32 +148,47 @@ final class IdempotencyCache {
         });
   }
 
-  private Lookup look(Exchange exchange, Credential caller)
+  private Shard shardFor(Exchange exchange, Route route) {
+    EventMetadata event =
+        route.replay() == Replay.CURRENT_STATE
+            ? apiContext.events().findOrNull(WorkspaceScope.of(exchange), exchange.param("event"))
+            : null;
+    return event == null ? catalogue : event.shard();
+  }
+
+  private Lookup look(Exchange exchange, Credential caller, Shard shard)
       throws IOException, GeneralSecurityException, InterruptedException {
-    boolean current = catchUp();
+    boolean current = catchUp(shard);
     // A role sees only its own responses, and a restored cluster none of the lost history.
     String context =
         caller.retryHash() + " " + caller.role() + " " + catalogue.status().incarnation();
     RequestFingerprint keys = exchange.fingerprint();
     Slot slot =
         new Slot(
+            shard,
             caller.workspace(),
             FOLDER + HexFormat.of().formatHex(keys.derive(context + " name"), 0, 16),
             Bytes.copyOf(keys.derive(context + " secret")));
-    StoredDocument stored = catalogue.read(view -> view.paper(slot.workspace, slot.name));
+    // A response stays where it is when its event moves.
+    StoredDocument stored =
+        apiContext.shards().shards().stream()
+            .flatMap(
+                each -> each.read(view -> Stream.ofNullable(view.paper(slot.workspace, slot.name))))
+            .max(Comparator.comparingLong(StoredDocument::storedWallMillis))
+            .orElse(null);
     ApiResponse first =
         stored == null || stored.storedWallMillis() < oldestWallMillis()
             ? null
             : EncryptedResponse.open(stored.bytes().toArray(), slot.secret.toArray());
     boolean writable =
-        current && VersionedFeature.PAPERS.isIn(catalogue.read(ShardView::behaviourVersion));
+        current && VersionedFeature.PAPERS.isIn(shard.read(ShardView::behaviourVersion));
     return new Lookup(first, writable ? slot : null);
   }
 
   /** Events on other shards go on selling while the catalogue has no leader. */
-  private boolean catchUp() throws InterruptedException {
+  private static boolean catchUp(Shard shard) throws InterruptedException {
     try {
-      catalogue.awaitLatest(CATCH_UP).get();
+      shard.awaitLatest(CATCH_UP).get();
       return true;
     } catch (ExecutionException _) {
       return false;
@@ -191,7 +209,7 @@ final class IdempotencyCache {
       apiContext
           .dispatcher()
           .sendAndWait(
-              catalogue,
+              slot.shard,
               null,
               Request.unkeyed(
                   new StorePaper(slot.workspace, slot.name, PaperCommand.ANY_REVISION, sealed)));
@@ -213,10 +231,11 @@ final class IdempotencyCache {
   }
 
   private void evict() {
-    if (!catalogue.isLedHere()) {
-      return;
-    }
-    List<StoredDocument> all = DocumentMirror.list(catalogue, FOLDER);
+    apiContext.shards().shards().stream().filter(Shard::isLedHere).forEach(this::evictFrom);
+  }
+
+  private void evictFrom(Shard shard) {
+    List<StoredDocument> all = DocumentMirror.list(shard, FOLDER);
     for (List<StoredDocument> some :
         evicted(all, oldestWallMillis(), BOUNDS).stream()
             .gather(Gatherers.windowFixed(EVICTED_AT_ONCE))
@@ -226,7 +245,7 @@ final class IdempotencyCache {
           .map(
               document ->
                   new RemovePaper(document.workspace(), document.name(), document.revision()))
-          .map(remove -> catalogue.submit(Request.unkeyed(remove)).handle((_, _) -> true))
+          .map(remove -> shard.submit(Request.unkeyed(remove)).handle((_, _) -> true))
           .toList()
           .forEach(CompletableFuture::join);
     }

@@ -9,7 +9,6 @@ import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -82,14 +81,40 @@ public final class CausalReads {
     return true;
   }
 
-  /** Waits for every shard: which of them has what is asked for is not known yet. */
+  /** Waits only for the logs that the response can depend on. */
   private void awaitLatest(Exchange exchange, Route route) {
-    List<CompletableFuture<Void>> latest = new ArrayList<>();
-    shards.shards().forEach(shard -> latest.add(shard.awaitLatest(bound)));
+    // Nothing about a hold token is in the catalogue, unless that also stores the events.
+    boolean ofToken = route.template().contains("{holdToken}");
+    String event = exchange.paramOr("event", "");
+    CompletableFuture<Void> latest;
+    if (event.isEmpty() || shards.shards().size() == 1) {
+      latest = latestOf(ofToken ? shards.ofEvents() : shards.shards());
+    } else {
+      latest =
+          CompletableFuture.allOf(
+              latestOfEvent(event), latestOf(ofToken ? List.of() : List.of(shards.catalogue())));
+    }
     var _ =
-        CompletableFuture.allOf(latest.toArray(CompletableFuture[]::new))
-            .whenComplete(
-                (_, failure) -> exchange.loop().post(() -> caughtUp(exchange, route, failure)));
+        latest.whenComplete(
+            (_, failure) -> exchange.loop().post(() -> caughtUp(exchange, route, failure)));
+  }
+
+  /** An event that is new, or turns out to have moved, can be on any shard. */
+  private CompletableFuture<Void> latestOfEvent(String event) {
+    return CompletableFuture.runAsync(
+        () -> {
+          List<Shard> having = shards.allHaving(event);
+          latestOf(having).join();
+          if (having.stream().noneMatch(shard -> ShardRouter.isActiveOn(shard, event))) {
+            latestOf(shards.ofEvents()).join();
+          }
+        },
+        Thread::startVirtualThread);
+  }
+
+  private CompletableFuture<Void> latestOf(List<Shard> logs) {
+    return CompletableFuture.allOf(
+        logs.stream().map(log -> log.awaitLatest(bound)).toArray(CompletableFuture[]::new));
   }
 
   private static void caughtUp(Exchange exchange, Route route, @Nullable Throwable failure) {

@@ -110,7 +110,7 @@ public final class Exchange {
   }
 
   /** The same, where the path may have no such parameter. */
-  String paramOr(String name, String otherwise) {
+  public String paramOr(String name, String otherwise) {
     return route().template().contains('{' + name + '}') ? param(name) : otherwise;
   }
 

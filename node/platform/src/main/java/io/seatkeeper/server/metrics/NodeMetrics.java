@@ -14,6 +14,7 @@ import io.seatkeeper.replication.ShardStatus;
 import io.seatkeeper.replication.ShardUnavailableException;
 import io.seatkeeper.replication.cluster.ClusterParticipant;
 import io.seatkeeper.replication.node.Node;
+import io.seatkeeper.replication.placement.FaultTolerance;
 import io.seatkeeper.replication.raft.RaftMetric;
 import io.seatkeeper.replication.time.TimeSource;
 import java.nio.file.Path;
@@ -76,6 +77,7 @@ final class NodeMetrics implements MultiCollector {
     node.votes().forEach(quorumStatus -> showVotes(quorumStatus, families));
     node.raftMeters().forEach(metric -> showRaft(metric, families));
     node.cluster().ifPresent(cluster -> showClocks(cluster, families));
+    node.cluster().ifPresent(cluster -> showTolerance(cluster.faultTolerance(), families));
     showFiles(families);
     limits.show(families);
     return families.snapshots();
@@ -273,6 +275,17 @@ final class NodeMetrics implements MultiCollector {
           SHARD,
           quorumStatus.shard());
     }
+  }
+
+  private static void showTolerance(FaultTolerance tolerance, MetricFamilies families) {
+    families.gauge(
+        "fault_tolerance",
+        "The largest failure that every log survives: 0 none, 1 any node, 2 any zone, 3 any region",
+        tolerance.current().level());
+    families.gauge(
+        "fault_tolerance_attainable",
+        "The same with the best choice of voters among the reachable nodes",
+        tolerance.attainable().level());
   }
 
   private static void showRaft(RaftMetric metric, MetricFamilies families) {

@@ -74,7 +74,12 @@ public final class BackgroundBudget {
   }
 
   private boolean isRush() {
-    return time.nanos() - rushUntilNanos < 0;
+    return hadRushWithin(Duration.ZERO);
+  }
+
+  /** Whether a rush, or the node's start, was less than a duration ago. */
+  public boolean hadRushWithin(Duration duration) {
+    return time.nanos() - rushUntilNanos < duration.toNanos();
   }
 
   /** Creates the share of a kind of work, so that no kind starves another. */

@@ -38,6 +38,7 @@ import picocli.CommandLine.Spec;
       AdminCommand.Groups.class,
       AdminCommand.Move.class,
       AdminCommand.Transfer.class,
+      AdminCommand.Prefer.class,
       AdminCommand.Drain.class,
       UpgradeCommand.class,
       FeatureVersionCommand.class,
@@ -271,6 +272,36 @@ public final class AdminCommand implements Runnable {
           setup -> {
             setup.transfer(shard, target);
             System.out.println(target + " leads " + shard + " now.");
+            return ExitCode.WELL;
+          });
+    }
+  }
+
+  /** Sets the preferred region of a shard's leader. */
+  @Command(
+      name = "prefer",
+      mixinStandardHelpOptions = true,
+      description = "Keeps the leader of a shard in a region, whenever a node there is available.")
+  static final class Prefer extends Order {
+    @Option(
+        names = "--shard",
+        required = true,
+        description = "The shard, as listed by 'admin shards'.")
+    private String shard = "";
+
+    @Option(names = "--region", description = "The region. Omit it to remove the preference.")
+    private String region = "";
+
+    @Override
+    public Integer call() {
+      return carryOut(
+          setup -> {
+            setup.preferRegion(shard, region);
+            System.out.println(
+                shard
+                    + (region.isEmpty()
+                        ? " may be led in any region."
+                        : " prefers a leader in " + region + "."));
             return ExitCode.WELL;
           });
     }

@@ -1,6 +1,7 @@
 package io.seatkeeper.server.cli;
 
 import io.seatkeeper.replication.ClusterConfig;
+import io.seatkeeper.replication.placement.Locality;
 import io.seatkeeper.replication.tls.TlsFiles;
 import io.seatkeeper.server.telemetry.Telemetry;
 import java.nio.file.Path;
@@ -27,7 +28,10 @@ final class ClusterSettings {
    */
   static @Nullable ClusterConfig read(YamlSection root, YamlSection node) {
     String name = node.matching("name", Telemetry.NODE, NAME);
-    String region = node.matching("region", "local", NAME);
+    Locality locality =
+        new Locality(
+            node.matching("region", Locality.DEFAULT.region(), Locality.NAME),
+            node.matching("zone", zoneOfMachine(), "(" + Locality.NAME + ")?"));
     YamlSection cluster = root.section("cluster");
     if (!cluster.isThere()) {
       return null;
@@ -51,7 +55,7 @@ final class ClusterSettings {
     ClusterConfig config =
         new ClusterConfig(
             name,
-            region,
+            locality.region(),
             address,
             cluster.text("listen", host),
             seeds,
@@ -67,7 +71,17 @@ final class ClusterSettings {
             tls);
     cluster.number("gateway-port", 0, 0, 65_535);
     cluster.end();
-    return config;
+    return config.standing(locality, config.votes());
+  }
+
+  /** Orchestrators pass the zone in the environment. A name of theirs never stops a node. */
+  private static String zoneOfMachine() {
+    String zone =
+        System.getenv()
+            .getOrDefault("SEATKEEPER_ZONE", "")
+            .replaceAll("[^A-Za-z0-9._-]", "-")
+            .replaceFirst("^[._-]+", "");
+    return zone.substring(0, Math.min(zone.length(), Locality.MAX_NAME));
   }
 
   /** Where gateways reach the node; 0 for nowhere. */

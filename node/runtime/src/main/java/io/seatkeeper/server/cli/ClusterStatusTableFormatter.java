@@ -4,6 +4,9 @@ import io.seatkeeper.replication.NodeBuildInfo;
 import io.seatkeeper.replication.QuorumStatus;
 import io.seatkeeper.replication.QuorumStatus.Member;
 import io.seatkeeper.replication.cluster.PeerStatus;
+import io.seatkeeper.replication.placement.FailureDomain;
+import io.seatkeeper.server.api.cluster.ClusterResponses;
+import io.seatkeeper.server.api.cluster.ClusterResponses.Cluster;
 import io.seatkeeper.server.api.cluster.ClusterResponses.ClusterNode;
 import io.seatkeeper.server.api.cluster.ClusterResponses.ClusterReplica;
 import java.util.ArrayList;
@@ -12,6 +15,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Formats the output of {@code admin members} and {@code admin shards}, line by line. */
 final class ClusterStatusTableFormatter {
@@ -49,7 +54,38 @@ final class ClusterStatusTableFormatter {
               silence(word)));
     }
     lines.add("");
+    lines.addAll(placement(cluster.known()));
     lines.addAll(losses(votes));
+    return lines;
+  }
+
+  /** Zones have lines of their own, because scripts read the table by column. */
+  private static List<String> placement(@Nullable Cluster known) {
+    ClusterResponses.ClusterPlacement placement = known == null ? null : known.placement();
+    if (known == null || placement == null) {
+      return List.of();
+    }
+    Map<String, String> zones = new TreeMap<>();
+    for (ClusterNode node : known.nodes()) {
+      if (node.zone() != null) {
+        zones.merge(node.zone() + " in " + node.region(), node.name(), (a, b) -> a + ", " + b);
+      }
+    }
+    List<String> lines = new ArrayList<>();
+    zones.forEach((zone, names) -> lines.add("Zone " + zone + ": " + names));
+    for (ClusterResponses.PreferredRegion each : placement.preferredRegions()) {
+      lines.add("Shard " + each.shard() + " prefers a leader in region " + each.region() + ".");
+    }
+    lines.add(
+        placement.survives().equals(FailureDomain.NONE.word())
+            ? "The loss of one node can stop sales."
+            : "The cluster survives the loss of any " + placement.survives() + ".");
+    if (!placement.couldSurvive().equals(placement.survives())) {
+      lines.add(
+          "It will tolerate a "
+              + placement.couldSurvive()
+              + " failure once its voters have moved.");
+    }
     return lines;
   }
 

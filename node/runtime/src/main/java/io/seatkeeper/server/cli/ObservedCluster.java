@@ -8,13 +8,13 @@ import io.seatkeeper.replication.QuorumStatus;
 import io.seatkeeper.replication.QuorumStatus.Member;
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.cluster.PeerStatus;
+import io.seatkeeper.replication.cluster.TopologyReader;
 import io.seatkeeper.server.api.cluster.ClusterEndpoints;
 import io.seatkeeper.server.api.cluster.ClusterResponses.Cluster;
 import io.seatkeeper.server.api.cluster.ClusterResponses.ClusterNode;
 import io.seatkeeper.server.api.cluster.ClusterResponses.ClusterReplica;
 import io.seatkeeper.server.json.Json;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,23 +59,7 @@ record ObservedCluster(List<PeerStatus> nodes, @Nullable Cluster known) {
 
   /** Who votes in each log: as its leader has it, or else who has come furthest. */
   List<QuorumStatus> votes() {
-    Map<String, PeerStatus.Log> logs = new LinkedHashMap<>();
-    for (PeerStatus node : nodes) {
-      for (PeerStatus.Log log : node.groups()) {
-        logs.merge(log.group(), log, ObservedCluster::better);
-      }
-    }
-    return logs.values().stream().map(this::votes).toList();
-  }
-
-  private static PeerStatus.Log better(PeerStatus.Log one, PeerStatus.Log other) {
-    return Comparator.comparing(PeerStatus.Log::leads)
-                .thenComparingLong(PeerStatus.Log::term)
-                .thenComparingLong(PeerStatus.Log::appliedIndex)
-                .compare(one, other)
-            < 0
-        ? other
-        : one;
+    return TopologyReader.logs(nodes).stream().map(this::votes).toList();
   }
 
   private QuorumStatus votes(PeerStatus.Log log) {

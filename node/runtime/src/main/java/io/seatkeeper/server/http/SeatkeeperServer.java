@@ -145,8 +145,7 @@ public final class SeatkeeperServer implements AutoCloseable {
     this.api =
         new Api(
             ApiContext.over(
-                node.router(),
-                node.people(),
+                node,
                 config.node().dataDirectory(),
                 metricRegistry,
                 setups,

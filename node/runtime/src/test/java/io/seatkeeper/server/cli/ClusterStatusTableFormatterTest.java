@@ -52,6 +52,7 @@ class ClusterStatusTableFormatterTest {
             name,
             name,
             "local",
+            null,
             name + ":1",
             true,
             false,
@@ -90,7 +91,7 @@ class ClusterStatusTableFormatterTest {
             null,
             null);
     ClusterShard shard = new ClusterShard("main", null, List.of(copy), null, List.of());
-    return new Cluster("n1", false, "", List.of(node), List.of(shard), List.of());
+    return new Cluster("n1", false, "", List.of(node), List.of(shard), List.of(), null);
   }
 
   private static ObservedCluster seen(@Nullable Cluster known, PeerStatus... nodes) {

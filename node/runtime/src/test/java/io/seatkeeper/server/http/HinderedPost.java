@@ -12,6 +12,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.Base64;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Stands before a mail server of this process, and answers in its place where a test wants that.
@@ -25,6 +26,8 @@ public final class HinderedPost implements AutoCloseable {
   /** Whether nobody hears that a letter was received. */
   private final AtomicBoolean mute = new AtomicBoolean();
 
+  private final AtomicInteger sessions = new AtomicInteger();
+  private final AtomicInteger peakSessions = new AtomicInteger();
   private volatile String greeting = "";
   private volatile String refused = "nobody";
   private volatile String refusal = "";
@@ -45,6 +48,11 @@ public final class HinderedPost implements AutoCloseable {
 
   public int port() {
     return socket.getLocalPort();
+  }
+
+  /** The largest number of sessions that were open at once. */
+  public int peakSessions() {
+    return peakSessions.get();
   }
 
   /** The latest EHLO command. */
@@ -87,6 +95,8 @@ public final class HinderedPost implements AutoCloseable {
   }
 
   private void serve(Socket caller) {
+    peakSessions.accumulateAndGet(sessions.incrementAndGet(), Math::max);
+    boolean quit = false;
     try (caller;
         Socket server = new Socket(InetAddress.getLoopbackAddress(), post.port())) {
       BufferedReader asked = reader(caller);
@@ -98,6 +108,10 @@ public final class HinderedPost implements AutoCloseable {
       for (String line = asked.readLine(); line != null; line = asked.readLine()) {
         if (line.startsWith("EHLO")) {
           greeting = line;
+        }
+        if (!inLetter && line.equals("QUIT")) {
+          quit = true;
+          sessions.decrementAndGet();
         }
         if (line.startsWith("AUTH")) {
           isIn = line.equals("AUTH XOAUTH2 " + login);
@@ -133,7 +147,7 @@ public final class HinderedPost implements AutoCloseable {
         if (!inLetter || ends) {
           pass(answered, caller);
         }
-        if (!inLetter && line.equals("QUIT")) {
+        if (quit) {
           // The client frees its connection only once the server has closed it.
           return;
         }
@@ -141,6 +155,8 @@ public final class HinderedPost implements AutoCloseable {
       }
     } catch (IOException _) {
       // One of them has gone.
+    } finally {
+      sessions.addAndGet(quit ? 0 : -1);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.http;
 
+import static io.seatkeeper.server.http.TestShop.sound;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.ClusterConfig;
@@ -7,6 +8,7 @@ import io.seatkeeper.replication.NodeConfig;
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.server.payment.TestProvider.TestCard;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -15,12 +17,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two of three nodes that nobody may lead one shard of, while they sell the events of another. */
 @Timeout(300)
@@ -82,6 +87,28 @@ class LeaderlessShardTest {
         first.send("PUT", path, first.secretKey(), "{\"state\":\"paused\"}", TestServer.freshKey());
 
     assertThat(paused.json("state")).isEqualTo("paused");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"main", "s2"})
+  void shouldCompleteAPurchaseWithoutAnotherLog(String leaderless) throws IOException {
+    TestShop shop = new TestShop(first, Objects.requireNonNull(events.get("s1")), 600_000);
+    sound(first.put(shop.path("/prices"), TestShop.PRICES));
+    loseTheLeaderOf(leaderless);
+    Until.holds("s1 sells", PATIENCE, () -> hold(first, "s1").status() == 201);
+    String token = shop.path("/hold-tokens/" + shop.holding("Stalls-A-3"));
+    TestShop.Opened order = shop.order("Stalls-A-4");
+    String buyer = shop.path("/orders/" + order.order() + "/buyer");
+    Map<String, String> once = TestServer.freshKey();
+    Supplier<Response> details =
+        () -> first.send("PUT", buyer, first.secretKey(), "{\"name\":\"Ada\"}", once);
+
+    assertThat(second.get(token + "?consistency=linearizable").list("objects")).hasSize(1);
+    assertThat(first.delete(token).status()).isEqualTo(204);
+    assertThat(shop.status("Stalls-A-3")).isEqualTo("free");
+    sound(details.get());
+    assertThat(details.get().header("seatkeeper-repeated")).isEqualTo("true");
+    assertThat(shop.pay(order, TestCard.SUCCEEDS).json("state")).isEqualTo("captured");
   }
 
   private Response hold(TestServer node, String shard) {

@@ -35,19 +35,12 @@ import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -55,8 +48,6 @@ import org.jspecify.annotations.Nullable;
 public final class TestServer implements AutoCloseable {
   private static final AtomicLong KEYS = new AtomicLong();
   private static final String CROWDED = "More buyers are arriving than this node admits.";
-  private static final long PATIENCE_NANOS = Duration.ofSeconds(60).toNanos();
-  private static final long PAUSE_NANOS = Duration.ofMillis(100).toNanos();
 
   /** Not longer: the last node to stop has no majority, and waits about this long to learn it. */
   private static final long STABLE_MILLIS = 5_000;
@@ -69,15 +60,13 @@ public final class TestServer implements AutoCloseable {
   private final ServerConfig config;
   private final SeatkeeperServer server;
   private final WorkspaceKeys keys;
-  private final HttpClient client =
-      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-
-  private volatile boolean patient = true;
+  private final TestClient client;
 
   private TestServer(ServerConfig config, SeatkeeperServer server, WorkspaceKeys keys) {
     this.config = config;
     this.server = server;
     this.keys = keys;
+    this.client = new TestClient(server.port());
   }
 
   /** A fresh node with a test workspace. */
@@ -288,6 +277,11 @@ public final class TestServer implements AutoCloseable {
     return server.node().people();
   }
 
+  /** Keeps voters and leaders where they are, as during a rush. */
+  public void pinPlacement() {
+    server.node().placement().orElseThrow().restDuring(_ -> true);
+  }
+
   /** The folder of the node's read model. */
   public Path readModel() {
     return config.node().dataDirectory().resolve(ReadModel.FOLDER);
@@ -390,53 +384,14 @@ public final class TestServer implements AutoCloseable {
       @Nullable String key,
       byte @Nullable [] body,
       Map<String, String> headers) {
-    long beganNanos = System.nanoTime();
-    Response response = sendOnce(method, path, key, body, headers);
-    // On a busy machine a node takes a few for a crowd. They ask again, as shops do.
-    while (patient
-        && response.status() == 503
-        && response.body().contains(CROWDED)
-        && System.nanoTime() - beganNanos < PATIENCE_NANOS) {
-      LockSupport.parkNanos(PAUSE_NANOS);
-      response = sendOnce(method, path, key, body, headers);
-    }
-    return response;
+    // On a busy machine a node takes a few for a crowd.
+    return client.whileUnavailable(CROWDED, () -> client.send(method, path, key, body, headers));
   }
 
   /** From now on nobody asks again who was not let in. */
   public TestServer impatient() {
-    patient = false;
+    client.stopRetrying();
     return this;
-  }
-
-  private Response sendOnce(
-      String method,
-      String path,
-      @Nullable String key,
-      byte @Nullable [] body,
-      Map<String, String> headers) {
-    HttpRequest.Builder request =
-        HttpRequest.newBuilder(URI.create("http://localhost:" + port() + path))
-            .timeout(Duration.ofSeconds(30))
-            .method(
-                method, body == null ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(body));
-    if (key != null) {
-      request.setHeader("Authorization", "Bearer " + key);
-    }
-    if (body != null) {
-      request.setHeader("Content-Type", "application/json");
-    }
-    headers.forEach(request::setHeader);
-    try {
-      HttpResponse<byte[]> response = client.send(request.build(), BodyHandlers.ofByteArray());
-      return new Response(
-          response.statusCode(), response.headers().map(), new String(response.body(), UTF_8));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new AssertionError("interrupted", e);
-    }
   }
 
   /** Stores a picture and gives its name. */
@@ -452,12 +407,7 @@ public final class TestServer implements AutoCloseable {
 
   /** What the shop downloads, as it comes. */
   public InputStream download(String path) throws IOException, InterruptedException {
-    HttpRequest request =
-        HttpRequest.newBuilder(URI.create("http://localhost:" + port() + path))
-            .header("Authorization", "Bearer " + secretKey())
-            .timeout(Duration.ofSeconds(30))
-            .build();
-    return client.send(request, BodyHandlers.ofInputStream()).body();
+    return client.download(path, secretKey());
   }
 
   /** Imports the small test venue as {@code house} and puts an event of it on sale. */
@@ -478,12 +428,7 @@ public final class TestServer implements AutoCloseable {
   /** Asks again where nobody leads for a moment, as it is in a cluster on a busy machine. */
   private Response make(String what, String path, String body, String key) {
     Map<String, String> once = freshKey();
-    long beganNanos = System.nanoTime();
-    Response made = send("POST", path, key, body, once);
-    while (made.status() == 503 && patient && System.nanoTime() - beganNanos < PATIENCE_NANOS) {
-      LockSupport.parkNanos(PAUSE_NANOS);
-      made = send("POST", path, key, body, once);
-    }
+    Response made = client.whileUnavailable("", () -> send("POST", path, key, body, once));
     if (made.status() != 201) {
       throw new AssertionError("no " + what + ": " + made);
     }

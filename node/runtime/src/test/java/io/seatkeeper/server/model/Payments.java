@@ -129,6 +129,16 @@ final class Payments {
 
   /** The seats of a failed order stay with its hold token. */
   private static void release(Run run, Order order) {
+    // The orders of a basket share their token.
+    if (run.ledger.orders.stream().filter(other -> other.token.equals(order.token)).count() == 1) {
+      run.change(
+          order.event.workspace.owner(),
+          "DELETE " + EVENT + "/hold-tokens/{holdToken}",
+          null,
+          order.event.key,
+          order.token);
+      return;
+    }
     for (Seat seat : order.seats) {
       run.change(
           order.event.workspace.owner(),

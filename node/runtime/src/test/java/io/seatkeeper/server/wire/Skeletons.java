@@ -117,6 +117,7 @@ final class Skeletons {
     get("/v1/events/show/owners?after=0&limit=5");
     get("/v1/events/show/changes");
     get("/v1/hold-tokens/" + token);
+    get("/v1/events/show/hold-tokens/" + token);
     for (String path :
         List.of(
             "/health/live",
@@ -347,6 +348,7 @@ final class Skeletons {
         RestoreBodies.ReconciliationRequest.class);
     change("POST", "/v1/restore/promotion", "{}", RestoreBodies.Promotion.class);
     add("DELETE", "/v1/hold-tokens/" + token, null, null);
+    add("DELETE", "/v1/events/show/hold-tokens/" + token, null, null);
     add("DELETE", "/v1/events/gone", null, null);
     get("/v1/deleted-events");
     change("PUT", "/v1/deleted-events/gone", "{\"deleted\":true}", DeletionBodies.Deletion.class);

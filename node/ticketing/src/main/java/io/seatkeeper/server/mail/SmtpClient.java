@@ -21,6 +21,8 @@ import java.net.IDN;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -51,7 +53,7 @@ public final class SmtpClient implements AutoCloseable {
   private static final long ANSWER_SECONDS = 600;
 
   /** Short: a pooled connection to an address that has gone silent stalls the next email. */
-  private static final int KEEP_ALIVE_SECONDS = 5;
+  public static final int KEEP_ALIVE_SECONDS = 5;
 
   /** Some servers write whole pages. */
   private static final int MAX_REASON = 500;
@@ -63,7 +65,8 @@ public final class SmtpClient implements AutoCloseable {
 
   private final MailSettings settings;
   private final Vertx vertx;
-  private final MailClient client;
+  private final MailClient pool;
+  private final Map<Integer, MailClient> numbered = new ConcurrentHashMap<>();
 
   public SmtpClient(MailSettings settings) {
     this.settings = settings;
@@ -74,13 +77,30 @@ public final class SmtpClient implements AutoCloseable {
             .build();
     // The client fails in a callback when a server leaves in the middle; its answer says so, too.
     vertx.exceptionHandler(e -> LOG.debug("The SMTP client failed", e));
-    MailClientBuilder builder = MailClient.builder(vertx).with(config(settings));
+    this.pool = client(AT_ONCE);
+  }
+
+  private MailClient client(int connections) {
+    MailClientBuilder builder =
+        MailClient.builder(vertx).with(config(settings).setMaxPoolSize(connections));
     Path tokenFile = settings.tokenFile();
     if (tokenFile != null) {
       builder.withCredentialsSupplier(
           () -> vertx.executeBlocking(() -> token(settings.user(), tokenFile)));
     }
-    this.client = builder.build();
+    return builder.build();
+  }
+
+  /** The settings that two nodes must share to send the same emails. Contains no secret. */
+  public String account() {
+    return String.join(
+        "\n",
+        settings.host() + ":" + settings.port(),
+        settings.user(),
+        settings.from(),
+        settings.fromName(),
+        settings.replyTo(),
+        settings.pages());
   }
 
   /** Tokens last an hour or so: each login takes the one that is there then. */
@@ -105,7 +125,6 @@ public final class SmtpClient implements AutoCloseable {
                     : StartTLSOptions.DISABLED)
             .setLogin(settings.user().isEmpty() ? LoginOption.DISABLED : LoginOption.REQUIRED)
             .setAuthMethods(settings.tokenFile() == null ? PASSWORD_METHODS : TOKEN_METHOD)
-            .setMaxPoolSize(AT_ONCE)
             .setKeepAliveTimeout(KEEP_ALIVE_SECONDS)
             .setUserAgent("Seatkeeper");
     config.setConnectTimeout(CONNECT_MILLIS);
@@ -138,13 +157,35 @@ public final class SmtpClient implements AutoCloseable {
     }
   }
 
-  /** Hands a letter to the server and waits for its word. */
-  public Answer send(EmailMessage email) throws InterruptedException {
-    return send(email, Duration.ofSeconds(ANSWER_SECONDS));
+  /** Sends an email on a numbered connection, which is opened if needed, and awaits the reply. */
+  public Answer sendOn(int connection, EmailMessage email) throws InterruptedException {
+    MailClient client = numbered.computeIfAbsent(connection, _ -> client(1));
+    return send(client, email, Duration.ofSeconds(ANSWER_SECONDS));
   }
 
-  /** The same for somebody who waits. */
+  /** Closes a numbered connection that is idle, so that another node may open one. */
+  public void disconnect(int connection) throws InterruptedException {
+    MailClient client = numbered.remove(connection);
+    try {
+      if (client != null) {
+        client
+            .close()
+            .toCompletionStage()
+            .toCompletableFuture()
+            .get(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS);
+      }
+    } catch (ExecutionException | TimeoutException e) {
+      LOG.debug("The mail server did not confirm the end of a connection", e);
+    }
+  }
+
+  /** Sends an email on a pooled connection, for a caller who waits. */
   public Answer send(EmailMessage email, Duration patience) throws InterruptedException {
+    return send(pool, email, patience);
+  }
+
+  private Answer send(MailClient client, EmailMessage email, Duration patience)
+      throws InterruptedException {
     String to = address(email.to());
     if (to == null) {
       return new Answer(Delivery.REFUSED, "This is no mail address.");
@@ -230,7 +271,8 @@ public final class SmtpClient implements AutoCloseable {
 
   @Override
   public void close() {
-    client.close();
+    pool.close();
+    numbered.values().forEach(MailClient::close);
     vertx.close();
   }
 }

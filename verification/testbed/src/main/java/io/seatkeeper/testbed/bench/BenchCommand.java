@@ -6,6 +6,7 @@ import io.seatkeeper.server.cli.NumberBounds;
 import io.seatkeeper.testbed.load.HoldBench;
 import io.seatkeeper.testbed.load.OnSaleException;
 import io.seatkeeper.testbed.purchase.PurchaseBenchCommand;
+import io.seatkeeper.testbed.purchase.ScaleBenchCommand;
 import io.seatkeeper.testbed.years.YearsBenchCommand;
 import java.util.Locale;
 import java.util.Objects;
@@ -36,6 +37,7 @@ import picocli.CommandLine.Spec;
       OverloadBenchCommand.class,
       ComparisonBenchCommand.class,
       PurchaseBenchCommand.class,
+      ScaleBenchCommand.class,
       WatchersBenchCommand.class,
       YearsBenchCommand.class
     },

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-/** Starts a proxy in front of three nodes. */
+/** Starts a proxy in front of a cluster. */
 final class ProxyProcesses {
   private static final String HOST = "127.0.0.1";
 

@@ -1,7 +1,5 @@
 package io.seatkeeper.testbed.purchase;
 
-import io.seatkeeper.testbed.comparison.ProcessorTime;
-import io.seatkeeper.testbed.comparison.ThreadStatistics;
 import io.seatkeeper.testbed.load.OnSaleException;
 import io.seatkeeper.testbed.purchase.PurchaseReport.Figure;
 import java.io.IOException;
@@ -39,34 +37,6 @@ final class PurchaseBench {
    */
   record Options(int clients, int purchases, int turns, Duration warm, int pendingMails) {}
 
-  /** The CPU time of a target's processes since its creation, without their JIT compilers. */
-  private static final class CpuMeter {
-    private final List<Long> processes;
-    private final ProcessorTime total;
-    private final ThreadStatistics threads;
-    private final long beganNanos;
-
-    CpuMeter(PurchaseTarget target) {
-      processes = target.processes();
-      threads = new ThreadStatistics(processes);
-      total = new ProcessorTime(processes);
-      total.begin();
-      beganNanos = System.nanoTime();
-    }
-
-    double seconds() {
-      return (System.nanoTime() - beganNanos) / NANOS_PER_SECOND;
-    }
-
-    Duration compiling() {
-      return new ThreadStatistics(processes).compilingSince(threads);
-    }
-
-    double microsEach(int count) {
-      return Math.max(0, total.sinceBegin().minus(compiling()).toNanos()) / THOUSAND / count;
-    }
-  }
-
   PurchaseBench(Options options, Consumer<String> progress) {
     this.options = options;
     this.progress = progress;
@@ -102,7 +72,7 @@ final class PurchaseBench {
     long endNanos = System.nanoTime() + options.warm().toNanos();
     double share = 1;
     while (share > WARM_SHARE && System.nanoTime() - endNanos < 0) {
-      CpuMeter meter = new CpuMeter(target);
+      CpuMeter meter = new CpuMeter(target.processes());
       if (target.deployment() instanceof SeatkeeperDeployment nodes) {
         warmLog(target, nodes);
       }
@@ -132,7 +102,7 @@ final class PurchaseBench {
     PurchaseSystem system = target.system();
     List<Purchase> purchases = target.deployment().prepare(options.purchases());
     try (PurchaseLoad load = new PurchaseLoad(target, options.clients())) {
-      CpuMeter meter = new CpuMeter(target);
+      CpuMeter meter = new CpuMeter(target.processes());
       Map<PurchaseStep, Histogram> latencies =
           load.run(purchases, target.deployment().stepsUpToPayment());
       report.add(system, Figure.PAID_PER_SECOND, purchases.size() / meter.seconds());
@@ -189,7 +159,7 @@ final class PurchaseBench {
   private void measureCpu(
       PurchaseTarget target, PurchaseStep step, PurchaseReport report, Phase phase)
       throws IOException, OnSaleException, InterruptedException {
-    CpuMeter meter = new CpuMeter(target);
+    CpuMeter meter = new CpuMeter(target.processes());
     phase.run();
     report.addCpu(target.system(), step, meter.microsEach(options.purchases()));
   }

@@ -23,6 +23,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 
 /** Nodes with default settings, a mail server and a webhook for {@code order.paid}. */
 final class SeatkeeperDeployment implements Deployment {
@@ -55,19 +56,34 @@ final class SeatkeeperDeployment implements Deployment {
 
   static SeatkeeperDeployment start(int nodes, ProgramClasspath build, ShutdownCleanup cleanup)
       throws IOException, OnSaleException, InterruptedException {
+    return start(nodes, 1, NodeProcess.Surroundings.NONE, "", build, cleanup);
+  }
+
+  /**
+   * @param clusterSettings more lines for the section {@code cluster}
+   */
+  static SeatkeeperDeployment start(
+      int nodes,
+      int shards,
+      NodeProcess.Surroundings surroundings,
+      String clusterSettings,
+      ProgramClasspath build,
+      ShutdownCleanup cleanup)
+      throws IOException, OnSaleException, InterruptedException {
     Path folder = cleanup.add(TemporaryFolder.create("seatkeeper-purchase-")).path();
     MessageSink mails = cleanup.add(MessageSink.ofMails());
     MessageSink webhooks = cleanup.add(MessageSink.ofWebhooks());
     LocalCluster cluster =
         cleanup.add(
             LocalCluster.in(
-                new LocalCluster.Options(nodes, 1, false, FreePort.any(), folder),
-                ClusterProcessFactory.processes(NodeProcess.Surroundings.NONE),
+                new LocalCluster.Options(nodes, shards, false, FreePort.any(), folder),
+                ClusterProcessFactory.processes(surroundings),
                 _ -> {}));
     List<Integer> gatewayPorts = new ArrayList<>();
     for (LocalNode node : cluster.nodes()) {
       gatewayPorts.add(FreePort.any());
-      node.configure(cluster.nodes(), settings(gatewayPorts.getLast(), mails.port()));
+      node.configure(
+          cluster.nodes(), clusterSettings + settings(gatewayPorts.getLast(), mails.port()));
     }
     cluster.runs(build);
     cluster.start();
@@ -163,6 +179,17 @@ final class SeatkeeperDeployment implements Deployment {
       putOnSale(HttpPurchaseProtocol.event(pairsOnSale));
     }
     return prepared;
+  }
+
+  /** Puts events on sale, and returns purchases that take turns among them. Call it once. */
+  List<Purchase> prepareAcross(int events, int purchases)
+      throws IOException, OnSaleException, InterruptedException {
+    for (long event = 0; event < events; event++) {
+      putOnSale(HttpPurchaseProtocol.event(event * Purchase.PER_EVENT));
+    }
+    return LongStream.range(0, purchases)
+        .mapToObj(each -> new Purchase(each, each % events * Purchase.PER_EVENT + each / events))
+        .toList();
   }
 
   /** Puts an event on sale for another program, whose purchases count as prepared. */

@@ -35,6 +35,7 @@ public final class ChangesFeature extends ApiFeature {
             book,
             feed,
             context.catalogue(),
+            context.workers(),
             context.background().share("webhook"),
             context.metrics(),
             context.time());

@@ -2,9 +2,7 @@ package io.seatkeeper.server.api.changes;
 
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.changes.ChangeBodies.ChangeData;
 import io.seatkeeper.server.api.changes.ChangeBodies.ChangePage;
-import io.seatkeeper.server.api.changes.ChangeBodies.WorkspaceChange;
 import io.seatkeeper.server.api.changes.WebhookProgress.Parcel;
 import io.seatkeeper.server.api.changes.WebhookStore.Hook;
 import io.seatkeeper.server.api.context.DocumentStore.Kept;
@@ -12,22 +10,13 @@ import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.scheduling.BackgroundBudget;
-import io.seatkeeper.server.webhook.WebhookClient;
-import io.seatkeeper.server.webhook.WebhookSecret;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Delivers one webhook's changes in a loop while this node leads the catalogue. */
@@ -44,8 +33,7 @@ final class WebhookDeliveryLoop {
   private final TimeSource time;
   private final WebhookStore store;
   private final ChangeFeed feed;
-  private final ExecutorService threads;
-  private final LongAdder failed;
+  private final WebhookSender sender;
   private final BackgroundBudget.Share budget;
   private volatile long caughtUpNanos;
 
@@ -60,15 +48,13 @@ final class WebhookDeliveryLoop {
   WebhookDeliveryLoop(
       WebhookStore store,
       ChangeFeed feed,
-      ExecutorService threads,
-      LongAdder failed,
+      WebhookSender sender,
       BackgroundBudget.Share budget,
       TimeSource time) {
     this.time = time;
     this.store = store;
     this.feed = feed;
-    this.threads = threads;
-    this.failed = failed;
+    this.sender = sender;
     this.budget = budget;
     this.caughtUpNanos = time.nanos();
   }
@@ -129,7 +115,10 @@ final class WebhookDeliveryLoop {
       passed = page.cursor();
       return advanced && page.more();
     }
-    List<Parcel> tried = send(hook, parcels);
+    List<Parcel> tried = sender.send(hook, parcels).orElse(null);
+    if (tried == null) {
+      return true;
+    }
     // Where another node has gone on meanwhile, its word stands.
     save(
         hook,
@@ -173,53 +162,5 @@ final class WebhookDeliveryLoop {
         Set.copyOf(hook.record().events()),
         ChangeTypeFilter.of(
             hook.record().types(), sentence -> Problem.of(ProblemCode.VALUE_INVALID, sentence)));
-  }
-
-  /**
-   * Sends several at once, but those of one order or place one after the other. Sends no more once
-   * the receiver has throttled one.
-   */
-  private List<Parcel> send(Kept<Hook> hook, List<Parcel> parcels) throws InterruptedException {
-    WebhookSecret secret = store.secret(hook.workspace(), hook.record());
-    Parcel[] tried = new Parcel[parcels.size()];
-    Map<Integer, List<Integer>> lanes =
-        IntStream.range(0, tried.length)
-            .boxed()
-            .collect(Collectors.groupingBy(at -> lane(parcels.get(at).change())));
-    AtomicReference<@Nullable Parcel> throttled = new AtomicReference<>();
-    List<Callable<Boolean>> work = new ArrayList<>();
-    for (List<Integer> lane : lanes.values()) {
-      work.add(
-          () -> {
-            for (int at : lane) {
-              Parcel cause = throttled.get();
-              if (cause != null) {
-                tried[at] = parcels.get(at).postponed(cause);
-                continue;
-              }
-              tried[at] = store.send(hook.record(), secret, parcels.get(at));
-              failed.add(tried[at].isDelivered() ? 0 : 1);
-              if (tried[at].throttled()) {
-                throttled.set(tried[at]);
-              }
-            }
-            return true;
-          });
-    }
-    for (Future<Boolean> lane : threads.invokeAll(work)) {
-      if (lane.state() != Future.State.SUCCESS) {
-        throw new IllegalStateException("webhook delivery failed", lane.exceptionNow());
-      }
-    }
-    return List.of(tried);
-  }
-
-  private static int lane(WorkspaceChange change) {
-    ChangeData data = change.data();
-    String subject =
-        data.place() != null
-            ? data.place().label()
-            : data.order() != null ? data.order() : data.event();
-    return Math.floorMod(subject.hashCode(), WebhookClient.AT_ONCE);
   }
 }

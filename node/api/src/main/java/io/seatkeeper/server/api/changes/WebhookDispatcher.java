@@ -1,6 +1,7 @@
 package io.seatkeeper.server.api.changes;
 
 import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.coordination.WorkerPool;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
@@ -30,6 +31,7 @@ final class WebhookDispatcher implements AutoCloseable {
   private final WebhookStore store;
   private final ChangeFeed feed;
   private final Shard catalogue;
+  private final WebhookSender sender;
   private final BackgroundBudget.Share budget;
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final Map<String, Running> runs = new HashMap<>();
@@ -43,6 +45,7 @@ final class WebhookDispatcher implements AutoCloseable {
       WebhookStore store,
       ChangeFeed feed,
       Shard catalogue,
+      WorkerPool workers,
       BackgroundBudget.Share budget,
       MetricRegistry metricRegistry,
       TimeSource time) {
@@ -50,6 +53,7 @@ final class WebhookDispatcher implements AutoCloseable {
     this.store = store;
     this.feed = feed;
     this.catalogue = catalogue;
+    this.sender = new WebhookSender(store, workers, threads, failed, time);
     this.budget = budget;
     metricRegistry.gauge(
         "webhook.lag.seconds",
@@ -89,9 +93,7 @@ final class WebhookDispatcher implements AutoCloseable {
       Running last = runs.get(name);
       if (last == null || last.round.isDone()) {
         WebhookDeliveryLoop run =
-            last == null
-                ? new WebhookDeliveryLoop(store, feed, threads, failed, budget, time)
-                : last.run;
+            last == null ? new WebhookDeliveryLoop(store, feed, sender, budget, time) : last.run;
         runs.put(name, new Running(run, threads.submit(() -> keepUp(run, hook))));
       }
     }

@@ -1,6 +1,7 @@
 package io.seatkeeper.server.api.cluster;
 
 import io.seatkeeper.replication.QuorumStatus;
+import io.seatkeeper.replication.placement.FaultTolerance;
 import io.seatkeeper.server.api.cluster.ClusterResponses.Check;
 import io.seatkeeper.server.api.cluster.ClusterResponses.ClusterMember;
 import io.seatkeeper.server.api.cluster.ClusterResponses.ClusterNode;
@@ -39,11 +40,19 @@ final class ClusterHealthChecks {
   }
 
   /** What was found, the worst first. */
-  List<Check> all() {
+  List<Check> all(FaultTolerance tolerance) {
     shards.forEach(this::checkShard);
     atRisk().forEach(this::addAtRisk);
     fenced().forEach(this::addFenced);
     nodes.forEach(this::checkNode);
+    if (tolerance.isReduced()) {
+      add(
+          "fault-tolerance-reduced",
+          WARNING,
+          "cluster",
+          "The cluster could survive the loss of any %s, but its voters have not been moved yet."
+              .formatted(tolerance.attainable().word()));
+    }
     found.sort((one, other) -> one.severity().compareTo(other.severity()));
     return List.copyOf(found);
   }

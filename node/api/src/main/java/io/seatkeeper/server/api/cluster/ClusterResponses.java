@@ -22,7 +22,26 @@ public final class ClusterResponses {
       @ApiDoc("The time of this report, in UTC.") String at,
       @ApiDoc("All nodes, sorted by name.") List<ClusterNode> nodes,
       @ApiDoc("All shards.") List<ClusterShard> shards,
-      @ApiDoc("Problems found in the nodes' reports, most severe first.") List<Check> checks) {}
+      @ApiDoc("Problems found in the nodes' reports, most severe first.") List<Check> checks,
+      @ApiDoc("The placement of voters and leaders; absent on a standalone node.")
+          @Nullable ClusterPlacement placement) {}
+
+  /** The failures that a cluster survives, and the operator's wishes for its leaders. */
+  @Json
+  @ResponseSchema
+  public record ClusterPlacement(
+      @ApiDoc("The largest failure that every shard survives: any region, zone or node, or none.")
+          String survives,
+      @ApiDoc("The same with the best choice of voters among the reachable nodes.")
+          String couldSurvive,
+      @ApiDoc("The shards that prefer a region for their leader.")
+          List<PreferredRegion> preferredRegions) {}
+
+  /** The region in which a shard should be led. */
+  @Json
+  @ResponseSchema
+  public record PreferredRegion(
+      @ApiDoc("The shard.") String shard, @ApiDoc("The region.") String region) {}
 
   /**
    * A node; what only the node itself can say is left out until it has been heard. Where it is not
@@ -34,6 +53,7 @@ public final class ClusterResponses {
       @ApiDoc("The node's id.") String id,
       @ApiDoc("The node's name, or its address if it has never responded.") String name,
       @ApiDoc("The node's region.") String region,
+      @ApiDoc("The node's zone; absent if none is set.") @Nullable String zone,
       @ApiDoc("The address that its peers connect to.") String address,
       @ApiDoc("Whether it may vote.") boolean mayVote,
       @ApiDoc("Whether it is the responding node.") boolean self,
@@ -125,7 +145,7 @@ public final class ClusterResponses {
       @ApiDoc(
               "The check that failed: no-leader, replica-lags, state-differs, no-loss-left,"
                   + " member-silent, node-not-ready, clock-not-trusted, disk-nearly-full,"
-                  + " event-fenced.")
+                  + " event-fenced, fault-tolerance-reduced.")
           String check,
       @ApiDoc("critical or warning.") String severity,
       @ApiDoc("The shard, node or event.") String subject,

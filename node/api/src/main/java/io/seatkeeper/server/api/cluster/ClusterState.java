@@ -6,11 +6,16 @@ import io.seatkeeper.replication.NodeBuildInfo;
 import io.seatkeeper.replication.QuorumStatus;
 import io.seatkeeper.replication.cluster.ClusterAdminClient;
 import io.seatkeeper.replication.cluster.ClusterAdminClient.Seen;
+import io.seatkeeper.replication.cluster.ClusterParticipant;
 import io.seatkeeper.replication.cluster.PeerStatus;
+import io.seatkeeper.replication.node.Node;
+import io.seatkeeper.replication.placement.FaultTolerance;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.cluster.ClusterResponses.Clock;
 import io.seatkeeper.server.api.cluster.ClusterResponses.Cluster;
 import io.seatkeeper.server.api.cluster.ClusterResponses.ClusterNode;
+import io.seatkeeper.server.api.cluster.ClusterResponses.ClusterPlacement;
+import io.seatkeeper.server.api.cluster.ClusterResponses.PreferredRegion;
 import io.seatkeeper.server.api.cluster.NodeReport.ReplicaReport;
 import io.seatkeeper.server.json.Json;
 import java.lang.management.ManagementFactory;
@@ -92,13 +97,26 @@ final class ClusterState {
     List<ClusterNode> named = nodes.stream().map(each -> table.withLeads(each.node())).toList();
     String self =
         named.stream().filter(ClusterNode::self).findFirst().map(ClusterNode::name).orElse(ALONE);
+    Node node = reporter.node();
+    FaultTolerance tolerance =
+        node.cluster().map(ClusterParticipant::faultTolerance).orElse(FaultTolerance.NONE);
     return new Cluster(
         self,
         others == null,
         time.instant().truncatedTo(ChronoUnit.MILLIS).toString(),
         named,
         table.shards(),
-        new ClusterHealthChecks(named, table.shards(), nodes).all());
+        new ClusterHealthChecks(named, table.shards(), nodes).all(tolerance),
+        node.placement().map(each -> placement(tolerance, each.preferredRegions())).orElse(null));
+  }
+
+  private static ClusterPlacement placement(FaultTolerance tolerance, Map<String, String> regions) {
+    return new ClusterPlacement(
+        tolerance.current().word(),
+        tolerance.attainable().word(),
+        regions.entrySet().stream()
+            .map(each -> new PreferredRegion(each.getKey(), each.getValue()))
+            .toList());
   }
 
   private static Map<String, NodeReport> ask(ClusterAdminClient others) {
@@ -144,12 +162,14 @@ final class ClusterState {
 
   private static ClusterNode node(
       PeerStatus.Peer peer, String name, String region, Seen seen, @Nullable NodeReport report) {
+    String zone = seen.hello().locality().zone();
     NodeReport told = report == null ? NodeReport.NOTHING : report;
     boolean draining = Objects.requireNonNullElse(told.draining(), seen.hello().draining());
     return new ClusterNode(
         peer.id(),
         name,
         region,
+        zone.isEmpty() ? null : zone,
         peer.address(),
         peer.voter(),
         seen.self(),

@@ -42,7 +42,15 @@ public record Readiness(boolean serving, String reason) {
       logs.add(
           new Log(status.group(), status.ready(), status.ready() || isLed(node, status.group())));
     }
-    return of(logs, node.votes());
+    Readiness readiness = of(logs, node.votes());
+    // A rolling upgrade must not continue past a node that has not rejoined every shard.
+    return node.shards().stream()
+        .filter(shard -> readiness.ready() && !shard.hasCaughtUp())
+        .findFirst()
+        .map(
+            shard ->
+                new Readiness(true, shard.name() + " has had no leader since this node started."))
+        .orElse(readiness);
   }
 
   /**

@@ -121,6 +121,7 @@ record ShardReplicaListing(List<ClusterShard> shards) {
         node.id(),
         node.name(),
         node.region(),
+        node.zone(),
         node.address(),
         node.mayVote(),
         node.self(),

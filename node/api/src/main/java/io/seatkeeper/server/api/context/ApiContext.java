@@ -2,7 +2,8 @@ package io.seatkeeper.server.api.context;
 
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
-import io.seatkeeper.replication.personaldata.PersonalDataLog;
+import io.seatkeeper.replication.coordination.WorkerPool;
+import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.index.OrderIndex;
@@ -49,12 +50,12 @@ public record ApiContext(
     AllowedOrigins origins,
     boolean signedBuyers,
     BackgroundBudget background,
+    WorkerPool workers,
     Scheduler scheduler) {
 
   /** Creates the context for a node's shards. */
   public static ApiContext over(
-      ShardRouter shards,
-      PersonalDataLog people,
+      Node node,
       Path dataDirectory,
       MetricRegistry metrics,
       SetupListener setups,
@@ -64,9 +65,11 @@ public record ApiContext(
       AllowedOrigins origins,
       boolean signedBuyers,
       Scheduler scheduler) {
+    ShardRouter shards = node.router();
     PageSalePolicy pageSale = new PageSalePolicy(payments.providers(), signedBuyers);
     EventDirectory events = new EventDirectory(shards, pageSale);
     BackgroundBudget background = new BackgroundBudget(scheduler.time(), metrics);
+    node.placement().ifPresent(placement -> placement.restDuring(background::hadRushWithin));
     ReadModel readModel =
         new ReadModel(
             dataDirectory,
@@ -77,7 +80,7 @@ public record ApiContext(
         shards,
         readModel,
         new OrderIndex(readModel, shards),
-        new PersonalDataStore(people, readModel, scheduler.time()),
+        new PersonalDataStore(node.people(), readModel, scheduler.time()),
         metrics,
         setups,
         payments,
@@ -93,6 +96,7 @@ public record ApiContext(
         origins,
         signedBuyers,
         background,
+        node.workers(),
         scheduler);
   }
 

@@ -8,6 +8,7 @@ import io.seatkeeper.core.outcome.Change.EventChanged;
 import io.seatkeeper.core.outcome.Change.EventFact;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.PlacementGroupView;
+import io.seatkeeper.core.state.ShardPlacementView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.replication.ChangeListener;
@@ -16,6 +17,8 @@ import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.auth.PagePublicApiKey;
 import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.problem.Problems;
 import java.time.Duration;
@@ -141,6 +144,7 @@ public final class EventDirectory implements AutoCloseable {
     }
     EventMetadata there = read;
     if (read == null) {
+      requireCaughtUp(groupOf(key));
       throw Problems.eventUnknown(key).thrown();
     }
     known.compute(key, (_, _) -> deletions.get() == deletionsBefore ? there : null);
@@ -227,6 +231,19 @@ public final class EventDirectory implements AutoCloseable {
               EventView seen = view.event(event.number());
               return seen != null && seen.deleted();
             });
+  }
+
+  /** A node that started while a shard had no leader may lack its latest events. */
+  private void requireCaughtUp(String group) {
+    for (Shard shard : shards.ofEvents()) {
+      ShardPlacementView placed =
+          shard.hasCaughtUp() ? null : shards.catalogue().read(view -> view.placement(group));
+      if (placed != null && placed.shard().equals(shard.name())) {
+        throw Problem.of(
+                ProblemCode.NOT_CAUGHT_UP, "The event's shard has no leader. Retry shortly.")
+            .thrown();
+      }
+    }
   }
 
   private @Nullable EventMetadata readWhereItIs(String key) {

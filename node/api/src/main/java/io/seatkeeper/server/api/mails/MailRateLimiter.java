@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Rate limits, per address and per order, for emails that can be triggered without the secret key.
@@ -64,6 +65,13 @@ final class MailRateLimiter {
     }
     counts.forEach(name -> count(name, new Counted(mail, nowWallMillis)));
     return true;
+  }
+
+  /** Takes back the count of a mail that was not sent. */
+  synchronized void refund(List<String> counts, String mail) {
+    counts.stream()
+        .flatMap(name -> Stream.ofNullable(lately.get(name)))
+        .forEach(counted -> counted.removeIf(each -> each.mail.equals(mail)));
   }
 
   private void count(String name, Counted mail) {

@@ -1,8 +1,11 @@
 package io.seatkeeper.server.api.mails;
 
 import io.seatkeeper.server.mail.ActiveMailServer;
+import io.seatkeeper.server.mail.EmailMessage;
 import io.seatkeeper.server.mail.MailSettings;
 import io.seatkeeper.server.mail.SmtpClient;
+import io.seatkeeper.server.ticketing.personaldata.MailOutbox;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -11,6 +14,7 @@ final class MailTransport implements AutoCloseable {
   private final ActiveMailServer activeMailServer;
   private final Function<MailSettings, OrderEmailComposer> writers;
   private @Nullable Way way;
+  private boolean closed;
 
   /** A server with the writer for its sender and pages. */
   record Way(MailSettings settings, OrderEmailComposer writer, SmtpClient server) {}
@@ -23,9 +27,9 @@ final class MailTransport implements AutoCloseable {
 
   /** Null where there is no server. A letter on its way to one that is replaced goes again. */
   synchronized @Nullable Way way() {
-    MailSettings settings = activeMailServer.settings();
+    MailSettings settings = closed ? null : activeMailServer.settings();
     if (way != null && !way.settings.equals(settings)) {
-      close();
+      disconnect();
     }
     if (way == null && settings != null) {
       way = new Way(settings, writers.apply(settings), new SmtpClient(settings));
@@ -33,13 +37,22 @@ final class MailTransport implements AutoCloseable {
     return way;
   }
 
-  /** Whether a workspace may send. */
-  boolean serves(String workspace) {
-    return activeMailServer.serves(workspace);
+  Optional<SmtpClient> server() {
+    return Optional.ofNullable(way()).map(Way::server);
+  }
+
+  /** Composes an email; null if it is no longer needed, or its workspace may not send. */
+  @Nullable EmailMessage compose(Way with, MailOutbox.Waiting mail) {
+    return activeMailServer.serves(mail.workspace()) ? with.writer.write(mail) : null;
   }
 
   @Override
   public synchronized void close() {
+    closed = true;
+    disconnect();
+  }
+
+  private void disconnect() {
     if (way != null) {
       way.server.close();
       way = null;

@@ -13,10 +13,13 @@ import io.seatkeeper.server.api.texts.CustomTextsFeature;
 import io.seatkeeper.server.api.tickets.OrderEventDetails;
 import io.seatkeeper.server.api.tickets.TicketsFeature;
 import io.seatkeeper.server.auth.ApiKeyCache;
+import io.seatkeeper.server.scheduling.BackgroundBudget;
+import io.seatkeeper.server.ticketing.mailworker.MailWorker;
 import io.seatkeeper.server.ticketing.personaldata.MailOutbox;
 import io.seatkeeper.server.ticketing.personaldata.MailRequests.Reminder;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import java.time.Duration;
+import java.util.Objects;
 
 /** The routes and tasks for emails to buyers. */
 public final class MailsFeature extends ApiFeature {
@@ -80,14 +83,19 @@ public final class MailsFeature extends ApiFeature {
                     contacts,
                     guard,
                     context.restores()));
+    BackgroundBudget.Share budget = context.background().share("mail");
+    MailWorker worker =
+        new MailWorker(
+            transport::server,
+            mail ->
+                book.waits(mail)
+                    ? transport.compose(Objects.requireNonNull(transport.way()), mail)
+                    : null,
+            budget);
+    context.workers().handle(MailWorker.KIND, worker);
     OutboxSender outboxSender =
         new OutboxSender(
-            book,
-            abandoned,
-            transport,
-            handover,
-            context.background().share("mail"),
-            context.time());
+            book, abandoned, transport, context.workers(), handover, budget, context.time());
     OrderNotificationTask task =
         new OrderNotificationTask(context, feature, desk, reminders, outboxSender);
     onClose(task::close);

@@ -105,6 +105,22 @@ public final class OrderEmailComposer {
     return !exempt && !guard.permits(network, kept.buyer().mail(), found.event());
   }
 
+  /** The recipient of an email, and the limits that it counts towards. */
+  record Envelope(String to, List<String> counts) {}
+
+  /** The envelope of an email about one order, without composing it; null for any other. */
+  @Nullable Envelope envelope(Waiting waiting) {
+    if (ContactMails.isToContact(waiting)
+        || waiting.mail().kind().equals(NotificationService.ORDERS)) {
+      return null;
+    }
+    Kept kept = people.buyer(waiting.workspace(), waiting.group(), waiting.mail().order());
+    OrderService.Found found = find(waiting.workspace(), waiting.mail());
+    return kept == null || found == null || kept.buyer().mail().isEmpty()
+        ? null
+        : new Envelope(kept.buyer().mail(), counts(found, waiting.group(), kept.buyer()));
+  }
+
   /** The mail; null when nobody needs it any more. */
   @Nullable EmailMessage write(Waiting waiting) {
     EmailMessage email =

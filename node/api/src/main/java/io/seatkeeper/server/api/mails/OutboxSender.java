@@ -1,14 +1,17 @@
 package io.seatkeeper.server.api.mails;
 
 import io.seatkeeper.replication.ShardException;
+import io.seatkeeper.replication.coordination.WorkerPool;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.mails.MailBackoff.Delay;
 import io.seatkeeper.server.mail.EmailMessage;
 import io.seatkeeper.server.mail.SmtpClient;
-import io.seatkeeper.server.mail.SmtpClient.Answer;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.scheduling.BackgroundBudget;
 import io.seatkeeper.server.scheduling.PeriodicTask;
+import io.seatkeeper.server.ticketing.mailworker.MailAttempt;
+import io.seatkeeper.server.ticketing.mailworker.MailConnection;
+import io.seatkeeper.server.ticketing.mailworker.MailWorker;
 import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
 import io.seatkeeper.server.ticketing.personaldata.MailOutbox;
 import io.seatkeeper.server.ticketing.personaldata.MailOutbox.Result;
@@ -17,8 +20,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.concurrent.BlockingDeque;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.Semaphore;
+import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
@@ -51,7 +55,7 @@ public final class OutboxSender implements AutoCloseable {
   private final MailTransport transport;
   private final Duration handover;
   private final MailRateLimiter limiter = new MailRateLimiter();
-  private final Semaphore slots = new Semaphore(SmtpClient.AT_ONCE);
+  private final BlockingDeque<MailConnection> idle = new LinkedBlockingDeque<>();
 
   private final MailBackoff backoff;
   private final OutboxListing listing;
@@ -76,6 +80,7 @@ public final class OutboxSender implements AutoCloseable {
       MailOutbox mailOutbox,
       AbandonedMails abandoned,
       MailTransport transport,
+      WorkerPool workers,
       Duration handover,
       BackgroundBudget.Share budget,
       TimeSource time) {
@@ -88,6 +93,9 @@ public final class OutboxSender implements AutoCloseable {
     this.backoff = new MailBackoff(time);
     this.listing = new OutboxListing(backoff, budget, time);
     this.results = new MailResults(mailOutbox, this::recorded);
+    for (int number = 0; number < SmtpClient.AT_ONCE; number++) {
+      idle.add(new MailConnection(number, workers, handover, time));
+    }
   }
 
   /** Another node sends. */
@@ -141,10 +149,12 @@ public final class OutboxSender implements AutoCloseable {
       if (!yields && backoff.isDue(listed.element())) {
         budget.awaitTurn();
         long leftNanos = untilNanos - time.nanos();
-        if (leftNanos <= 0 || !slots.tryAcquire(leftNanos, TimeUnit.NANOSECONDS)) {
+        MailConnection connection =
+            leftNanos <= 0 ? null : idle.pollFirst(leftNanos, TimeUnit.NANOSECONDS);
+        if (connection == null) {
           return true;
         }
-        begin(listed.remove());
+        begin(listed.remove(), connection);
       } else {
         listed.remove();
       }
@@ -152,7 +162,7 @@ public final class OutboxSender implements AutoCloseable {
     return false;
   }
 
-  private void begin(Waiting mail) {
+  private void begin(Waiting mail, MailConnection connection) {
     Delay before = backoff.begin(mail);
     Thread.ofVirtual()
         .name("mail")
@@ -160,7 +170,7 @@ public final class OutboxSender implements AutoCloseable {
             () -> {
               Delay after = before.afterFailure(time.nanos());
               try {
-                after = send(mail, before);
+                after = send(mail, before, connection);
                 if (listing.undispatched().isEmpty()) {
                   results.record();
                 } else {
@@ -177,7 +187,7 @@ public final class OutboxSender implements AutoCloseable {
                 if (after != null) {
                   backoff.end(mail, after);
                 }
-                slots.release();
+                idle.addFirst(connection);
               }
             });
   }
@@ -202,7 +212,8 @@ public final class OutboxSender implements AutoCloseable {
    * @return its delay before the next attempt; null if it has a result, and ends when that is
    *     recorded
    */
-  private @Nullable Delay send(Waiting mail, Delay before) throws InterruptedException {
+  private @Nullable Delay send(Waiting mail, Delay before, MailConnection connection)
+      throws InterruptedException {
     MailTransport.Way way = transport.way();
     if (way == null || !mailOutbox.waits(mail)) {
       return Delay.NONE;
@@ -216,16 +227,43 @@ public final class OutboxSender implements AutoCloseable {
           mail, "Too many emails to unconfirmed addresses from this network or event");
       return before.afterDeferral(time.nanos());
     }
-    EmailMessage email =
-        transport.serves(mail.workspace()) ? budget.charge(() -> way.writer().write(mail)) : null;
-    if (email == null || !limiter.permits(email.counts(), identity(email, mail), time.millis())) {
+    MailAttempt delegated = delegate(way, mail, connection);
+    if (delegated != null) {
+      return settle(way, mail, before, delegated);
+    }
+    if (!leads) {
+      return before;
+    }
+    EmailMessage email = budget.charge(() -> transport.compose(way, mail));
+    if (email == null || !limiter.permits(email.counts(), identity(mail), time.millis())) {
       results.add(
           email == null
               ? unneeded(mail)
               : new Result(mail, email.to(), BuyerMail.DROPPED, TOO_MANY, null));
       return null;
     }
-    Answer answer = way.server().send(email);
+    return settle(way, mail, before, connection.send(way.server(), email));
+  }
+
+  /** Has another node send an email; null if it is left to this one, which alone drops emails. */
+  private @Nullable MailAttempt delegate(
+      MailTransport.Way way, Waiting mail, MailConnection connection) throws InterruptedException {
+    OrderEmailComposer.Envelope envelope =
+        connection.isDelegated(way.server()) ? way.writer().envelope(mail) : null;
+    if (envelope == null || !limiter.permits(envelope.counts(), identity(mail), time.millis())) {
+      return null;
+    }
+    MailAttempt attempt =
+        connection.delegate(new MailWorker.Job(way.server().account(), mail, envelope.to()));
+    if (attempt == null) {
+      limiter.refund(envelope.counts(), identity(mail));
+    }
+    return attempt;
+  }
+
+  private @Nullable Delay settle(
+      MailTransport.Way way, Waiting mail, Delay before, MailAttempt answer)
+      throws InterruptedException {
     boolean wasThrottled = throttled;
     throttled = answer.isThrottled();
     if (answer.isThrottled()) {
@@ -234,7 +272,7 @@ public final class OutboxSender implements AutoCloseable {
     switch (answer.delivery()) {
       case SENT -> {
         all = Delay.NONE;
-        results.add(new Result(mail, email.to(), BuyerMail.SENT, "", email.told()));
+        results.add(new Result(mail, answer.to(), BuyerMail.SENT, "", answer.told()));
         return null;
       }
       case REFUSED -> {
@@ -243,7 +281,7 @@ public final class OutboxSender implements AutoCloseable {
         results.add(
             gone
                 ? unneeded(mail)
-                : new Result(mail, email.to(), BuyerMail.REFUSED, answer.reason(), null));
+                : new Result(mail, answer.to(), BuyerMail.REFUSED, answer.reason(), null));
         return null;
       }
       case AWAY -> pause(answer.reason());
@@ -266,8 +304,14 @@ public final class OutboxSender implements AutoCloseable {
   }
 
   /** Emails that were queued together share their revision. */
-  private static String identity(EmailMessage email, Waiting mail) {
-    return email.id() + " " + mail.revision();
+  private static String identity(Waiting mail) {
+    return mail.group()
+        + "/"
+        + mail.mail().order()
+        + "/"
+        + mail.mail().kind()
+        + " "
+        + mail.revision();
   }
 
   private synchronized void pause(String reason) {

@@ -10,6 +10,7 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.HoldTokenState;
 import io.seatkeeper.server.api.context.HoldTokenState.HeldIn;
 import io.seatkeeper.server.api.context.PublicKeyRestrictions;
@@ -29,15 +30,19 @@ import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.problem.Problem;
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /** Endpoints that create, read and end hold tokens. */
 public final class HoldTokenEndpoints {
   private static final JsonBody<SeatRequests.NewHoldToken> NEW =
       JsonBody.of(SeatRequests.NewHoldToken.class);
   private static final long HOLD_MILLIS = 900_000;
+  private static final String OF_EVENT = "/v1/events/{event}/hold-tokens/{holdToken}";
 
   private final ShardRouter shards;
+  private final EventDirectory events;
   private final CommandDispatcher dispatcher;
   private final TokenLeaseConverter tokenLeaseConverter;
   private final boolean signedBuyers;
@@ -45,26 +50,40 @@ public final class HoldTokenEndpoints {
 
   public HoldTokenEndpoints(
       ShardRouter shards,
+      EventDirectory events,
       CommandDispatcher dispatcher,
       TokenLeaseConverter tokenLeaseConverter,
       boolean signedBuyers) {
     this.shards = shards;
+    this.events = events;
     this.dispatcher = dispatcher;
     this.tokenLeaseConverter = tokenLeaseConverter;
     this.signedBuyers = signedBuyers;
   }
 
   public List<Route> routes() {
-    return List.of(
+    List<Route> routes = new ArrayList<>();
+    routes.add(
         Route.ask("/v1/hold-tokens", RouteAccess.PUBLIC, this::make)
             .allowing(BOX_OFFICE)
-            .as(Step.PREPARES),
-        Route.read("/v1/hold-tokens/{holdToken}", RouteAccess.PUBLIC, Endpoint.blocking(this::look))
-            .allowing(READER, BOX_OFFICE),
-        Route.delete(
-                "/v1/hold-tokens/{holdToken}", RouteAccess.PUBLIC, Endpoint.blocking(this::end))
-            .replaying(Route.Replay.BY_ENDPOINT)
-            .allowing(BOX_OFFICE));
+            .as(Step.PREPARES));
+    for (String path : List.of("/v1/hold-tokens/{holdToken}", OF_EVENT)) {
+      routes.add(
+          Route.read(path, RouteAccess.PUBLIC, Endpoint.blocking(this::look))
+              .allowing(READER, BOX_OFFICE));
+      routes.add(
+          Route.delete(path, RouteAccess.PUBLIC, Endpoint.blocking(this::end))
+              .replaying(Route.Replay.BY_ENDPOINT)
+              .allowing(BOX_OFFICE));
+    }
+    return routes;
+  }
+
+  /** The shard of the event in the path, which must exist; all shards if the path has none. */
+  private List<Shard> shardsOf(Exchange exchange) {
+    return exchange.paramOr("event", "").isEmpty()
+        ? shards.ofEvents()
+        : List.of(events.find(exchange).shard());
   }
 
   private void make(Exchange exchange) {
@@ -87,6 +106,7 @@ public final class HoldTokenEndpoints {
   }
 
   private ApiResponse look(Exchange exchange) {
+    var _ = shardsOf(exchange);
     HoldToken token = exchange.holdToken(exchange.param("holdToken"));
     List<HoldTokenState> lives = HoldTokenState.of(shards, token.lease().token(), null);
     List<HoldTokenState> deciding = HoldTokenState.deciding(lives);
@@ -120,17 +140,29 @@ public final class HoldTokenEndpoints {
   }
 
   private ApiResponse end(Exchange exchange) throws InterruptedException {
+    List<Shard> named = shardsOf(exchange);
     HoldToken token = exchange.holdToken(exchange.param("holdToken"));
+    Set<Shard> awaited = new LinkedHashSet<>();
+    // These come first, so that another shard's failure does not keep the seats.
+    HoldTokenState.of(shards, token.lease().token(), null).stream()
+        .filter(state -> !state.held().isEmpty())
+        .forEach(state -> awaited.add(state.shard()));
+    awaited.addAll(named);
     ApiResponse response = ApiResponse.empty(204);
-    for (Shard shard : shards.ofEvents()) {
+    for (Shard shard : awaited) {
       response =
           CommandDispatcher.stamped(
-              response,
-              dispatcher.sendAndWait(
-                  shard,
-                  null,
-                  Request.unkeyed(new EndToken(tokenLeaseConverter.in(shard, token)))));
+              response, dispatcher.sendAndWait(shard, null, ending(shard, token)));
+    }
+    for (Shard shard : shards.ofEvents()) {
+      if (!awaited.contains(shard)) {
+        var _ = shard.submit(ending(shard, token));
+      }
     }
     return response;
+  }
+
+  private Request ending(Shard shard, HoldToken token) {
+    return Request.unkeyed(new EndToken(tokenLeaseConverter.in(shard, token)));
   }
 }

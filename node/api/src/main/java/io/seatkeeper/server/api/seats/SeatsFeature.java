@@ -17,7 +17,11 @@ public final class SeatsFeature extends ApiFeature {
     addRoutes(new StatusEndpoints(sale).routes());
     addRoutes(
         new HoldTokenEndpoints(
-                context.shards(), context.dispatcher(), context.leases(), context.signedBuyers())
+                context.shards(),
+                context.events(),
+                context.dispatcher(),
+                context.leases(),
+                context.signedBuyers())
             .routes());
     addRoutes(
         new HoldExtensionEndpoint(context.shards(), context.dispatcher(), context.leases())

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.QuorumStatus;
 import io.seatkeeper.replication.QuorumStatus.Member;
+import io.seatkeeper.replication.placement.FaultTolerance;
 import io.seatkeeper.server.api.cluster.ClusterResponses.Check;
 import io.seatkeeper.server.api.cluster.ClusterResponses.ClusterNode;
 import io.seatkeeper.server.api.cluster.ClusterState.Known;
@@ -49,6 +50,7 @@ class ClusterHealthChecksTest {
         name,
         name,
         "local",
+        null,
         "127.0.0.1:1",
         true,
         false,
@@ -95,7 +97,7 @@ class ClusterHealthChecksTest {
         new NodeReport("1", 1, 1L, true, false, true, 1L, 1L, 0, nodes.getFirst().replicas(), null);
     ShardReplicaListing table = ShardReplicaListing.of(nodes, own, votes);
     return new ClusterHealthChecks(nodes.stream().map(Known::node).toList(), table.shards(), nodes)
-        .all();
+        .all(FaultTolerance.NONE);
   }
 
   private void assertFound(String check, String severity, String subject, String words) {

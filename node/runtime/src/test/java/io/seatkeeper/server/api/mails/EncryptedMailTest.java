@@ -96,7 +96,8 @@ class EncryptedMailTest {
       FutureTask<String> received = new FutureTask<>(() -> receive(server, security));
       Thread.ofPlatform().daemon().start(received);
 
-      assertThat(client.send(email)).isEqualTo(new SmtpClient.Answer(SmtpClient.Delivery.SENT, ""));
+      assertThat(client.sendOn(0, email))
+          .isEqualTo(new SmtpClient.Answer(SmtpClient.Delivery.SENT, ""));
       assertThat(received.get().contains(Base64.getEncoder().encodeToString(pdf))).isTrue();
     }
   }

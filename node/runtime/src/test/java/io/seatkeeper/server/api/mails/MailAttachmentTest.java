@@ -36,7 +36,7 @@ class MailAttachmentTest {
 
     try (TestPost post = TestPost.open();
         SmtpClient client = new SmtpClient(post.settings("https://t.example"))) {
-      assertThat(client.send(email).delivery()).isEqualTo(SmtpClient.Delivery.SENT);
+      assertThat(client.sendOn(0, email).delivery()).isEqualTo(SmtpClient.Delivery.SENT);
 
       Multipart parts = (Multipart) post.letters().getFirst().message().getContent();
       assertThat(parts.getBodyPart(parts.getCount() - 1).getInputStream())

@@ -278,7 +278,8 @@ class UnsentMailTest {
     try (TestPost post = TestPost.open();
         HinderedPost hindered = new HinderedPost(post);
         SmtpClient client = new SmtpClient(TestPost.settings(hindered.port(), pages))) {
-      client.send(
+      client.sendOn(
+          0,
           new EmailMessage(
               "1@example.org", MAIL, "Hello", new EmailBody(), "en", null, "", null, List.of()));
 

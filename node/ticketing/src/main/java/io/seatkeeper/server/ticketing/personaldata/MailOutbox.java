@@ -39,6 +39,7 @@ public final class MailOutbox {
    * @param group the placement group of its order
    * @param revision under which it waits
    */
+  @io.avaje.jsonb.Json
   public record Waiting(String workspace, String group, long revision, QueuedEmail mail) {}
 
   public UndeliveredMails undelivered() {

@@ -1,23 +1,16 @@
 package io.seatkeeper.replication.cluster;
 
-import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.replication.NodeHealth;
 import io.seatkeeper.replication.cluster.PeerMonitor.Neighbour;
 import io.seatkeeper.replication.peer.PeerRefusedException;
 import io.seatkeeper.replication.raft.RaftNode;
-import io.seatkeeper.replication.storage.NodeIdentity;
-import io.seatkeeper.replication.time.TimeSource;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.UnaryOperator;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -25,48 +18,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Transfers this node's leaderships, and balances them across the nodes.
- *
- * <p>A log accepts nothing during a transfer. So a node that may be unresponsive gets none, and a
- * node that has just started gets them late and one at a time, as it is slow until it has warmed
- * up.
+ * Transfers this node's leaderships. A log accepts nothing during a transfer, so a node that may be
+ * unresponsive gets none.
  */
-final class LeadershipBalancer {
-  private static final Logger LOGGER = LoggerFactory.getLogger(LeadershipBalancer.class);
+final class LeadershipTransfer {
+  private static final Logger LOGGER = LoggerFactory.getLogger(LeadershipTransfer.class);
   private static final long TRANSFER_MILLIS = 3_000;
   private static final long HAND_OVER_MILLIS = 1_000;
-  private static final long SPREAD_AFTER_NANOS = Duration.ofSeconds(20).toNanos();
-  private static final long SPREAD_EVERY_MILLIS = 10_000;
-  private static final long SPREAD_EVERY_NANOS = Duration.ofMillis(SPREAD_EVERY_MILLIS).toNanos();
-  private static final long WARM_MILLIS = 30_000;
   private static final long CAUGHT_UP_ENTRIES = 200;
 
   private final RaftNode node;
-  private final ClusterConfig cluster;
   private final List<RaftGroupMember> groups;
   private final PeerMonitor peerMonitor;
-  private final UnaryOperator<String> names;
-  private final Map<RaftGroupMember, Long> leadsSinceNanos = new HashMap<>();
-  private final TimeSource time;
-  private long spreadNanos;
 
-  /**
-   * @param names what a node with an id was called when it was heard last; empty if never
-   */
-  LeadershipBalancer(
-      RaftNode node,
-      ClusterConfig cluster,
-      List<RaftGroupMember> groups,
-      PeerMonitor peerMonitor,
-      UnaryOperator<String> names,
-      TimeSource time) {
+  LeadershipTransfer(RaftNode node, List<RaftGroupMember> groups, PeerMonitor peerMonitor) {
     this.node = node;
-    this.cluster = cluster;
     this.groups = List.copyOf(groups);
     this.peerMonitor = peerMonitor;
-    this.names = names;
-    this.time = time;
-    this.spreadNanos = time.nanos() - SPREAD_EVERY_NANOS;
   }
 
   /**
@@ -133,7 +101,7 @@ final class LeadershipBalancer {
         }
       }
       List<RaftPeer> warm =
-          able.stream().filter(voter -> openMillis(voter) >= WARM_MILLIS).toList();
+          able.stream().filter(voter -> openMillis(voter) >= PeerStatus.WARM_MILLIS).toList();
       if (!warm.isEmpty()) {
         RaftPeer next = warm.get(groups.indexOf(member) % warm.size());
         transfer(member, next.getId().toString(), HAND_OVER_MILLIS);
@@ -152,56 +120,13 @@ final class LeadershipBalancer {
     }
   }
 
-  /** This node does not lead a log now. */
-  void follows(RaftGroupMember member) {
-    leadsSinceNanos.remove(member);
-  }
-
-  /** This node leads a log, and nothing else is to be done for it: somebody else may take it. */
-  void leads(RaftGroupMember member) throws IOException {
-    long now = time.nanos();
-    long since = leadsSinceNanos.computeIfAbsent(member, _ -> now);
-    if (now - since > SPREAD_AFTER_NANOS && now - spreadNanos > SPREAD_EVERY_NANOS) {
-      spread(member);
+  /** Makes a transfer that can wait: only if the target is certain to take over at once. */
+  void rebalance(RaftGroupMember member, String target) throws IOException {
+    RaftPeer voter = member.members().getPeer(RaftPeerId.valueOf(target));
+    if (voter == null || !canLead(member, voter)) {
+      throw new PeerRefusedException(target + " has not caught up with " + member.group() + ".");
     }
-  }
-
-  /** Hands the log to the voter whose turn it is by its place in the row. */
-  private void spread(RaftGroupMember member) throws IOException {
-    boolean one = groups.stream().filter(group -> !isOfPeople(group)).count() == 1;
-    if (one || isOfPeople(member)) {
-      return;
-    }
-    int ordinal = groups.indexOf(member);
-    List<RaftPeer> voters = new ArrayList<>(member.members().getCurrentPeers());
-    voters.sort(Comparator.comparing(this::name));
-    RaftPeer preferred = voters.get(ordinal % voters.size());
-    if (!member.isSelf(preferred)
-        && canLead(member, preferred)
-        && isItsTurn(ordinal, openMillis(preferred))) {
-      spreadNanos = time.nanos();
-      leadsSinceNanos.put(member, spreadNanos);
-      transfer(member, preferred.getId().toString(), HAND_OVER_MILLIS);
-    }
-  }
-
-  /**
-   * Whether a node that has been open for so long gets a log back. Several leaders may have its
-   * logs, and do not agree with each other: so each log has a time of its own.
-   */
-  static boolean isItsTurn(int ordinal, long openMillis) {
-    return openMillis >= WARM_MILLIS + ordinal * SPREAD_EVERY_MILLIS;
-  }
-
-  /** Little goes through that log: it may be led by anybody. */
-  private static boolean isOfPeople(RaftGroupMember member) {
-    return member.group().equals(NodeIdentity.PEOPLE);
-  }
-
-  private String name(RaftPeer peer) {
-    String id = peer.getId().toString();
-    String name = peer.getId().equals(node.server().getId()) ? cluster.name() : names.apply(id);
-    return name.isEmpty() ? id : name;
+    transfer(member, target, HAND_OVER_MILLIS);
   }
 
   private long openMillis(RaftPeer peer) {
@@ -214,7 +139,12 @@ final class LeadershipBalancer {
     return neighbour != null
         && neighbour.hello().diskTrusted()
         && isCaughtUp(member, peer)
-        && member.isAnsweredBy(peer.getId().toString())
+        && isInSync(member, peer);
+  }
+
+  /** Whether a voter responds to the log's messages and has nearly all entries. */
+  boolean isInSync(RaftGroupMember member, RaftPeer peer) throws IOException {
+    return member.isAnsweredBy(peer.getId().toString())
         && member.votersWith(Math.max(0, appliedIndex(member) - CAUGHT_UP_ENTRIES)).contains(peer);
   }
 

@@ -1,5 +1,7 @@
-package io.seatkeeper.replication.cluster;
+package io.seatkeeper.replication.election;
 
+import io.seatkeeper.replication.cluster.RaftGroupMember;
+import io.seatkeeper.replication.raft.RatisInternals;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
@@ -13,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps this node from standing for election in logs where it is no longer a voter and, while its
- * disk is not trusted, in logs that another node can lead.
+ * Keeps this node from standing for election in logs where it is not a voter and, while its disk is
+ * not trusted, in logs that another node can lead.
  *
  * <p>The Raft library does not notice at run time that it has lost its vote: it would start an
  * election when the leader is lost, find that it is not a voter, and close the log.
@@ -35,8 +37,7 @@ public final class ElectionEligibility implements AutoCloseable {
   /** Why a node does not ask to be elected. */
   private enum Reason {
     /** Others have its vote. */
-    VOTE(
-        "this node is no longer a voter; it continues as a follower", "this node is a voter again"),
+    VOTE("this node follows without a vote", "this node is a voter"),
     /** Its disk is not trusted, and somebody leads. */
     DISK("this node leaves leadership to other nodes", "this node may lead again");
 
@@ -90,11 +91,7 @@ public final class ElectionEligibility implements AutoCloseable {
       // Looked at so often that no vote goes and comes back unseen.
       var _ = group.votesForGood();
       boolean led = now - standing.ledNanos < NOBODY_LEADS_NANOS;
-      note(
-          group,
-          standing,
-          Reason.VOTE,
-          standing.isAgainst(Reason.VOTE) ? !group.votes() : group.standsWithoutVote());
+      note(group, standing, Reason.VOTE, group.isNonVoter());
       note(group, standing, Reason.DISK, led && group.letsOthersLead());
       boolean may = standing.mayStand();
       if (standing.stands != may) {
@@ -103,6 +100,8 @@ public final class ElectionEligibility implements AutoCloseable {
         if (may) {
           // It may wait for the disk.
           Thread.startVirtualThread(() -> missLeaderAgain(group));
+        } else if (group.division().getInfo().isListener()) {
+          RatisInternals.makeListenerFollow(group.division());
         }
       }
     } catch (IOException e) {

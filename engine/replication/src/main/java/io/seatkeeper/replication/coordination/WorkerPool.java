@@ -1,0 +1,42 @@
+package io.seatkeeper.replication.coordination;
+
+import io.seatkeeper.replication.peer.PeerService;
+import java.util.Optional;
+
+/**
+ * Lets the coordinator of a background task run pieces of it on other nodes (ADR 0066).
+ * Thread-safe.
+ */
+public interface WorkerPool {
+  /** The pool of a standalone node. */
+  WorkerPool NONE =
+      new WorkerPool() {
+        @Override
+        public void handle(String kind, PeerService.Work work) {}
+
+        @Override
+        public Optional<Worker> leastBusy(String kind) {
+          return Optional.empty();
+        }
+      };
+
+  /** Accepts a kind of work. The handler declines a piece with {@link PeerRefusedException}. */
+  void handle(String kind, PeerService.Work work);
+
+  /** The node that should do the next pieces of a kind of work; empty for this one. */
+  Optional<Worker> leastBusy(String kind);
+
+  /** Another node, for one kind of work. */
+  interface Worker {
+    /**
+     * Runs a piece there, on state that is at least as recent as this node's.
+     *
+     * @throws PeerRefusedException when the node did nothing
+     * @throws PeerUnreachableException when the outcome is unknown
+     */
+    byte[] call(byte[] request) throws InterruptedException;
+
+    /** Gives the node no more work of this kind for a while. */
+    void suspend();
+  }
+}

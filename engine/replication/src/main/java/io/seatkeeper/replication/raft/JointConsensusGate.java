@@ -1,0 +1,57 @@
+package io.seatkeeper.replication.raft;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.function.LongSupplier;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+
+/**
+ * Withholds the joint configuration of a voter move from the old and the new voter, until the
+ * others have committed it. Neither of the two could be elected in between, so neither may have the
+ * longest log if the leader fails (ADR 0065). For one follower; not safe for concurrent use.
+ */
+final class JointConsensusGate {
+  /** After this time, another voter has probably failed, and the commit needs this one. */
+  static final Duration MAX_DELAY = Duration.ofMillis(RaftSettings.UNHEARD_MILLIS);
+
+  private final ByteString follower;
+  private final LongSupplier nanoTime;
+  private long heldIndex = -1;
+  private long heldNanos;
+
+  JointConsensusGate(RaftPeerId follower, LongSupplier nanoTime) {
+    this.follower = follower.toByteString();
+    this.nanoTime = nanoTime;
+  }
+
+  boolean withholds(List<LogEntryProto> entries) {
+    for (int at = entries.size() - 1; at >= 0; at--) {
+      LogEntryProto entry = entries.get(at);
+      if (entry.hasConfigurationEntry()) {
+        return movesVote(entry.getConfigurationEntry()) && isRecent(entry.getIndex());
+      }
+    }
+    return false;
+  }
+
+  private boolean movesVote(RaftConfigurationProto members) {
+    return members.getOldPeersCount() == members.getPeersCount()
+        && isAmong(members.getOldPeersList()) != isAmong(members.getPeersList());
+  }
+
+  private boolean isAmong(List<RaftPeerProto> voters) {
+    return voters.stream().anyMatch(voter -> voter.getId().equals(follower));
+  }
+
+  private boolean isRecent(long index) {
+    if (index != heldIndex) {
+      heldIndex = index;
+      heldNanos = nanoTime.getAsLong();
+    }
+    return nanoTime.getAsLong() - heldNanos < MAX_DELAY.toNanos();
+  }
+}

@@ -1,0 +1,82 @@
+package io.seatkeeper.replication.state;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.outcome.Outcome.PaperStored;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.StoredDocument;
+import io.seatkeeper.core.workspace.WorkspaceView;
+import io.seatkeeper.replication.NodeHealth;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.peer.PeerRefusedException;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** Facts about the whole cluster. The catalogue stores each as a document of any workspace. */
+public record ClusterDocuments(Shard catalogue) {
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+  /** The latest text of each document whose name has a prefix, by the rest of its name. */
+  public Map<String, String> read(String prefix) {
+    List<StoredDocument> documents =
+        catalogue.read(
+            view ->
+                view.workspaces().stream()
+                    .flatMap(each -> view.papers(each.workspace(), prefix).stream())
+                    .sorted(Comparator.comparingLong(StoredDocument::revision))
+                    .toList());
+    Map<String, String> texts = new TreeMap<>();
+    for (StoredDocument document : documents) {
+      texts.put(
+          document.name().substring(prefix.length()),
+          new String(document.bytes().toArray(), UTF_8));
+    }
+    return texts;
+  }
+
+  /**
+   * Stores a document, and waits until this node has it.
+   *
+   * @throws PeerRefusedException when that fails; the message is for an operator
+   */
+  public void store(String name, String text) {
+    List<WorkspaceView> workspaces = catalogue.read(ShardView::workspaces);
+    if (workspaces.isEmpty()) {
+      throw new PeerRefusedException("The cluster has no workspace yet. Start a node first.");
+    }
+    StorePaper command =
+        new StorePaper(
+            workspaces.getFirst().workspace(),
+            name,
+            PaperCommand.ANY_REVISION,
+            Bytes.copyOf(text.getBytes(UTF_8)));
+    try {
+      Reply reply =
+          catalogue.submit(Request.unkeyed(command)).get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+      if (!(reply.outcome() instanceof PaperStored)) {
+        throw new PeerRefusedException(
+            "The catalogue did not record the change: " + reply.outcome() + ".");
+      }
+      catalogue.await(reply.token(), TIMEOUT).get();
+    } catch (ExecutionException | TimeoutException e) {
+      throw new PeerRefusedException(
+          "The catalogue is not responding: "
+              + NodeHealth.rootMessage(e)
+              + ". The command is safe to repeat.");
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new PeerRefusedException("This node is stopping.");
+    }
+  }
+}

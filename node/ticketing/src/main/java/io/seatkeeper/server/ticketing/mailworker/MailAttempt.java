@@ -1,0 +1,25 @@
+package io.seatkeeper.server.ticketing.mailworker;
+
+import io.avaje.jsonb.Json;
+import io.seatkeeper.server.mail.EmailMessage;
+import io.seatkeeper.server.mail.SmtpClient;
+import io.seatkeeper.server.ticketing.personaldata.NotifiedState;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result of handing a queued email to the mail server.
+ *
+ * @param reason the server's reply; empty if it accepted the email
+ * @param told the state of the order that the email reports; null for nothing new
+ */
+@Json
+public record MailAttempt(
+    String to, SmtpClient.Delivery delivery, String reason, @Nullable NotifiedState told) {
+  public static MailAttempt of(EmailMessage email, SmtpClient.Answer answer) {
+    return new MailAttempt(email.to(), answer.delivery(), answer.reason(), email.told());
+  }
+
+  public boolean isThrottled() {
+    return new SmtpClient.Answer(delivery, reason).isThrottled();
+  }
+}

@@ -1,0 +1,203 @@
+package io.seatkeeper.systemtests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.replication.ClusterConfig;
+import io.seatkeeper.replication.NodeConfig;
+import io.seatkeeper.replication.cluster.ClusterSetup;
+import io.seatkeeper.replication.cluster.PeerStatus;
+import io.seatkeeper.replication.peer.FreePort;
+import io.seatkeeper.server.cli.LocalNode;
+import io.seatkeeper.server.cli.NodeProcess;
+import io.seatkeeper.server.cli.ProgramClasspath;
+import io.seatkeeper.server.http.TestHouse;
+import io.seatkeeper.testbed.cluster.ClusterProcessFactory;
+import io.seatkeeper.testbed.cluster.KeysFile;
+import io.seatkeeper.testbed.load.EventSetup;
+import io.seatkeeper.testbed.load.OnSaleException;
+import io.seatkeeper.testbed.load.SteadyHoldWorkload;
+import io.seatkeeper.testsupport.Until;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.Function;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/**
+ * Three nodes are restarted and joined by three more during a sale, and then lose each region.
+ * {@code -Dseatkeeper.previous=JAR} starts with an earlier build, so that the restart is an
+ * upgrade.
+ */
+@Isolated
+@Tag("long")
+@Timeout(900)
+class GrowingClusterTest {
+  private static final List<String> REGIONS = List.of("a", "a", "b", "b", "c", "c");
+  private static final List<String> EVENTS = List.of("e1", "e2", "e3", "e4");
+  private static final Duration PATIENCE = Duration.ofMinutes(4);
+
+  private final Map<LocalNode, NodeProcess> running = new ConcurrentHashMap<>();
+  private final List<SteadyHoldWorkload> sales = new ArrayList<>();
+  private final ClusterClient health = new ClusterClient(List.of(), "", Duration.ofSeconds(5));
+  private List<LocalNode> nodes = List.of();
+
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+  private Path folder;
+
+  @AfterEach
+  void stop() {
+    sales.forEach(SteadyHoldWorkload::close);
+    running.values().forEach(NodeProcess::kill);
+    health.close();
+  }
+
+  @Test
+  void shouldSpreadOverNewNodesAndSurviveEachRegion() throws Exception {
+    nodes = LocalNode.plan(folder, REGIONS.size(), FreePort.any(), _ -> LocalNode.LOOPBACK);
+    for (LocalNode node : nodes) {
+      node.configure(nodes.subList(0, 3), "keys-file: '" + folder.resolve("keys") + "'\n");
+      Files.writeString(
+          node.config(),
+          Files.readString(node.config()).replace("region: local", "region: " + regionOf(node)));
+    }
+    ProgramClasspath previous = new ProgramClasspath(System.getProperty("seatkeeper.previous", ""));
+    admin("init", "--shards", "4");
+    start(nodes.subList(0, 1), previous);
+    start(nodes.subList(1, 3), previous);
+    sell();
+    for (LocalNode node : nodes.subList(0, 3)) {
+      Objects.requireNonNull(running.remove(node)).close();
+      start(List.of(node), ProgramClasspath.STARTERS);
+    }
+    report("restarting three nodes");
+
+    start(nodes.subList(3, 6), ProgramClasspath.STARTERS);
+    report("joining three nodes");
+    assertThat(admin("members")).contains("survives the loss of any node", "a region failure");
+    admin("prefer", "--shard", "s1", "--region", "c");
+    try (ClusterSetup operator = new ClusterSetup(configOf(nodes.getFirst()))) {
+      Until.holds("each node leads one log and votes in three", PATIENCE, () -> isEven(operator));
+      assertThat(operator.hellos())
+          .filteredOn(node -> node.groups().get(1).leads())
+          .extracting(PeerStatus::region)
+          .containsExactly("c");
+    }
+    report("moving voters and leaders");
+    assertThat(admin("members")).contains("survives the loss of any region");
+
+    for (String region : new TreeSet<>(REGIONS)) {
+      List<LocalNode> lost = nodes.stream().filter(node -> regionOf(node).equals(region)).toList();
+      lost.forEach(node -> Objects.requireNonNull(running.remove(node)).kill());
+      report("losing region " + region);
+      start(lost, ProgramClasspath.STARTERS);
+      report("regaining region " + region);
+    }
+    assertThat(running.values()).hasSize(6).allMatch(NodeProcess::alive);
+  }
+
+  private String regionOf(LocalNode node) {
+    return REGIONS.get(nodes.indexOf(node));
+  }
+
+  private static boolean isEven(ClusterSetup operator) {
+    return operator.hellos().stream()
+        .map(node -> node.groups().stream().map(PeerStatus.Log::role).toList())
+        .allMatch(
+            roles ->
+                Collections.frequency(roles, "leader") == 1
+                    && Collections.frequency(roles, "follower") == 2);
+  }
+
+  private NodeConfig configOf(LocalNode node) {
+    Function<LocalNode, String> address = each -> each.host() + ":" + each.clusterPort();
+    return NodeConfig.in(node.data())
+        .inCluster(
+            ClusterConfig.of(
+                node.name(), address.apply(node), List.of(address.apply(nodes.getFirst()))));
+  }
+
+  private String admin(String... words) throws IOException, InterruptedException {
+    List<String> arguments = new ArrayList<>(List.of("admin"));
+    arguments.addAll(List.of(words));
+    arguments.addAll(List.of("--config", nodes.getFirst().config().toString()));
+    try (Program program =
+        Program.start(folder.resolve("admin"), arguments.toArray(String[]::new))) {
+      program.awaitEnd(0);
+      return program.output();
+    }
+  }
+
+  /** Starts nodes all at once, and waits until every running node is ready. */
+  private void start(List<LocalNode> some, ProgramClasspath build) throws Exception {
+    ClusterProcessFactory factory = ClusterProcessFactory.forNodes(nodes.size());
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      List<Future<?>> starts = new ArrayList<>();
+      for (LocalNode node : some) {
+        if (!node.isMember()) {
+          try (ClusterSetup setup = new ClusterSetup(configOf(node))) {
+            setup.join();
+          }
+        }
+        List<String> options = List.of("--config", node.config().toString());
+        starts.add(
+            threads.submit(
+                () -> running.put(node, (NodeProcess) factory.serve(node, build, options))));
+      }
+      for (Future<?> start : starts) {
+        start.get();
+      }
+    }
+    for (LocalNode node : running.keySet()) {
+      Until.holds(
+          node.name() + " is ready",
+          PATIENCE,
+          () -> health.get(node.url(), "/health/ready", "").status() == 200);
+    }
+  }
+
+  /** One workload per shard, so that no shard hides another's pause. */
+  private void sell() throws Exception {
+    List<URI> urls = nodes.subList(0, 3).stream().map(LocalNode::url).toList();
+    String key = KeysFile.secretKey(folder.resolve("keys"));
+    try (EventSetup setup = new EventSetup(urls, key)) {
+      setup.importDrawing("hall", new TestHouse(2, 10, 0, 0, 0).drawing());
+      for (String event : EVENTS) {
+        setup.createEvent(event, "hall", "Test night");
+        setup.awaitEverywhere(event);
+        sales.add(
+            SteadyHoldWorkload.start(new SteadyHoldWorkload.Options(urls, event, key, 1, 150)));
+      }
+    }
+    report("starting the sale");
+  }
+
+  /** Fails if any shard has stopped selling. */
+  private void report(String phase) throws OnSaleException, InterruptedException {
+    double longest = 0;
+    for (SteadyHoldWorkload sale : sales) {
+      sale.awaitEveryClient(30_000);
+      longest = Math.max(longest, sale.longestGapMillis());
+      sale.mark();
+    }
+    System.out.printf(Locale.ROOT, "Longest gap between holds while %s: %.0f ms%n", phase, longest);
+  }
+}

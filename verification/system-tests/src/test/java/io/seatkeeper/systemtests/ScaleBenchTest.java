@@ -1,0 +1,33 @@
+package io.seatkeeper.systemtests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.testsupport.RequiredProgram;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+
+@Isolated
+@Tag("long")
+@Timeout(400)
+class ScaleBenchTest {
+  private static final String NUMBER = " +-?\\d+\\.\\d";
+
+  @TempDir private Path folder;
+
+  @Test
+  void shouldMeasureEachNode() throws Exception {
+    RequiredProgram.haproxy().path();
+    try (Program bench =
+        Program.start(
+            folder, "bench", "scale", "--nodes=3", "--shards=1", "--purchases=50", "--settle=0")) {
+      bench.awaitEnd(0, Duration.ofMinutes(6));
+
+      assertThat(bench.output()).containsPattern("(?m)^ +3" + NUMBER.repeat(6) + "$");
+    }
+  }
+}

@@ -1,0 +1,37 @@
+package io.seatkeeper.testbed.purchase;
+
+import io.seatkeeper.testbed.comparison.ProcessorTime;
+import io.seatkeeper.testbed.comparison.ThreadStatistics;
+import java.time.Duration;
+import java.util.List;
+
+/** The CPU time of a target's processes since its creation, without their JIT compilers. */
+final class CpuMeter {
+  private static final double NANOS_PER_SECOND = 1e9;
+  private static final double NANOS_PER_MICRO = 1e3;
+
+  private final List<Long> processes;
+  private final ProcessorTime total;
+  private final ThreadStatistics threads;
+  private final long beganNanos;
+
+  CpuMeter(List<Long> processes) {
+    this.processes = processes;
+    threads = new ThreadStatistics(processes);
+    total = new ProcessorTime(processes);
+    total.begin();
+    beganNanos = System.nanoTime();
+  }
+
+  double seconds() {
+    return (System.nanoTime() - beganNanos) / NANOS_PER_SECOND;
+  }
+
+  Duration compiling() {
+    return new ThreadStatistics(processes).compilingSince(threads);
+  }
+
+  double microsEach(int count) {
+    return Math.max(0, total.sinceBegin().minus(compiling()).toNanos()) / NANOS_PER_MICRO / count;
+  }
+}

@@ -1,0 +1,78 @@
+package io.seatkeeper.testbed.purchase;
+
+import io.seatkeeper.server.cli.NodeProcess;
+import io.seatkeeper.server.cli.ProgramClasspath;
+import io.seatkeeper.testbed.cluster.ShutdownCleanup;
+import io.seatkeeper.testbed.load.OnSaleException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/** Measures each node's CPU time per purchase in a cluster of one size. */
+record ScaleBench(int shards, int purchases, Duration settle) {
+  static final int EVENTS = 8;
+
+  private static final int CLIENTS = 96;
+  private static final Duration REST = Duration.ofSeconds(5);
+  private static final double MICROS_PER_MILLI = 1e3;
+
+  /** Nodes that share a few cores must not take each other for dead. */
+  private static final String SETTINGS = "  election-timeout-millis: 5000\n";
+
+  /** With only the quick compiler, every size is equally warm. */
+  private static final NodeProcess.Surroundings JVM =
+      new NodeProcess.Surroundings(
+          List.of(),
+          Map.of("JDK_JAVA_OPTIONS", "-Xmx700m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC"));
+
+  /** Returns each node's milliseconds per purchase. */
+  double[] measure(int size) throws IOException, OnSaleException, InterruptedException {
+    try (ShutdownCleanup cleanup = ShutdownCleanup.atExit()) {
+      SeatkeeperDeployment nodes =
+          SeatkeeperDeployment.start(
+              size, shards, JVM, SETTINGS, ProgramClasspath.STARTERS, cleanup);
+      PurchaseTarget target =
+          size == 1
+              ? nodes.at(PurchaseSystem.SEATKEEPER1, nodes.urls().getFirst(), List.of())
+              : ProxyProcesses.haproxy(nodes, cleanup);
+      List<Purchase> all = nodes.prepareAcross(EVENTS, 2 * purchases);
+      Thread.sleep(size == 1 ? Duration.ZERO : settle);
+      sell(nodes, target, all.subList(0, purchases));
+
+      List<CpuMeter> resting = meters(nodes);
+      Thread.sleep(REST);
+      double[] idle =
+          resting.stream()
+              .mapToDouble(each -> each.microsEach(purchases) / each.seconds())
+              .toArray();
+
+      List<CpuMeter> selling = meters(nodes);
+      sell(nodes, target, all.subList(purchases, all.size()));
+      return IntStream.range(0, size)
+          .mapToDouble(
+              at -> selling.get(at).microsEach(purchases) - idle[at] * selling.get(at).seconds())
+          .map(micros -> micros / MICROS_PER_MILLI)
+          .toArray();
+    }
+  }
+
+  private static List<CpuMeter> meters(SeatkeeperDeployment nodes) {
+    return nodes.processes().stream().map(process -> new CpuMeter(List.of(process))).toList();
+  }
+
+  private static void sell(SeatkeeperDeployment nodes, PurchaseTarget target, List<Purchase> some)
+      throws IOException, InterruptedException {
+    List<PurchaseStep> steps = new ArrayList<>(PurchaseStep.UP_TO_PAYMENT);
+    steps.add(PurchaseStep.TICKETS);
+    try (PurchaseLoad load = new PurchaseLoad(target, CLIENTS)) {
+      load.run(some, steps);
+    }
+    nodes.webhooks().await(some.getLast().number + 1);
+    nodes.mails().await(some.getLast().number + 1);
+    // Indexing is part of a purchase's cost, and follows it.
+    Thread.sleep(REST);
+  }
+}
