@@ -58,7 +58,7 @@ public final class ClusterParticipant implements AutoCloseable {
   private final Map<String, String> callers = new ConcurrentHashMap<>();
   private final ClusterAdminClient clusterAdminClient;
   private final QuorumTracker votes;
-  private final ProcessLoad load = new ProcessLoad(TimeSource.SYSTEM::nanos);
+  private final ProcessLoad load;
   private volatile boolean draining;
   private volatile @Nullable Mover mover;
   private volatile @Nullable Long openedNanos;
@@ -75,6 +75,7 @@ public final class ClusterParticipant implements AutoCloseable {
     this.identity = identity;
     this.cluster = Objects.requireNonNull(config.cluster());
     this.time = config.time();
+    this.load = new ProcessLoad(time::nanos);
     this.replicas = List.copyOf(replicas);
     this.peers = peers;
     this.ages = ages;
