@@ -35,6 +35,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.protocol.exceptions.LeaderNotReadyException;
+import org.apache.ratis.protocol.exceptions.LeaderSteppingDownException;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
@@ -449,6 +450,8 @@ public final class RaftGroupMember implements CommandBatcher.EntryLog {
       return Fate.APPLIED;
     }
     Throwable cause = failure == null ? reply.getException() : failure;
-    return cause instanceof LeaderNotReadyException ? Fate.NOT_APPENDED : Fate.UNKNOWN;
+    return cause instanceof LeaderNotReadyException || cause instanceof LeaderSteppingDownException
+        ? Fate.NOT_APPENDED
+        : Fate.UNKNOWN;
   }
 }
