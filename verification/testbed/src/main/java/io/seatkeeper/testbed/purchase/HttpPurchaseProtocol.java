@@ -16,6 +16,7 @@ final class HttpPurchaseProtocol implements PurchaseProtocol {
   private static final int ACCEPTED = 202;
   private static final int REDIRECTION = 300;
   private static final int UNAVAILABLE = 503;
+  private static final int OUTCOME_UNKNOWN = 504;
 
   private static final byte[] CAUSAL_TOKEN = "seatkeeper-token:".getBytes(UTF_8);
   private static final byte[] HOLD_TOKEN = "\"holdToken\":\"".getBytes(UTF_8);
@@ -101,7 +102,7 @@ final class HttpPurchaseProtocol implements PurchaseProtocol {
   @Override
   public boolean isDone(PurchaseStep step, Purchase purchase) throws IOException {
     int status = response.status();
-    if (status == UNAVAILABLE || status == ACCEPTED) {
+    if (status == UNAVAILABLE || status == OUTCOME_UNKNOWN || status == ACCEPTED) {
       return false;
     }
     if (status >= REDIRECTION || (step == PurchaseStep.TICKETS && !response.says(CODE))) {

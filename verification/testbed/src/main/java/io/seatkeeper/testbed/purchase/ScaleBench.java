@@ -25,8 +25,7 @@ record ScaleBench(int shards, int purchases, Duration settle) {
   /** With only the quick compiler, every size is equally warm. */
   private static final NodeProcess.Surroundings JVM =
       new NodeProcess.Surroundings(
-          List.of(),
-          Map.of("JDK_JAVA_OPTIONS", "-Xmx700m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC"));
+          List.of(), Map.of("JDK_JAVA_OPTIONS", "-XX:TieredStopAtLevel=1"));
 
   /** Returns each node's milliseconds per purchase. */
   double[] measure(int size) throws IOException, OnSaleException, InterruptedException {
