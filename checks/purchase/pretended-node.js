@@ -66,7 +66,7 @@ export class PretendedNode {
   }
 
   route(method, path, body) {
-    const [, token, extensions] = path.match(/^\/v1\/hold-tokens\/([^/]+)(\/extensions)?$/) ?? [];
+    const [, token, extensions] = path.match(/^\/v1(?:\/events\/[^/]+)?\/hold-tokens\/([^/]+)(\/extensions)?$/) ?? [];
     if (token) {
       return this.ofToken(method, token, extensions && body.extendMillis);
     }

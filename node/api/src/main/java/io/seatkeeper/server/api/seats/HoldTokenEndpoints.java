@@ -15,6 +15,7 @@ import io.seatkeeper.server.api.context.HoldTokenState;
 import io.seatkeeper.server.api.context.HoldTokenState.HeldIn;
 import io.seatkeeper.server.api.context.PublicKeyRestrictions;
 import io.seatkeeper.server.api.context.TokenLeaseConverter;
+import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.seats.SeatResponses.HeldObject;
 import io.seatkeeper.server.api.seats.SeatResponses.NewToken;
 import io.seatkeeper.server.api.seats.SeatResponses.TokenState;
@@ -79,11 +80,12 @@ public final class HoldTokenEndpoints {
     return routes;
   }
 
-  /** The shard of the event in the path, which must exist; all shards if the path has none. */
+  /** The shard of the event in the path, which may be deleted; all shards if the path has none. */
   private List<Shard> shardsOf(Exchange exchange) {
-    return exchange.paramOr("event", "").isEmpty()
+    String key = exchange.paramOr("event", "");
+    return key.isEmpty()
         ? shards.ofEvents()
-        : List.of(events.find(exchange).shard());
+        : List.of(events.findKept(WorkspaceScope.of(exchange), key).shard());
   }
 
   private void make(Exchange exchange) {
@@ -106,6 +108,7 @@ public final class HoldTokenEndpoints {
   }
 
   private ApiResponse look(Exchange exchange) {
+    // Rejects an unknown event.
     var _ = shardsOf(exchange);
     HoldToken token = exchange.holdToken(exchange.param("holdToken"));
     List<HoldTokenState> lives = HoldTokenState.of(shards, token.lease().token(), null);
