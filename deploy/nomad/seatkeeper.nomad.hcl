@@ -22,7 +22,7 @@ variable "founder" {
   default = ""
 }
 
-# How many shards the founder makes, and whether for real tickets (live) or to rehearse (test): for good.
+# The initial number of shards and the mode (live or test). Add shards with 'seatkeeper admin shards --add'.
 variable "shards" {
   type    = number
   default = 1

@@ -25,7 +25,7 @@ nodes:
   # true at the installation only: the first node bootstraps a cluster once all seeds confirm that they are empty. An upgrade
   # rejects it.
   found: false
-  # How many shards the founder makes, for good.
+  # The initial number of shards. Add more with 'seatkeeper admin shards --add'.
   shards: 1
   region: local
   # A staged upgrade: only nodes with this number or a higher one get the new version. 0: all, one after another.

@@ -3,18 +3,35 @@ package io.seatkeeper.replication;
 import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's shards. The first stores the catalogue. If it is the only one it also stores the events;
- * otherwise the others do.
- *
- * @param shards every log of the node, the catalogue's first
+ * A node's shards. The first stores the catalogue, and in a cluster founded with one shard also
+ * events. Shards are appended while the node runs, so keep the router instead of its lists.
  */
-public record ShardRouter(List<Shard> shards) {
-  public ShardRouter {
-    shards = List.copyOf(shards);
+public final class ShardRouter {
+  private final int firstOfEvents;
+  private final List<Consumer<Shard>> observers = new ArrayList<>();
+  private volatile List<Shard> shards;
+
+  /**
+   * @param founding the sales logs that the cluster was founded with, the catalogue first
+   */
+  public ShardRouter(List<Shard> founding) {
+    this.shards = List.copyOf(founding);
+    this.firstOfEvents = founding.size() == 1 ? 0 : 1;
+  }
+
+  /** Every sales log, the catalogue first. */
+  public List<Shard> shards() {
+    return shards;
   }
 
   /** The shard that keeps workspaces, charts and where placement groups are. */
@@ -22,9 +39,59 @@ public record ShardRouter(List<Shard> shards) {
     return shards.getFirst();
   }
 
-  /** The shards that keep events. */
+  /** The shards that keep events. Each keeps its position for ever. */
   public List<Shard> ofEvents() {
-    return shards.size() == 1 ? shards : shards.subList(1, shards.size());
+    List<Shard> all = shards;
+    return all.subList(firstOfEvents, all.size());
+  }
+
+  /** Appends a shard. Observers get it before any request can. */
+  public synchronized void add(Shard shard) {
+    observers.forEach(observer -> observer.accept(shard));
+    shards = Stream.concat(shards.stream(), Stream.of(shard)).toList();
+  }
+
+  /** Calls an observer for every sales log, present and future. */
+  public synchronized void onEveryShard(Consumer<Shard> observer) {
+    shards.forEach(observer);
+    observers.add(observer);
+  }
+
+  /** Opens a resource for every shard of events, present and future. */
+  public synchronized <T> PerShard<T> attach(Function<Shard, T> open, Consumer<T> close) {
+    PerShard<T> resources = new PerShard<>(open, close);
+    ofEvents().forEach(resources.observer);
+    observers.add(resources.observer);
+    return resources;
+  }
+
+  /** Subscribes a listener to every shard of events, present and future. */
+  public Shard.Subscription subscribe(Function<Shard, ChangeListener> listeners) {
+    return attach(shard -> shard.subscribe(listeners.apply(shard)), Shard.Subscription::close);
+  }
+
+  /** One resource for each shard of events. */
+  public final class PerShard<T> implements Shard.Subscription {
+    private final List<T> all = new CopyOnWriteArrayList<>();
+    private final Consumer<Shard> observer;
+    private final Consumer<T> close;
+
+    private PerShard(Function<Shard, T> open, Consumer<T> close) {
+      this.observer = shard -> all.add(open.apply(shard));
+      this.close = close;
+    }
+
+    public List<T> all() {
+      return Collections.unmodifiableList(all);
+    }
+
+    @Override
+    public void close() {
+      synchronized (ShardRouter.this) {
+        observers.remove(observer);
+      }
+      all.forEach(close);
+    }
   }
 
   /**

@@ -2,11 +2,15 @@ package io.seatkeeper.systemtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.core.state.ShardPlacementView;
 import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.replication.NodeConfig;
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.cluster.PeerStatus;
+import io.seatkeeper.replication.cluster.TopologyReader;
 import io.seatkeeper.replication.peer.FreePort;
+import io.seatkeeper.replication.placement.PlacementPlanner;
+import io.seatkeeper.server.charts.BenchmarkVenue;
 import io.seatkeeper.server.cli.LocalNode;
 import io.seatkeeper.server.cli.NodeProcess;
 import io.seatkeeper.server.cli.ProgramClasspath;
@@ -14,8 +18,11 @@ import io.seatkeeper.server.http.TestHouse;
 import io.seatkeeper.testbed.cluster.ClusterProcessFactory;
 import io.seatkeeper.testbed.cluster.KeysFile;
 import io.seatkeeper.testbed.load.EventSetup;
+import io.seatkeeper.testbed.load.MultiEventLoadRun;
 import io.seatkeeper.testbed.load.OnSaleException;
+import io.seatkeeper.testbed.load.OnSaleOptions;
 import io.seatkeeper.testbed.load.SteadyHoldWorkload;
+import io.seatkeeper.testsupport.TestSeed;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
 import java.net.URI;
@@ -34,7 +41,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -43,9 +52,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
- * Three nodes are restarted and joined by three more during a sale, and then lose each region.
- * {@code -Dseatkeeper.previous=JAR} starts with an earlier build, so that the restart is an
- * upgrade.
+ * Clusters that grow to six nodes during a sale. {@code -Dseatkeeper.previous=JAR} starts with an
+ * earlier build, so that the restart is an upgrade.
  */
 @Isolated
 @Tag("long")
@@ -58,6 +66,8 @@ class GrowingClusterTest {
   private final Map<LocalNode, NodeProcess> running = new ConcurrentHashMap<>();
   private final List<SteadyHoldWorkload> sales = new ArrayList<>();
   private final ClusterClient health = new ClusterClient(List.of(), "", Duration.ofSeconds(5));
+  private final ProgramClasspath previous =
+      new ProgramClasspath(System.getProperty("seatkeeper.previous", ""));
   private List<LocalNode> nodes = List.of();
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -70,8 +80,8 @@ class GrowingClusterTest {
     health.close();
   }
 
-  @Test
-  void shouldSpreadOverNewNodesAndSurviveEachRegion() throws Exception {
+  @BeforeEach
+  void configure() throws IOException {
     nodes = LocalNode.plan(folder, REGIONS.size(), FreePort.any(), _ -> LocalNode.LOOPBACK);
     for (LocalNode node : nodes) {
       node.configure(nodes.subList(0, 3), "keys-file: '" + folder.resolve("keys") + "'\n");
@@ -79,14 +89,77 @@ class GrowingClusterTest {
           node.config(),
           Files.readString(node.config()).replace("region: local", "region: " + regionOf(node)));
     }
-    ProgramClasspath previous = new ProgramClasspath(System.getProperty("seatkeeper.previous", ""));
+  }
+
+  @Test
+  void shouldGrowFromAStandaloneNodeToSixNodesAndFourShards() throws Exception {
+    LocalNode first = nodes.getFirst();
+    String clustered = Files.readString(first.config());
+    Files.writeString(first.config(), clustered.replaceFirst("(?s)node:.*plain-text: true\n", ""));
+    start(List.of(first), previous);
+    List<URI> urls = List.of(first.url());
+    sell(urls);
+    try (EventSetup setup = new EventSetup(urls, secretKey())) {
+      setup.importDrawing("arena", BenchmarkVenue.drawing("Arena", 3_000));
+      for (String event : List.of("tour", "quiet1", "quiet2", "quiet3")) {
+        setup.createEvent(event, "arena", "Test night");
+      }
+    }
+    Path history = folder.resolve("history");
+    OnSaleOptions fans =
+        new OnSaleOptions(urls, "tour", secretKey(), 20, 800, 500, 8, TestSeed.orRandom(), history);
+
+    try (MultiEventLoadRun tour = MultiEventLoadRun.open(fans, List.of("tour"));
+        ClusterSetup operator = new ClusterSetup(configOf(first))) {
+      var result = tour.start();
+      Files.writeString(first.config(), clustered);
+      restart(first);
+      report("restarting with a cluster section");
+      start(nodes.subList(1, 6), ProgramClasspath.STARTERS);
+      report("joining five nodes");
+      assertThat(admin("shards", "--add", "3")).contains("Added s1, s2, s3.");
+      report("adding three shards");
+      Map.of("tour", "s1", "e2", "s2", "e3", "s3").forEach(operator::move);
+      report("moving events that sell");
+      Until.holds(
+          "each shard has two groups, and each log its own leader",
+          PATIENCE,
+          () -> isSpread(operator));
+      report("rebalancing");
+      tour.stop();
+      assertThat(result.get().total().faults()).isEmpty();
+      assertThat(result.get().total().bookings()).isPositive();
+    }
+
+    assertThat(admin("members")).contains("survives the loss of any region");
+    try (Program check = Program.start(folder.resolve("check"), "check", history.toString())) {
+      check.awaitEnd(0);
+      System.out.println(check.output());
+    }
+  }
+
+  private static boolean isSpread(ClusterSetup operator) {
+    List<PeerStatus> all = operator.hellos();
+    return all.stream()
+                .filter(node -> node.groups().stream().anyMatch(PeerStatus.Log::leads))
+                .count()
+            == 5
+        && new PlacementPlanner(TopologyReader.read(all), Map.of()).next().isEmpty()
+        && operator.placements().stream()
+            .collect(Collectors.groupingBy(ShardPlacementView::shard))
+            .values()
+            .stream()
+            .allMatch(groups -> groups.size() == 2);
+  }
+
+  @Test
+  void shouldSpreadOverNewNodesAndSurviveEachRegion() throws Exception {
     admin("init", "--shards", "4");
     start(nodes.subList(0, 1), previous);
     start(nodes.subList(1, 3), previous);
-    sell();
+    sell(nodes.subList(0, 3).stream().map(LocalNode::url).toList());
     for (LocalNode node : nodes.subList(0, 3)) {
-      Objects.requireNonNull(running.remove(node)).close();
-      start(List.of(node), ProgramClasspath.STARTERS);
+      restart(node);
     }
     report("restarting three nodes");
 
@@ -111,7 +184,20 @@ class GrowingClusterTest {
       start(lost, ProgramClasspath.STARTERS);
       report("regaining region " + region);
     }
+    admin("behaviour", "--switch");
+    assertThat(admin("shards", "--add")).contains("Added s5.");
+    admin("move", "--group", "e1", "--to", "s5");
+    report("adding a shard");
     assertThat(running.values()).hasSize(6).allMatch(NodeProcess::alive);
+  }
+
+  private void restart(LocalNode node) throws Exception {
+    Objects.requireNonNull(running.remove(node)).close();
+    start(List.of(node), ProgramClasspath.STARTERS);
+  }
+
+  private String secretKey() throws IOException {
+    return KeysFile.secretKey(folder.resolve("keys"));
   }
 
   private String regionOf(LocalNode node) {
@@ -152,7 +238,7 @@ class GrowingClusterTest {
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       List<Future<?>> starts = new ArrayList<>();
       for (LocalNode node : some) {
-        if (!node.isMember()) {
+        if (!node.isMember() && !node.equals(nodes.getFirst())) {
           try (ClusterSetup setup = new ClusterSetup(configOf(node))) {
             setup.join();
           }
@@ -175,9 +261,8 @@ class GrowingClusterTest {
   }
 
   /** One workload per shard, so that no shard hides another's pause. */
-  private void sell() throws Exception {
-    List<URI> urls = nodes.subList(0, 3).stream().map(LocalNode::url).toList();
-    String key = KeysFile.secretKey(folder.resolve("keys"));
+  private void sell(List<URI> urls) throws Exception {
+    String key = secretKey();
     try (EventSetup setup = new EventSetup(urls, key)) {
       setup.importDrawing("hall", new TestHouse(2, 10, 0, 0, 0).drawing());
       for (String event : EVENTS) {

@@ -55,7 +55,7 @@ class RehearsalTest {
             "--least-faults",
             String.valueOf(SECONDS / SECONDS_A_FAULT),
             "--faults",
-            "kill,pause,cut,clock,disk",
+            "kill,pause,cut,clock,disk,add-shard",
             "--data",
             data.toString(),
             "--json",

@@ -390,8 +390,8 @@ public sealed interface Command
   record ConfigureShard(int requestCapacity, long requestWindowMillis) implements ShardCommand {}
 
   /**
-   * Sets the numbers this shard gives to events, so that no two shards give the same; possible
-   * until the shard has created its first event.
+   * Sets the numbers this shard gives to events, so that no two shards give the same. After its
+   * first event, only unused numbers can be taken off the end.
    *
    * @param firstEvent the first number, 1 or more
    * @param lastEvent the last number

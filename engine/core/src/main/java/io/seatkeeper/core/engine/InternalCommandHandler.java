@@ -133,7 +133,12 @@ final class InternalCommandHandler implements Handler<ShardCommand> {
     if (number.firstEvent() == state.firstEvent() && number.lastEvent() == state.lastEvent()) {
       return new EventsNumbered(number.firstEvent(), number.lastEvent());
     }
-    return state.hasCreatedEvents()
+    boolean narrows =
+        VersionedFeature.ADDING_SHARDS.isIn(state.behaviourVersion())
+            && number.firstEvent() == state.firstEvent()
+            && number.lastEvent() < state.lastEvent()
+            && number.lastEvent() >= state.nextEvent() - 1;
+    return state.hasCreatedEvents() && !narrows
         ? new Refused(Rejection.EVENT_NUMBERS_GIVEN, Integer.toString(state.firstEvent()))
         : null;
   }

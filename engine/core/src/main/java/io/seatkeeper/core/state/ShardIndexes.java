@@ -117,4 +117,14 @@ record ShardIndexes(ShardState state, ArchiveLookup archived) implements ShardVi
         state.catalogue().workspaceCount(),
         state.placements().size());
   }
+
+  @Override
+  public int firstEventNumber() {
+    return state.firstEvent();
+  }
+
+  @Override
+  public int receiptSeries() {
+    return state.receiptSeries();
+  }
 }

@@ -310,12 +310,12 @@ public final class ShardState {
     hash.replace(before, boundsTerm());
   }
 
-  /** Sets the numbers of the shard's events, before there is one. */
+  /** Sets the numbers of the shard's events. Once it has one, only the last may change. */
   public void numberEvents(int first, int last) {
     long before = boundsTerm();
+    nextEvent = hasCreatedEvents() ? nextEvent : first;
     firstEvent = first;
     lastEvent = last;
-    nextEvent = first;
     hash.replace(before, boundsTerm());
   }
 
@@ -382,7 +382,7 @@ public final class ShardState {
   }
 
   /** The number that the next event gets, unless it is taken. */
-  int nextEvent() {
+  public int nextEvent() {
     return nextEvent;
   }
 

@@ -193,6 +193,12 @@ public interface ShardView extends StateMachineProgressView {
     List<Archive> archives();
 
     Usage usage();
+
+    /** The lowest number that the shard assigns to events. */
+    int firstEventNumber();
+
+    /** The series of new receipts; 0 unless the cluster was restored. */
+    int receiptSeries();
   }
 
   /** The number of a shard's archives, and of the events and orders in them. */

@@ -134,7 +134,9 @@ public enum VersionedFeature {
   IMPORTED_BARCODES(21),
 
   /** Waiting lists, returns at face value and ticket transfers. */
-  RESALE(22);
+  RESALE(22),
+  /** Shards can be added, so one that has events can give up its unused event numbers. */
+  ADDING_SHARDS(23);
 
   private final int since;
 

@@ -8,12 +8,14 @@ import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command.CopyChartChunk;
 import io.seatkeeper.core.command.Command.CreateEvent;
 import io.seatkeeper.core.command.Command.NumberEvents;
+import io.seatkeeper.core.command.Command.SwitchBehaviour;
 import io.seatkeeper.core.command.EventSettings;
 import io.seatkeeper.core.outcome.Outcome.ChartChunkStored;
 import io.seatkeeper.core.outcome.Outcome.ChartStored;
 import io.seatkeeper.core.outcome.Outcome.EventsNumbered;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ChartView;
+import io.seatkeeper.core.version.VersionedFeature;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -34,6 +36,22 @@ class ShardSetupTest {
     assertThat(shard.done(new NumberEvents(2_000_000, 2_999_999))).isEqualTo(numbered);
     assertThat(shard.refused(new NumberEvents(5, 6), Rejection.EVENT_NUMBERS_GIVEN))
         .isEqualTo("2000000");
+  }
+
+  @Test
+  void shouldGiveUpOnlyUnusedNumbersAfterItsFirstEvent() {
+    shard.event("gala");
+    shard.event("opera");
+    shard.refused(new NumberEvents(1, 3), Rejection.EVENT_NUMBERS_GIVEN);
+    shard.done(new SwitchBehaviour(VersionedFeature.ADDING_SHARDS.since()));
+
+    shard.done(new NumberEvents(1, 3));
+
+    for (NumberEvents range :
+        List.of(new NumberEvents(1, 1), new NumberEvents(2, 2), new NumberEvents(1, 4))) {
+      shard.refused(range, Rejection.EVENT_NUMBERS_GIVEN);
+    }
+    assertThat(shard.restored().event("ballet")).isEqualTo(3);
   }
 
   @Test

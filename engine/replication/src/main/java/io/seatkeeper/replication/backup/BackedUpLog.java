@@ -1,12 +1,14 @@
 package io.seatkeeper.replication.backup;
 
 import io.seatkeeper.core.log.StateMachineProgressView;
+import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.backup.BackupSegment.Entry;
 import io.seatkeeper.replication.backup.LogBackupFolder.State;
 import io.seatkeeper.replication.snapshot.SnapshotId;
 import io.seatkeeper.replication.state.AppliedShard;
 import io.seatkeeper.replication.state.OfflineState;
 import io.seatkeeper.replication.state.ReplicatedState;
+import io.seatkeeper.replication.state.SeatEngineStateMachine;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -105,6 +107,23 @@ record BackedUpLog(NodeLogBackup node, @Nullable State state, List<EntryRange> r
             return wanted;
           });
       return offlineState.readLog(view -> view);
+    }
+  }
+
+  /** The state of a sales log before the first entry that cannot be applied, if there is one. */
+  ShardView lastReadableState() throws IOException, InterruptedException {
+    try (OfflineState offlineState = replay(SeatEngineStateMachine.FACTORY, null)) {
+      each(
+          entry -> {
+            try {
+              offlineState.apply(entry.place(), entry.bytes());
+              return true;
+            } catch (RuntimeException _) {
+              // Such an entry may be the reason for restoring an earlier point.
+              return false;
+            }
+          });
+      return offlineState.read(view -> view);
     }
   }
 }

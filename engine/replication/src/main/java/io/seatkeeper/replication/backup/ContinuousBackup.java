@@ -50,13 +50,13 @@ public final class ContinuousBackup implements AutoCloseable {
     this.time = node.scheduler().time();
     this.tidiedNanos = time.nanos() - TIDY_NANOS;
     this.clusterBackupFolder = ClusterBackupFolder.of(settings.folder(), node.identity());
-    for (String group : node.identity().logs()) {
-      Replica replica = node.replica(group);
-      if (replica.sells()) {
-        // That of personal data has to forget.
-        replica.keepLogFor(() -> neededIndex(replica));
-      }
-    }
+    // The personal data log is not held back, because it has to forget.
+    node.router()
+        .onEveryShard(
+            shard -> {
+              Replica replica = node.replica(shard.name());
+              replica.keepLogFor(() -> neededIndex(replica));
+            });
     Duration interval = Duration.ofMillis(settings.everyMillis());
     this.task = node.scheduler().unstarted(() -> interval, "backup", this::round);
     this.lastRound = Thread.ofPlatform().name("backup").daemon().unstarted(this::finish);
@@ -108,16 +108,22 @@ public final class ContinuousBackup implements AutoCloseable {
     while (Files.exists(ownFolder(life + 1))) {
       life++;
     }
-    Path own = ownFolder(life);
-    Map<Replica, LogBackupWriter> begun = new LinkedHashMap<>();
-    for (String group : node.identity().logs()) {
-      Replica replica = node.replica(group);
-      LogBackupFolder folder = clusterBackupFolder.log(own, group);
-      begun.put(
-          replica,
-          new LogBackupWriter(replica, folder, clusterBackupFolder.incarnation(), settings, time));
+    openWriters(Map.of());
+  }
+
+  /** Gives every log a writer, including a shard that was added since the last round. */
+  private void openWriters(Map<Replica, LogBackupWriter> open) {
+    Map<Replica, LogBackupWriter> all = new LinkedHashMap<>(open);
+    for (Replica replica : node.logs()) {
+      if (!replica.isPending() && !all.containsKey(replica)) {
+        LogBackupFolder folder = clusterBackupFolder.log(ownFolder(life), replica.group());
+        all.put(
+            replica,
+            new LogBackupWriter(
+                replica, folder, clusterBackupFolder.incarnation(), settings, time));
+      }
     }
-    copies = begun;
+    copies = all;
   }
 
   private Path ownFolder(int ofLife) {
@@ -170,6 +176,7 @@ public final class ContinuousBackup implements AutoCloseable {
   }
 
   private void follow() throws IOException, InterruptedException {
+    openWriters(copies);
     for (Map.Entry<Replica, LogBackupWriter> copy : copies.entrySet()) {
       if (copy.getKey().isBegun()) {
         if (copy.getKey().sells()) {

@@ -64,10 +64,10 @@ public final class PointInTimeRestore {
 
   /** The catalogue comes last, so that it has a place for every event that the others have. */
   private void fill(DataDirectory directory) throws IOException, InterruptedException {
-    for (String group : identity.logs().reversed()) {
+    for (String group : identity.logs(point.copies()::containsKey).reversed()) {
       BackedUpLog copy = point.copies().get(group);
       if (copy != null) {
-        fill(directory.group(group), copy);
+        fill(directory.create(group), copy);
       }
     }
   }
@@ -75,7 +75,7 @@ public final class PointInTimeRestore {
   private void fill(RaftGroupDirectory directory, BackedUpLog copy)
       throws IOException, InterruptedException {
     boolean people = directory.group().equals(NodeIdentity.PEOPLE);
-    boolean catalogue = identity.shards() > 1 && directory.group().equals(DataDirectory.MAIN);
+    boolean catalogue = directory.group().equals(DataDirectory.MAIN);
     ReplicatedState.Factory states = RestoredLogs.factoryOf(directory.group());
     DurableFiles.copyTree(copy.folder().trails(), directory.audit());
     try (OfflineState offlineState = copy.replay(states, directory.audit())) {

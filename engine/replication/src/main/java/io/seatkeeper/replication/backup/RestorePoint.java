@@ -84,7 +84,7 @@ public record RestorePoint(VerifiedBackup backup, long wallMillis, Map<String, B
       if (point.copies.isEmpty() || (!acceptLoss && point.backup.isCutShortBefore(needed))) {
         throw new DamagedBackupException(point.backup.condition(List.of()));
       }
-      return point.cluster().shards() > 1
+      return point.backup.salesLogs(point.wallMillis).size() > 1
           ? ConsistentPointFinder.near(point, point.backup.reach())
           : point;
     }
@@ -104,13 +104,15 @@ public record RestorePoint(VerifiedBackup backup, long wallMillis, Map<String, B
   @Override
   public BackupCondition condition() throws IOException {
     List<String> losses = new ArrayList<>();
-    for (String log : backup.salesLogs()) {
-      if (!backup.log(log).hasIntactAudit(Objects.requireNonNull(copies.get(log)))) {
+    for (String log : logsAtEnd()) {
+      BackedUpLog copy = copies.get(log);
+      if (copy != null && !backup.log(log).hasIntactAudit(copy)) {
         losses.add(
             "No node's backup of the log %s has all audit logs and archives intact."
                 .formatted(log));
       }
-      if (toEnd(log).beginWallMillis() > wallMillis) {
+      if (toEnd(log).beginWallMillis()
+          > Math.max(wallMillis, backup.activated().getOrDefault(log, 0L))) {
         losses.add(
             "The log %s has a gap after the restore point. Later sales may lack their history."
                 .formatted(log));
@@ -128,7 +130,7 @@ public record RestorePoint(VerifiedBackup backup, long wallMillis, Map<String, B
   @Override
   public BackupContents atRestorePoint() throws IOException, InterruptedException {
     Map<String, ShardView> logs = new TreeMap<>();
-    for (String log : backup.salesLogs()) {
+    for (String log : backup.salesLogs(wallMillis)) {
       BackedUpLog copy = Objects.requireNonNull(copies.get(log));
       logs.put(log, (ShardView) copy.stateAt(SeatEngineStateMachine.FACTORY, wallMillis, _ -> {}));
     }
@@ -140,7 +142,7 @@ public record RestorePoint(VerifiedBackup backup, long wallMillis, Map<String, B
     Map<String, ShardView> logs = new TreeMap<>();
     List<AuditRecord> changes = new ArrayList<>();
     List<DeletedEvent> purged = new ArrayList<>();
-    for (String log : backup.salesLogs()) {
+    for (String log : logsAtEnd()) {
       Consumer<AppliedShard.Entry> collect =
           entry -> {
             if (entry.wallMillis() > wallMillis) {
@@ -159,6 +161,12 @@ public record RestorePoint(VerifiedBackup backup, long wallMillis, Map<String, B
           log, (ShardView) copy.stateAt(SeatEngineStateMachine.FACTORY, Long.MAX_VALUE, collect));
     }
     return new BackupContents(logs, backup.reach(), changes, purged);
+  }
+
+  private List<String> logsAtEnd() {
+    return backup.salesLogs(Long.MAX_VALUE).stream()
+        .filter(log -> !backup.log(log).isEmpty())
+        .toList();
   }
 
   private static boolean isOfOrder(Change change) {

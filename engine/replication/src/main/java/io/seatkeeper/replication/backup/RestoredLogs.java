@@ -42,7 +42,7 @@ public final class RestoredLogs implements AutoCloseable {
   public static RestoredLogs open(DataDirectory directory) throws IOException {
     RestoredLogs logs = new RestoredLogs(directory);
     try {
-      for (String log : directory.identity().logs()) {
+      for (String log : directory.logs()) {
         RaftGroupDirectory files = directory.group(log);
         if (log.equals(NodeIdentity.PEOPLE) && DurableFiles.isMissingOrEmpty(files.snapshots())) {
           continue;

@@ -1,8 +1,8 @@
 package io.seatkeeper.replication.backup;
 
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.coordination.AddedShards;
 import io.seatkeeper.replication.personaldata.PersonalDataBootstrap;
-import io.seatkeeper.replication.state.SeatEngineStateMachine;
 import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import java.io.IOException;
@@ -12,48 +12,61 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/** The continuous backup of one cluster, after its files have been read and verified. */
-record VerifiedBackup(ClusterBackupFolder cluster, Map<String, ClusterLogBackup> logs) {
+/**
+ * The continuous backup of one cluster, after its files have been read and verified.
+ *
+ * @param activated when each added shard began to accept events; it was empty until then
+ */
+record VerifiedBackup(
+    ClusterBackupFolder cluster, Map<String, ClusterLogBackup> logs, Map<String, Long> activated) {
   static VerifiedBackup of(ClusterBackupFolder cluster) throws IOException, InterruptedException {
+    ClusterLogBackup main = new ClusterLogBackup(cluster, DataDirectory.MAIN);
+    BackedUpLog latest = main.since(Long.MAX_VALUE);
+    ShardView catalogue = latest == null ? null : latest.lastReadableState();
+    Map<String, Long> activated =
+        catalogue == null ? Map.of() : AddedShards.in(catalogue).activated();
+    boolean hadPersonalData = catalogue != null && PersonalDataBootstrap.isRecordedIn(catalogue);
     Map<String, ClusterLogBackup> logs = new TreeMap<>();
-    for (String log : NodeIdentity.founder(cluster.shards()).logs()) {
-      logs.put(log, new ClusterLogBackup(cluster, log));
+    for (String name : NodeIdentity.founder(cluster.shards()).logs(activated::containsKey)) {
+      ClusterLogBackup log =
+          name.equals(DataDirectory.MAIN) ? main : new ClusterLogBackup(cluster, name);
+      if (log.isEmpty()
+          && (name.equals(NodeIdentity.PEOPLE) ? hadPersonalData : activated.containsKey(name))) {
+        log.reportMissing();
+      }
+      logs.put(name, log);
     }
-    VerifiedBackup backup = new VerifiedBackup(cluster, logs);
-    if (backup.log(NodeIdentity.PEOPLE).isEmpty() && backup.hadPersonalData()) {
-      backup.log(NodeIdentity.PEOPLE).reportMissing();
-    }
-    return backup;
-  }
-
-  private boolean hadPersonalData() throws IOException, InterruptedException {
-    BackedUpLog catalogue = log(DataDirectory.MAIN).since(Long.MAX_VALUE);
-    return catalogue != null
-        && PersonalDataBootstrap.isRecordedIn(
-            (ShardView) catalogue.stateAt(SeatEngineStateMachine.FACTORY, Long.MAX_VALUE, _ -> {}));
+    return new VerifiedBackup(cluster, logs, activated);
   }
 
   ClusterLogBackup log(String name) {
     return Objects.requireNonNull(logs.get(name));
   }
 
-  List<String> salesLogs() {
-    return NodeIdentity.founder(cluster.shards()).groups();
+  /** The sales logs that the cluster had at a time. */
+  List<String> salesLogs(long wallMillis) {
+    return NodeIdentity.founder(cluster.shards())
+        .groups(log -> activated.containsKey(log) && activated.get(log) <= wallMillis);
   }
 
   /** Up to when all sales logs can be restored. An idle personal data log has no later entries. */
   long reach() {
-    return salesLogs().stream().mapToLong(log -> log(log).reach()).min().orElseThrow();
+    return salesLogs(Long.MAX_VALUE).stream().mapToLong(this::reachOf).min().orElseThrow();
+  }
+
+  private long reachOf(String log) {
+    return Math.max(log(log).reach(), activated.getOrDefault(log, 0L) - 1);
   }
 
   boolean isCutShortBefore(long wallMillis) {
-    return logs.values().stream().anyMatch(log -> log.isCutShort() && log.reach() < wallMillis);
+    return logs.keySet().stream()
+        .anyMatch(log -> log(log).isCutShort() && reachOf(log) < wallMillis);
   }
 
   /** The files that restore each log to a point in time; none if a log does not reach it. */
   Map<String, BackedUpLog> copiesAt(long wallMillis) throws IOException, InterruptedException {
     Map<String, BackedUpLog> copies = new TreeMap<>();
-    for (String log : salesLogs()) {
+    for (String log : salesLogs(wallMillis)) {
       BackedUpLog copy = log(log).at(wallMillis);
       // The others may be empty for long after the cluster was founded.
       if (copy == null || (log.equals(DataDirectory.MAIN) && copy.firstWallMillis() > wallMillis)) {

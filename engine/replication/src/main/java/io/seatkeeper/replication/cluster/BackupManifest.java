@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  *
  * @param cluster the cluster's id
  * @param incarnation the history its logs tell
- * @param shards how many shards it has
+ * @param shards how many shards it was founded with
  * @param snapshots the snapshot of each log, by the log's name
  * @param files SHA-256 of every file, hexadecimal, by its path below the backup's root
  */

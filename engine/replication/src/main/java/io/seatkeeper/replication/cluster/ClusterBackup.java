@@ -23,9 +23,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -77,9 +79,18 @@ public final class ClusterBackup {
     for (String log : logs.reversed()) {
       snapshots.put(log, copy(peers, leaderOf(nodes, log), log, target));
     }
-    refuseMoves(before, placements.get());
+    requireConsistent(before, placements.get(), snapshots.keySet());
     return BackupManifest.write(
         target, first.cluster(), first.incarnation(), first.shards(), snapshots);
+  }
+
+  private static void requireConsistent(
+      List<ShardPlacementView> before, List<ShardPlacementView> after, Set<String> copied) {
+    refuseMoves(before, after);
+    if (!after.stream().map(ShardPlacementView::shard).allMatch(copied::contains)) {
+      throw new PeerRefusedException(
+          "A shard was added during the backup, which was not finished. Try again.");
+    }
   }
 
   /** A move that was begun and given up meanwhile counts too: a shard may show it frozen. */
@@ -113,7 +124,7 @@ public final class ClusterBackup {
         snapshots.put(replica.group(), replica.snapshotNow());
       }
     }
-    refuseMoves(before, catalogue.shard().read(ShardView::placements));
+    requireConsistent(before, catalogue.shard().read(ShardView::placements), snapshots.keySet());
     return snapshots;
   }
 
@@ -225,13 +236,14 @@ public final class ClusterBackup {
         throw new StorageException(backup + " has no data for the log " + group + ".");
       }
     }
-    List<String> logs = identity.logs().stream().filter(manifest.snapshots()::containsKey).toList();
+    Predicate<String> copied = manifest.snapshots()::containsKey;
+    List<String> logs = identity.logs(copied).stream().filter(copied).toList();
     DataDirectory.found(
         dataDirectory,
         identity,
         directory -> {
           for (String group : logs) {
-            fill(BackupManifest.place(backup, group), manifest, directory.group(group), identity);
+            fill(BackupManifest.place(backup, group), manifest, directory.create(group), identity);
           }
           finish.fill(directory);
         });

@@ -32,6 +32,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +47,7 @@ public final class ClusterParticipant implements AutoCloseable {
   private final NodeIdentity identity;
   private final ClusterConfig cluster;
   private final TimeSource time;
-  private final List<Replica> replicas;
+  private final Supplier<List<Replica>> replicas;
   private final PeerChannels peers;
   private final PeerMonitor peerMonitor;
   private final MembershipController controller;
@@ -67,7 +68,7 @@ public final class ClusterParticipant implements AutoCloseable {
       NodeIdentity identity,
       NodeConfig config,
       RaftNode raft,
-      List<Replica> replicas,
+      Supplier<List<Replica>> replicas,
       PeerChannels peers,
       PeerService service,
       DiskRollbackDetector ages,
@@ -76,7 +77,7 @@ public final class ClusterParticipant implements AutoCloseable {
     this.cluster = Objects.requireNonNull(config.cluster());
     this.time = config.time();
     this.load = new ProcessLoad(time::nanos);
-    this.replicas = List.copyOf(replicas);
+    this.replicas = replicas;
     this.peers = peers;
     this.ages = ages;
     PeerStatusRequest self =
@@ -87,7 +88,8 @@ public final class ClusterParticipant implements AutoCloseable {
     this.calls = raft.members();
     this.admission =
         new MembershipTask(identity, cluster, replicas, peers, peerMonitor, this::others, time);
-    List<RaftGroupMember> groups = replicas.stream().map(Replica::member).toList();
+    Supplier<List<RaftGroupMember>> groups =
+        () -> replicas.get().stream().map(Replica::member).toList();
     this.controller =
         new MembershipController(
             raft,
@@ -99,7 +101,7 @@ public final class ClusterParticipant implements AutoCloseable {
             config.scheduler(),
             steps);
     this.removal =
-        new NodeRemoval(replicas.getFirst(), controller, peerMonitor, this::nameOf, peers);
+        new NodeRemoval(replicas.get().getFirst(), controller, peerMonitor, this::nameOf, peers);
     this.disk = new HungDiskDetector(groups, peerMonitor, config.patience().hungDiskMillis(), time);
     this.clusterAdminClient =
         new ClusterAdminClient(
@@ -131,12 +133,12 @@ public final class ClusterParticipant implements AutoCloseable {
   }
 
   private Collection<PeerStatus.Peer> members() {
-    return replicas.stream().flatMap(replica -> replica.member().peers().stream()).toList();
+    return replicas.get().stream().flatMap(replica -> replica.member().peers().stream()).toList();
   }
 
   /** How many nodes are in the catalogue's log, with or without a vote. */
   public int size() {
-    return replicas.getFirst().member().peers().size();
+    return replicas.get().getFirst().member().peers().size();
   }
 
   /** Hands over every log that this node leads; for a node that is about to stop. */
@@ -152,7 +154,7 @@ public final class ClusterParticipant implements AutoCloseable {
 
   private PeerStatus hello(PeerStatus.Ages said) {
     List<PeerStatus.Log> logs = new ArrayList<>();
-    for (Replica replica : replicas) {
+    for (Replica replica : replicas.get()) {
       if (!replica.isBegun()) {
         continue;
       }
@@ -192,7 +194,10 @@ public final class ClusterParticipant implements AutoCloseable {
         disk.isTrusted(),
         said,
         openMillis(),
-        new PeerStatus.Profile(cluster.locality().zone(), load.permille()));
+        new PeerStatus.Profile(
+            cluster.locality().zone(),
+            load.permille(),
+            replicas.get().stream().filter(Replica::isServed).count()));
   }
 
   /** The node is open for requests from now on. */
@@ -260,7 +265,7 @@ public final class ClusterParticipant implements AutoCloseable {
                 clock ->
                     Math.abs(clock.offsetMillis()) <= CLOCK_AGREES_MILLIS + clock.errorMillis())
             .count();
-    return 2 * (agreeing + 1) > replicas.getFirst().member().peers().size();
+    return 2 * (agreeing + 1) > replicas.get().getFirst().member().peers().size();
   }
 
   private CompletableFuture<byte[]> answerHello(byte[] question) {
@@ -278,8 +283,10 @@ public final class ClusterParticipant implements AutoCloseable {
   private Collection<String> others() {
     Set<String> addresses = new LinkedHashSet<>(cluster.seeds());
     addresses.addAll(callers.values());
-    replicas.forEach(
-        replica -> replica.member().peers().forEach(peer -> addresses.add(peer.address())));
+    replicas
+        .get()
+        .forEach(
+            replica -> replica.member().peers().forEach(peer -> addresses.add(peer.address())));
     for (Neighbour known : peerMonitor.all()) {
       addresses.add(known.hello().address());
       known
@@ -304,7 +311,7 @@ public final class ClusterParticipant implements AutoCloseable {
     followClocks();
     for (PeerStatus.Log log : status.groups()) {
       if (log.leads()) {
-        for (Replica replica : replicas) {
+        for (Replica replica : replicas.get()) {
           if (replica.group().equals(log.group())) {
             replica
                 .shard()
@@ -317,7 +324,7 @@ public final class ClusterParticipant implements AutoCloseable {
   }
 
   private void followClocks() {
-    replicas.forEach(replica -> replica.batcher().follow(voterClocks(replica)));
+    replicas.get().forEach(replica -> replica.batcher().follow(voterClocks(replica)));
   }
 
   private VoterClocks voterClocks(Replica replica) {

@@ -7,6 +7,7 @@ import io.seatkeeper.replication.NodeHealth;
 import io.seatkeeper.replication.NodeStartException;
 import io.seatkeeper.replication.peer.PeerChannels;
 import io.seatkeeper.replication.peer.PeerMethod;
+import io.seatkeeper.replication.peer.PeerReader;
 import io.seatkeeper.replication.peer.PeerRefusedException;
 import io.seatkeeper.replication.peer.PeerUnreachableException;
 import io.seatkeeper.replication.peer.PeerWriter;
@@ -85,7 +86,7 @@ public final class ClusterSetup implements AutoCloseable {
   /**
    * Makes the empty data directory the first node's of a new cluster.
    *
-   * @param shards how many shards keep its events, 1 to {@link NodeIdentity#MAX_SHARDS}; for good
+   * @param shards how many shards keep its events, 1 to {@link NodeIdentity#MAX_SHARDS}
    * @throws StorageException when the directory is not empty or cannot be written
    */
   public NodeIdentity init(int shards) {
@@ -277,6 +278,13 @@ public final class ClusterSetup implements AutoCloseable {
    */
   public BackupManifest backup(Path target) throws IOException {
     List<PeerStatus> nodes = hellos();
+    // A node that misses this may move a group, which the backup detects.
+    nodes.stream()
+        .map(
+            node ->
+                peers.call(node.address(), PeerMethod.BACKUP_STARTED, new byte[0], HELLO_MILLIS))
+        .toList()
+        .forEach(call -> call.handle((_, _) -> true).join());
     BackupManifest manifest = ClusterBackup.copy(peers, nodes, this::placements, target);
     tell(nodes);
     return manifest;
@@ -374,6 +382,19 @@ public final class ClusterSetup implements AutoCloseable {
     byte[] request = new PeerWriter().text(log).text(region).toBytes();
     OperatorCommandRouter.answer(
         peers.call(catalogueLeader(), PeerMethod.PREFER_REGION, request, GROUPS_MILLIS));
+  }
+
+  /**
+   * Adds shards, and returns their names once they accept events.
+   *
+   * @throws PeerRefusedException when that is not possible, saying why
+   */
+  public List<String> addShards(int count) {
+    byte[] request = new PeerWriter().number(count).toBytes();
+    byte[] response =
+        OperatorCommandRouter.answer(
+            peers.call(catalogueLeader(), PeerMethod.ADD_SHARDS, request, MOVE_MILLIS));
+    return new PeerReader(response).list(PeerReader::text);
   }
 
   /** Which placement group is where, by the catalogue's leader. */

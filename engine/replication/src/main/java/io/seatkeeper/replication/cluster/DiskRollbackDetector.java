@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -59,12 +60,15 @@ public final class DiskRollbackDetector implements VoteSendPreconditions.Step {
 
   /** The check of a node with its part in every log. */
   public static DiskRollbackDetector of(
-      DataDirectory directory, List<Replica> replicas, NodeHealth health, TimeSource time) {
+      DataDirectory directory,
+      Supplier<List<Replica>> replicas,
+      NodeHealth health,
+      TimeSource time) {
     return new DiskRollbackDetector(
         directory,
         health,
         log ->
-            replicas.stream()
+            replicas.get().stream()
                 .filter(
                     replica -> directory.identity().groupId(replica.group()).equals(log.getUuid()))
                 .flatMap(replica -> replica.member().peers().stream())

@@ -7,12 +7,13 @@ import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
+import java.util.function.Supplier;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
@@ -36,7 +37,8 @@ final class HungDiskDetector implements AutoCloseable {
   /** A disk works no faster when the node's time is advanced. */
   private static final TimeSource DISK_TIME = TimeSource.SYSTEM;
 
-  private final Map<RaftGroupMember, FlushStallTimer> paces;
+  private final Map<RaftGroupMember, FlushStallTimer> paces = new HashMap<>();
+  private final Supplier<List<RaftGroupMember>> groups;
   private final PeerMonitor peerMonitor;
   private final DiskProbation probation = new DiskProbation();
   private final Set<RaftGroupMember> handingOver = ConcurrentHashMap.newKeySet();
@@ -46,9 +48,11 @@ final class HungDiskDetector implements AutoCloseable {
   private long lookedNanos;
 
   HungDiskDetector(
-      List<RaftGroupMember> groups, PeerMonitor peerMonitor, long hungMillis, TimeSource time) {
-    this.paces =
-        groups.stream().collect(Collectors.toMap(group -> group, _ -> new FlushStallTimer()));
+      Supplier<List<RaftGroupMember>> groups,
+      PeerMonitor peerMonitor,
+      long hungMillis,
+      TimeSource time) {
+    this.groups = groups;
     this.peerMonitor = peerMonitor;
     this.hungMillis = hungMillis;
     this.time = time;
@@ -68,9 +72,11 @@ final class HungDiskDetector implements AutoCloseable {
   private void lookAtAll() {
     if (DISK_TIME.nanos() - lookedNanos > PAUSED_NANOS) {
       // This process stood still, and knows nothing of its disk.
-      paces.replaceAll((_, _) -> new FlushStallTimer());
+      paces.clear();
     }
-    paces.forEach(this::look);
+    for (RaftGroupMember group : groups.get()) {
+      look(group, paces.computeIfAbsent(group, _ -> new FlushStallTimer()));
+    }
     boolean trusted = isTrusted();
     paces.keySet().forEach(group -> group.letOthersLead(!trusted));
     lookedNanos = DISK_TIME.nanos();

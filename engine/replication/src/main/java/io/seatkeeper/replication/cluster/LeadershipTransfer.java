@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -28,12 +29,13 @@ final class LeadershipTransfer {
   private static final long CAUGHT_UP_ENTRIES = 200;
 
   private final RaftNode node;
-  private final List<RaftGroupMember> groups;
+  private final Supplier<List<RaftGroupMember>> groups;
   private final PeerMonitor peerMonitor;
 
-  LeadershipTransfer(RaftNode node, List<RaftGroupMember> groups, PeerMonitor peerMonitor) {
+  LeadershipTransfer(
+      RaftNode node, Supplier<List<RaftGroupMember>> groups, PeerMonitor peerMonitor) {
     this.node = node;
-    this.groups = List.copyOf(groups);
+    this.groups = groups;
     this.peerMonitor = peerMonitor;
   }
 
@@ -85,7 +87,7 @@ final class LeadershipTransfer {
 
   /** Hands every leadership to a caught-up voter; used before a node stops. */
   void handOverAll() {
-    groups.forEach(this::handOver);
+    groups.get().forEach(this::handOver);
   }
 
   /** Hands a log to a caught-up voter, rather to one that has been open for a while. */
@@ -103,7 +105,7 @@ final class LeadershipTransfer {
       List<RaftPeer> warm =
           able.stream().filter(voter -> openMillis(voter) >= PeerStatus.WARM_MILLIS).toList();
       if (!warm.isEmpty()) {
-        RaftPeer next = warm.get(groups.indexOf(member) % warm.size());
+        RaftPeer next = warm.get(groups.get().indexOf(member) % warm.size());
         transfer(member, next.getId().toString(), HAND_OVER_MILLIS);
       } else if (!able.isEmpty()) {
         able.sort(Comparator.comparingLong(this::openMillis));

@@ -15,19 +15,16 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Supplier;
 import org.apache.ratis.protocol.RaftPeer;
 
 /** Handles peers' calls to this node's logs, mostly those that it leads. */
 record LogRpcHandler(
     NodeIdentity identity,
-    List<Replica> replicas,
+    Supplier<List<Replica>> replicas,
     MembershipController membership,
     NodeRemoval removal,
     FeatureVersionSwitch behaviours) {
-  LogRpcHandler {
-    replicas = List.copyOf(replicas);
-  }
-
   void answerAt(PeerService service) {
     service.handleAside(PeerMethod.ADMIT, request -> admit(new PeerReader(request)));
     service.handleAside(PeerMethod.REMOVE, request -> remove(new PeerReader(request)));
@@ -90,7 +87,8 @@ record LogRpcHandler(
   }
 
   private byte[] groups() {
-    return ShardPlacementsMessage.toBytes(replicas.getFirst().shard().read(ShardView::placements));
+    return ShardPlacementsMessage.toBytes(
+        replicas.get().getFirst().shard().read(ShardView::placements));
   }
 
   private byte[] transfer(PeerReader request) {
@@ -128,7 +126,7 @@ record LogRpcHandler(
   }
 
   private Replica replica(String group) {
-    for (Replica replica : replicas) {
+    for (Replica replica : replicas.get()) {
       if (replica.group().equals(group)) {
         return replica;
       }

@@ -43,7 +43,7 @@ final class MembershipController implements AutoCloseable {
 
   private final RaftNode node;
   private final ClusterConfig cluster;
-  private final List<RaftGroupMember> groups;
+  private final Supplier<List<RaftGroupMember>> groups;
   private final PeerMonitor peerMonitor;
   private final UnaryOperator<String> names;
   private final Supplier<Topology> topology;
@@ -59,7 +59,7 @@ final class MembershipController implements AutoCloseable {
   MembershipController(
       RaftNode node,
       ClusterConfig cluster,
-      List<RaftGroupMember> groups,
+      Supplier<List<RaftGroupMember>> groups,
       PeerMonitor peerMonitor,
       UnaryOperator<String> names,
       Supplier<Topology> topology,
@@ -67,7 +67,7 @@ final class MembershipController implements AutoCloseable {
       MembershipStep.Listener steps) {
     this.node = node;
     this.cluster = cluster;
-    this.groups = List.copyOf(groups);
+    this.groups = groups;
     this.peerMonitor = peerMonitor;
     this.names = names;
     this.time = scheduler.time();
@@ -76,7 +76,8 @@ final class MembershipController implements AutoCloseable {
     this.steps = steps;
     this.startedNanos = time.nanos();
     this.task =
-        scheduler.unstarted(() -> INTERVAL, "membership", () -> this.groups.forEach(this::attend));
+        scheduler.unstarted(
+            () -> INTERVAL, "membership", () -> this.groups.get().forEach(this::attend));
   }
 
   void start() {
@@ -157,7 +158,7 @@ final class MembershipController implements AutoCloseable {
   }
 
   private RaftGroupMember member(String group) {
-    for (RaftGroupMember member : groups) {
+    for (RaftGroupMember member : groups.get()) {
       if (member.group().equals(group)) {
         return member;
       }

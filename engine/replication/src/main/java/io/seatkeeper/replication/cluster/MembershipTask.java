@@ -27,7 +27,7 @@ final class MembershipTask {
 
   private final NodeIdentity identity;
   private final ClusterConfig cluster;
-  private final List<Replica> replicas;
+  private final Supplier<List<Replica>> replicas;
   private final PeerChannels peers;
   private final PeerMonitor peerMonitor;
   private final Supplier<Collection<String>> others;
@@ -41,14 +41,14 @@ final class MembershipTask {
   MembershipTask(
       NodeIdentity identity,
       ClusterConfig cluster,
-      List<Replica> replicas,
+      Supplier<List<Replica>> replicas,
       PeerChannels peers,
       PeerMonitor peerMonitor,
       Supplier<Collection<String>> others,
       TimeSource time) {
     this.identity = identity;
     this.cluster = cluster;
-    this.replicas = List.copyOf(replicas);
+    this.replicas = replicas;
     this.peers = peers;
     this.peerMonitor = peerMonitor;
     this.others = others;
@@ -58,7 +58,7 @@ final class MembershipTask {
 
   /** Whether every log that sells has this node as a member, at its address. */
   boolean isMember() {
-    return replicas.stream().filter(Replica::sells).allMatch(this::isMemberOf);
+    return replicas.get().stream().filter(Replica::isServed).allMatch(this::isMemberOf);
   }
 
   /** By this node's own log and, as that may be behind, by its leader's. */
@@ -115,7 +115,7 @@ final class MembershipTask {
       return;
     }
     nextAskNanos = time.nanos() + ASK_AGAIN_NANOS;
-    for (Replica replica : replicas) {
+    for (Replica replica : replicas.get()) {
       String leader = !replica.isBegun() || isMemberOf(replica) ? null : leaderOf(replica.group());
       if (leader != null) {
         asked = ask(leader, replica.group());
@@ -156,8 +156,8 @@ final class MembershipTask {
   /** What a start waits for. */
   String whatIsMissing() {
     List<String> missing = new ArrayList<>();
-    for (Replica replica : replicas) {
-      if (!replica.sells()) {
+    for (Replica replica : replicas.get()) {
+      if (!replica.isServed()) {
         continue;
       }
       if (!isMemberOf(replica)) {

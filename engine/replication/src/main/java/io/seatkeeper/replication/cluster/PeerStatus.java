@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param node its id
  * @param cluster its cluster's id
  * @param incarnation the history its logs tell
- * @param shards how many shards the cluster has
+ * @param shards how many shards the cluster was founded with
  * @param name its name
  * @param region where it stands
  * @param address where its peers reach it
@@ -99,8 +99,9 @@ public record PeerStatus(
    * The facts by which work is assigned to a node.
    *
    * @param loadPermille the share of its processors that it has used recently
+   * @param servedLogs how many sales logs it serves; 0 for a build that cannot add shards
    */
-  public record Profile(String zone, long loadPermille) {}
+  public record Profile(String zone, long loadPermille, long servedLogs) {}
 
   public Locality locality() {
     return new Locality(region, profile == null ? "" : profile.zone);
@@ -201,7 +202,7 @@ public record PeerStatus(
             .number(ages.askers())
             .number(openMillis);
     if (profile != null) {
-      writer.text(profile.zone).number(profile.loadPermille);
+      writer.text(profile.zone).number(profile.loadPermille).number(profile.servedLogs);
     }
     return writer.toBytes();
   }
@@ -270,7 +271,9 @@ public record PeerStatus(
         !reader.hasMore() || reader.yes(),
         reader.hasMore() ? new Ages(reader.number(), reader.number()) : Ages.UNSAID,
         reader.hasMore() ? reader.number() : OPEN_UNSAID,
-        reader.hasMore() ? new Profile(reader.text(), reader.number()) : null);
+        reader.hasMore()
+            ? new Profile(reader.text(), reader.number(), reader.hasMore() ? reader.number() : 0)
+            : null);
   }
 
   private static Log readLog(PeerReader reader) {

@@ -8,9 +8,13 @@ import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
@@ -22,7 +26,7 @@ public final class ProgressWatchdog implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(ProgressWatchdog.class);
   private static final long MAX_EVERY_MILLIS = 1_000;
 
-  private final List<Watched> all;
+  private final Map<Replica, Watched> all = new HashMap<>();
   private final BooleanSupplier member;
   private final NodeHealth health;
   private final ScheduledTask task;
@@ -53,28 +57,31 @@ public final class ProgressWatchdog implements AutoCloseable {
    * @param member whether they are this node's to follow: before it was let in, nobody sends any
    */
   public ProgressWatchdog(
-      List<Replica> replicas, BooleanSupplier member, Patience patience, NodeHealth health) {
+      Supplier<List<Replica>> replicas,
+      BooleanSupplier member,
+      Patience patience,
+      NodeHealth health) {
     this.member = member;
     this.health = health;
     long everyMillis = Math.clamp(patience.stuckMillis() / 5, 1, MAX_EVERY_MILLIS);
     Duration interval = Duration.ofMillis(everyMillis);
     long stuckLooks = patience.stuckMillis() / everyMillis;
     long standstillLooks = patience.standstillMillis() / everyMillis;
-    this.all =
-        replicas.stream()
-            .map(
-                replica ->
-                    new Watched(
-                        replica,
-                        new StallCounter(stuckLooks),
-                        new StallCounter(stuckLooks),
-                        new StallCounter(standstillLooks),
-                        new StallCounter(stuckLooks)))
-            .toList();
+    Function<Replica, Watched> watch =
+        replica ->
+            new Watched(
+                replica,
+                new StallCounter(stuckLooks),
+                new StallCounter(stuckLooks),
+                new StallCounter(standstillLooks),
+                new StallCounter(stuckLooks));
     // Real time: a run for each advance of the node's time would count a short wait as a long one.
     this.task =
         new Scheduler(TimeSource.SYSTEM)
-            .unstarted(() -> interval, "progress", () -> all.forEach(this::look));
+            .unstarted(
+                () -> interval,
+                "progress",
+                () -> replicas.get().forEach(each -> look(all.computeIfAbsent(each, watch))));
   }
 
   public void start() {
@@ -113,7 +120,7 @@ public final class ProgressWatchdog implements AutoCloseable {
               now.applied(),
               !replacing
                   && now.applied() < now.leaders()
-                  && replica.sells()
+                  && replica.isServed()
                   && member.getAsBoolean())) {
         health.breaks(
             StopReason.STUCK,

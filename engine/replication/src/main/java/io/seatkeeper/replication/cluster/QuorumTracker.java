@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class QuorumTracker {
   private final NodeIdentity identity;
   private final ClusterConfig cluster;
-  private final List<Replica> replicas;
+  private final Supplier<List<Replica>> replicas;
   private final PeerMonitor peerMonitor;
   private final UnaryOperator<String> names;
 
@@ -27,12 +28,12 @@ final class QuorumTracker {
   QuorumTracker(
       NodeIdentity identity,
       ClusterConfig cluster,
-      List<Replica> replicas,
+      Supplier<List<Replica>> replicas,
       PeerMonitor peerMonitor,
       UnaryOperator<String> names) {
     this.identity = identity;
     this.cluster = cluster;
-    this.replicas = List.copyOf(replicas);
+    this.replicas = replicas;
     this.peerMonitor = peerMonitor;
     this.names = names;
   }
@@ -40,7 +41,10 @@ final class QuorumTracker {
   /** Every log that has begun somewhere, as far as this node has heard. */
   List<QuorumStatus> all() {
     List<QuorumStatus> all = new ArrayList<>();
-    for (Replica replica : replicas) {
+    for (Replica replica : replicas.get()) {
+      if (replica.isPending()) {
+        continue;
+      }
       List<PeerStatus.Log> heard = heardOf(replica.group());
       Optional<PeerStatus.Log> leader = newest(heard.stream().filter(PeerStatus.Log::leads));
       if (replica.batcher().isLeading()) {
@@ -109,7 +113,7 @@ final class QuorumTracker {
     // Only a spare node waits for any lost vote. Otherwise one failure would leave no node ready.
     boolean standsIn =
         !status.missing().isEmpty()
-            && replicas.stream().noneMatch(each -> each.member().votesForGood());
+            && replicas.get().stream().noneMatch(each -> each.member().votesForGood());
     if (!cluster.votes() || !(room || replaces || standsIn)) {
       return null;
     }

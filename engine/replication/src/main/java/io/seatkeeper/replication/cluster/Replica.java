@@ -73,6 +73,8 @@ public final class Replica implements ShardStateMachine.Restorer {
   private final LocalShard shard;
   private final ShardStateMachine stateMachine;
   private volatile ShardAuditLogs audit;
+  private final boolean founding;
+  private volatile boolean pending;
   private volatile boolean replacing;
   private @Nullable RaftGroupMember member;
 
@@ -93,6 +95,8 @@ public final class Replica implements ShardStateMachine.Restorer {
       NodeHealth health)
       throws IOException {
     this.group = directory.group();
+    this.founding = identity.groups().contains(group);
+    this.pending = !founding && sells();
     this.directory = directory;
     this.health = health;
     this.time = config.time();
@@ -199,14 +203,28 @@ public final class Replica implements ShardStateMachine.Restorer {
     snapshots.keepLogFor(new LogRetentionHold(copiedIndex, directory.log(), time));
   }
 
-  /** Whether it is a log that sells: a node that starts waits for those. */
+  /** Whether it is a sales log. */
   public boolean sells() {
     return !group.equals(NodeIdentity.PEOPLE);
   }
 
-  /** Whether the log is there; that of personal data begins later than the others. */
+  /** Whether it is an added shard that this node does not serve yet. */
+  public boolean isPending() {
+    return pending;
+  }
+
+  /** Whether it is a sales log that this node serves: a node that starts waits for those. */
+  public boolean isServed() {
+    return sells() && !pending;
+  }
+
+  public void markServed() {
+    pending = false;
+  }
+
+  /** Whether the log is there; added shards and the personal data log begin later. */
   public boolean isBegun() {
-    return sells() || member().isOpen();
+    return founding || member().isOpen();
   }
 
   /** Has a snapshot taken after the next entry. */

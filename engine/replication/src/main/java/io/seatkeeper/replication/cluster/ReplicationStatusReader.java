@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.protocol.RaftPeer;
@@ -24,19 +25,19 @@ public final class ReplicationStatusReader {
   /** A leader has its followers answer a heartbeat several times in that time. */
   private static final long REACHABLE_MILLIS = 2 * RaftSettings.UNHEARD_MILLIS;
 
-  private final List<Replica> replicas;
+  private final Supplier<List<Replica>> replicas;
   private final UnaryOperator<String> names;
 
   /**
    * @param names the name of a node with an id
    */
-  public ReplicationStatusReader(List<Replica> replicas, UnaryOperator<String> names) {
-    this.replicas = List.copyOf(replicas);
+  public ReplicationStatusReader(Supplier<List<Replica>> replicas, UnaryOperator<String> names) {
+    this.replicas = replicas;
     this.names = names;
   }
 
   public List<ShardReplicationStatus> all() {
-    return replicas.stream().filter(Replica::isBegun).map(this::of).toList();
+    return replicas.get().stream().filter(Replica::isBegun).map(this::of).toList();
   }
 
   private ShardReplicationStatus of(Replica replica) {

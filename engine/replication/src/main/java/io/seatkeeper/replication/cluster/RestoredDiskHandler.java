@@ -33,7 +33,7 @@ public final class RestoredDiskHandler {
   public static VoteSendPreconditions.Step outdating(DataDirectory directory) {
     NodeIdentity identity = directory.identity();
     return log -> {
-      for (String group : identity.logs()) {
+      for (String group : directory.logs()) {
         if (identity.groupId(group).equals(log.getUuid())) {
           directory.group(group).outdateCopies();
         }

@@ -28,7 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.Collectors;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,7 +50,7 @@ public final class PeerWorkerPool implements WorkerPool {
 
   private final ClusterAdminClient cluster;
   private final PeerChannels peers;
-  private final Map<String, LocalShard> logs;
+  private final Supplier<List<Replica>> replicas;
   private final TimeSource time;
   private final Map<String, PeerService.Work> handlers = new ConcurrentHashMap<>();
   private final Map<Worker, Long> suspendedNanos = new ConcurrentHashMap<>();
@@ -58,13 +58,13 @@ public final class PeerWorkerPool implements WorkerPool {
 
   public PeerWorkerPool(
       ClusterAdminClient cluster,
-      List<Replica> replicas,
+      Supplier<List<Replica>> replicas,
       PeerChannels peers,
       PeerService service,
       TimeSource time) {
     this.cluster = cluster;
     this.peers = peers;
-    this.logs = replicas.stream().collect(Collectors.toMap(Replica::group, Replica::shard));
+    this.replicas = replicas;
     this.time = time;
     service.handleAside(PeerMethod.DELEGATE, this::work);
   }
@@ -96,6 +96,16 @@ public final class PeerWorkerPool implements WorkerPool {
         : Optional.of(new Peer(this, best.address(), kind));
   }
 
+  @Override
+  public Optional<Worker> leaderOf(String log, String kind) {
+    return cluster.answering().stream()
+        .skip(1)
+        .filter(
+            node -> node.groups().stream().anyMatch(its -> its.group().equals(log) && its.leads()))
+        .findFirst()
+        .map(node -> new Peer(this, node.address(), kind));
+  }
+
   private double expectedLoad(PeerStatus node) {
     return (Objects.requireNonNull(node.profile()).loadPermille() + IDLE_PERMILLE)
         * (1 + WEIGHT_OF_CHOICE * Collections.frequency(chosen, node.node()));
@@ -109,12 +119,25 @@ public final class PeerWorkerPool implements WorkerPool {
     }
     for (CausalToken token : request.list(from -> CausalToken.parse(from.text()))) {
       try {
-        Objects.requireNonNull(logs.get(token.group())).await(token, CATCH_UP).get();
+        logs().stream()
+            .filter(log -> log.name().equals(token.group()))
+            .findFirst()
+            .orElseThrow(() -> notCaughtUp(token))
+            .await(token, CATCH_UP)
+            .get();
       } catch (ExecutionException _) {
-        throw new PeerRefusedException("The node has not caught up with " + token.group() + ".");
+        throw notCaughtUp(token);
       }
     }
     return handler.answer(request.bytes());
+  }
+
+  private static PeerRefusedException notCaughtUp(CausalToken token) {
+    return new PeerRefusedException("The node has not caught up with " + token.group() + ".");
+  }
+
+  private List<LocalShard> logs() {
+    return replicas.get().stream().filter(each -> !each.isPending()).map(Replica::shard).toList();
   }
 
   private record Peer(PeerWorkerPool pool, String address, String kind) implements Worker {
@@ -123,7 +146,7 @@ public final class PeerWorkerPool implements WorkerPool {
       byte[] message =
           new PeerWriter()
               .text(kind)
-              .list(pool.logs.values(), (to, log) -> to.text(log.lastWrite().toString()))
+              .list(pool.logs(), (to, log) -> to.text(log.lastWrite().toString()))
               .bytes(request)
               .toBytes();
       try {

@@ -26,6 +26,11 @@ public interface WorkerPool {
   /** The node that should do the next pieces of a kind of work; empty for this one. */
   Optional<Worker> leastBusy(String kind);
 
+  /** The leader of a log, for work that one node must do for all; empty for this node or none. */
+  default Optional<Worker> leaderOf(String log, String kind) {
+    return Optional.empty();
+  }
+
   /** Another node, for one kind of work. */
   interface Worker {
     /**

@@ -7,7 +7,6 @@ import io.seatkeeper.replication.peer.PeerReader;
 import io.seatkeeper.replication.peer.PeerService;
 import io.seatkeeper.replication.peer.PeerWriter;
 import java.io.IOException;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,28 +36,27 @@ public final class EarlyElection implements AutoCloseable {
 
   private static final long PAUSE_NANOS = 15_000_000;
 
-  private final Map<RaftGroupMember, LeaderSilenceTimer> watches = new HashMap<>();
+  private final Map<RaftGroupMember, LeaderSilenceTimer> watches = new ConcurrentHashMap<>();
+  private final long timeoutMillis;
   private final PeerChannels peers;
   private final Set<RaftGroupMember> lookedAt = ConcurrentHashMap.newKeySet();
   private final CountDownLatch closed = new CountDownLatch(1);
 
   /** Answers other nodes from now on. */
-  public EarlyElection(
-      List<RaftGroupMember> members, PeerChannels peers, PeerService service, long timeoutMillis) {
+  public EarlyElection(PeerChannels peers, PeerService service, long timeoutMillis) {
     this.peers = peers;
-    members.forEach(
-        member -> watches.put(member, new LeaderSilenceTimer(member, peers, timeoutMillis)));
+    this.timeoutMillis = timeoutMillis;
     service.handleAside(PeerMethod.LEADER_GONE, request -> answer(new PeerReader(request)));
     service.onLostLeader(this::lookForLeaders);
   }
 
-  /** Begins to count silences. */
-  public void start() {
-    watches.forEach(
-        (member, watch) ->
-            Thread.ofVirtual()
-                .name(member.group() + "-silence-watch")
-                .start(() -> watch.watch(closed, followerTerm -> stands(followerTerm, false))));
+  /** Begins to count the silences of a log's leader. */
+  public void watch(RaftGroupMember member) {
+    LeaderSilenceTimer timer = new LeaderSilenceTimer(member, peers, timeoutMillis);
+    watches.put(member, timer);
+    Thread.ofVirtual()
+        .name(member.group() + "-silence-watch")
+        .start(() -> timer.watch(closed, followerTerm -> stands(followerTerm, false)));
   }
 
   /** A connection on which entries came has broken: looks whether its leader is still there. */

@@ -11,6 +11,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,7 +31,7 @@ public final class ElectionEligibility implements AutoCloseable {
   /** Who could lead better does so within that time, or cannot. */
   private static final long NOBODY_LEADS_NANOS = Duration.ofSeconds(3).toNanos();
 
-  private final Map<RaftGroupMember, Standing> groups = new HashMap<>();
+  private final Map<RaftGroupMember, Standing> standings = new HashMap<>();
   private final TimeSource time;
   private final ScheduledTask task;
 
@@ -71,18 +72,18 @@ public final class ElectionEligibility implements AutoCloseable {
     }
   }
 
-  public ElectionEligibility(List<RaftGroupMember> groups, Scheduler scheduler) {
+  public ElectionEligibility(Supplier<List<RaftGroupMember>> groups, Scheduler scheduler) {
     this.time = scheduler.time();
-    groups.forEach(group -> this.groups.put(group, new Standing(time.nanos())));
     this.task =
-        scheduler.unstarted(() -> INTERVAL, "candidacy", () -> this.groups.forEach(this::attend));
+        scheduler.unstarted(() -> INTERVAL, "candidacy", () -> groups.get().forEach(this::attend));
   }
 
   public void start() {
     task.start();
   }
 
-  private void attend(RaftGroupMember group, Standing standing) {
+  private void attend(RaftGroupMember group) {
+    Standing standing = standings.computeIfAbsent(group, _ -> new Standing(time.nanos()));
     try {
       long now = time.nanos();
       if (group.leader() != null) {

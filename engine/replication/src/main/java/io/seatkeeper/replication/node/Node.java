@@ -23,6 +23,7 @@ import io.seatkeeper.replication.cluster.RestoredDiskHandler;
 import io.seatkeeper.replication.cluster.SupersededClusterCheck;
 import io.seatkeeper.replication.coordination.PeerWorkerPool;
 import io.seatkeeper.replication.coordination.PlacementController;
+import io.seatkeeper.replication.coordination.ShardExpansion;
 import io.seatkeeper.replication.coordination.WorkerPool;
 import io.seatkeeper.replication.election.EarlyElection;
 import io.seatkeeper.replication.election.ElectionEligibility;
@@ -33,7 +34,6 @@ import io.seatkeeper.replication.personaldata.PersonalDataLog;
 import io.seatkeeper.replication.raft.MemberNetwork;
 import io.seatkeeper.replication.raft.PeerTls;
 import io.seatkeeper.replication.raft.RaftMetric;
-import io.seatkeeper.replication.raft.RaftMetricsReader;
 import io.seatkeeper.replication.raft.RaftNode;
 import io.seatkeeper.replication.state.ReplicatedState;
 import io.seatkeeper.replication.state.SeatEngineStateMachine;
@@ -46,16 +46,13 @@ import io.seatkeeper.replication.time.Scheduler;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.apache.ratis.protocol.ClientId;
-import org.apache.ratis.statemachine.StateMachine;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -72,7 +69,7 @@ public final class Node implements AutoCloseable {
   private final @Nullable PeerTls tls;
   private final @Nullable ClusterParticipant participant;
   private final ReplicationStatusReader statusReader;
-  private final RaftMetricsReader raftMetricsReader;
+  private final ShardLoader loader;
   private final ElectionEligibility electionEligibility;
   private final @Nullable EarlyElection election;
   private final ProgressWatchdog progress;
@@ -105,23 +102,14 @@ public final class Node implements AutoCloseable {
     PeerChannels peers =
         cluster == null ? null : new PeerChannels(tls == null ? null : tls.client());
     PeerTls.warnIfPlainText(cluster);
-    List<Replica> replicas = new ArrayList<>();
-    Map<String, StateMachine> stateMachines = new LinkedHashMap<>();
-    for (String group : identity.logs()) {
-      Replica replica =
-          new Replica(
-              directory.group(group),
-              identity,
-              config,
-              NodeLogs.statesOf(group, states),
-              clientId,
-              peers,
-              traces,
-              health);
-      replicas.add(replica);
-      stateMachines.put(group, replica.stateMachine());
-    }
-    this.logs = new NodeLogs(replicas);
+    this.logs =
+        new NodeLogs(
+            directory,
+            files -> {
+              ReplicatedState.Factory state = NodeLogs.statesOf(files.group(), states);
+              return new Replica(files, identity, config, state, clientId, peers, traces, health);
+            });
+    Supplier<List<Replica>> replicas = logs::all;
     health.onBreak(this::abandonCallers);
     PeerService service = new PeerService();
     DiskRollbackDetector ages = DiskRollbackDetector.of(directory, replicas, health, config.time());
@@ -132,17 +120,16 @@ public final class Node implements AutoCloseable {
                 ? null
                 : new MemberNetwork(cluster, peers, service, tls),
             clientId,
-            stateMachines,
+            log -> logs.find(log).map(Replica::stateMachine).orElse(null),
             health,
             ages,
             RestoredDiskHandler.outdating(directory));
-    for (Replica replica : replicas) {
-      replica.join(new RaftGroupMember(raft, replica.group()));
-    }
+    logs.onEvery(replica -> replica.join(new RaftGroupMember(raft, replica.group())));
     this.participant =
         cluster == null || peers == null
             ? null
             : new ClusterParticipant(identity, config, raft, replicas, peers, service, ages, steps);
+    ShardExpansion expansion = null;
     if (participant == null || peers == null) {
       this.placement = null;
       this.workers = WorkerPool.NONE;
@@ -150,17 +137,17 @@ public final class Node implements AutoCloseable {
       ClusterAdminClient admin = participant.operator();
       this.placement = new PlacementController(admin, shard(), service, config.scheduler());
       this.workers = new PeerWorkerPool(admin, replicas, peers, service, config.time());
+      expansion = new ShardExpansion(identity, logs.catalogue(), admin, service, config.time());
     }
+    this.loader = new ShardLoader(identity, logs, raft, expansion, health, config.scheduler());
     new NodeRpcHandler(directory, health, config.time()).answerAt(service);
     this.statusReader =
         new ReplicationStatusReader(replicas, participant == null ? id -> id : participant::nameOf);
-    this.raftMetricsReader = logs.meters();
-    List<RaftGroupMember> members = replicas.stream().map(Replica::member).toList();
-    this.electionEligibility = new ElectionEligibility(members, config.scheduler());
+    this.electionEligibility = new ElectionEligibility(logs::members, config.scheduler());
     this.election =
         cluster == null || peers == null
             ? null
-            : new EarlyElection(members, peers, service, cluster.electionTimeoutMillis());
+            : new EarlyElection(peers, service, cluster.electionTimeoutMillis());
     BooleanSupplier member = participant == null ? () -> true : participant::isMember;
     this.progress = new ProgressWatchdog(replicas, member, config.patience(), health);
     this.people =
@@ -171,9 +158,7 @@ public final class Node implements AutoCloseable {
             config.batching().batchBytes(),
             config.scheduler(),
             health);
-    List<DurableMarkerTask.Promise> promises = new ArrayList<>();
-    replicas.forEach(replica -> promises.add(replica::promise));
-    promises.add(ages::keep);
+    List<DurableMarkerTask.Promise> promises = List.of(logs::promise, ages::keep);
     this.marker = new DurableMarkerTask(promises, config.upkeep(), config.scheduler(), health);
   }
 
@@ -249,11 +234,11 @@ public final class Node implements AutoCloseable {
   }
 
   private void start(SupersededClusterCheck clusterCheck) throws IOException {
-    logs.all().forEach(Replica::start);
+    logs.onEvery(Replica::start);
     raft.start();
     progress.start();
     if (participant == null) {
-      new StartupGate(logs, health, config.time()).awaitLeadership();
+      gate().awaitLeadership();
     } else {
       startAsMember(participant, clusterCheck);
     }
@@ -263,12 +248,17 @@ public final class Node implements AutoCloseable {
     health.recordsWith(directory.stop()::write);
     health.opened();
     people.start();
+    loader.start();
     cluster().ifPresent(ClusterParticipant::opened);
     placement().ifPresent(PlacementController::start);
     LOGGER.info(
         "Node {} is open at log index {}",
         directory.identity().node(),
         logs.catalogue().applied().index());
+  }
+
+  private StartupGate gate() {
+    return new StartupGate(logs, loader, health, config.time());
   }
 
   private void startMarker() {
@@ -281,16 +271,16 @@ public final class Node implements AutoCloseable {
     if (directory.identity().founder() && !directory.isFormed()) {
       // Until its logs have their first entries, it begins anew at its next start. Nobody is taken
       // in before.
-      new StartupGate(logs, health, config.time()).awaitLeadership();
+      gate().awaitLeadership();
     }
     // From here on it may be asked to vote, and must remember that it was.
     startMarker();
     electionEligibility.start();
-    Optional.ofNullable(election).ifPresent(EarlyElection::start);
+    Optional.ofNullable(election).ifPresent(it -> logs.onEvery(log -> it.watch(log.member())));
     cluster.start();
     Duration timeout =
         Duration.ofMillis(Objects.requireNonNull(config.cluster()).electionTimeoutMillis());
-    new StartupGate(logs, health, config.time()).awaitMembership(cluster, clusterCheck, timeout);
+    gate().awaitMembership(cluster, clusterCheck, timeout);
   }
 
   private static void abandon(
@@ -328,7 +318,7 @@ public final class Node implements AutoCloseable {
 
   /** Every log of the node that sells, the catalogue's first. */
   public List<Shard> shards() {
-    return logs.shards();
+    return router().shards();
   }
 
   /** Runs the node's periodic tasks, and has its time source. */
@@ -390,12 +380,17 @@ public final class Node implements AutoCloseable {
 
   /** What the Raft library measures of each log, a fixed choice of it. */
   public List<RaftMetric> raftMeters() {
-    return raftMetricsReader.read();
+    return logs.meters().read();
   }
 
   /** When a backup was finished last that this node was told of, by its clock; 0 for never. */
   public long backupWallMillis() {
     return directory.backupNote().finishedWallMillis();
+  }
+
+  /** Whether a full backup of the cluster is in progress. */
+  public boolean isBackingUp() {
+    return directory.backupNote().isRunning(config.time().millis());
   }
 
   /** Notes that a backup was finished now. */
@@ -406,6 +401,11 @@ public final class Node implements AutoCloseable {
   /** A node's part in a log, for tests that break it. */
   public RaftGroupMember member(String group) {
     return replica(group).member();
+  }
+
+  /** The replicas of all logs, the catalogue's first. */
+  public List<Replica> logs() {
+    return logs.all();
   }
 
   public Replica replica(String group) {
@@ -419,7 +419,7 @@ public final class Node implements AutoCloseable {
 
   /** Finds shards. */
   public ShardRouter router() {
-    return new ShardRouter(shards());
+    return logs.router();
   }
 
   /**
@@ -431,6 +431,7 @@ public final class Node implements AutoCloseable {
     if (!closed.compareAndSet(false, true)) {
       return;
     }
+    loader.close();
     if (participant != null && !health.isBroken()) {
       participant.handOverAll();
     }

@@ -3,48 +3,107 @@ package io.seatkeeper.replication.node;
 import io.seatkeeper.replication.QuorumStatus;
 import io.seatkeeper.replication.ReplicaStatus;
 import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.replication.cluster.RaftGroupMember;
 import io.seatkeeper.replication.cluster.Replica;
 import io.seatkeeper.replication.personaldata.PersonalDataState;
 import io.seatkeeper.replication.raft.RaftMetricsReader;
 import io.seatkeeper.replication.state.ReplicatedState;
+import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.replication.storage.NodeIdentity;
+import io.seatkeeper.replication.storage.RaftGroupDirectory;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A node's replicas of all logs, the catalogue's first. */
-record NodeLogs(List<Replica> all) {
+final class NodeLogs {
   private static final Logger LOGGER = LoggerFactory.getLogger(NodeLogs.class);
 
-  NodeLogs {
-    all = List.copyOf(all);
+  private final DataDirectory directory;
+  private final Factory factory;
+  private final ShardRouter router;
+  private final List<Consumer<Replica>> observers = new ArrayList<>();
+  private volatile List<Replica> all;
+
+  /** Loads a replica from its files. */
+  @FunctionalInterface
+  interface Factory {
+    Replica load(RaftGroupDirectory files) throws IOException;
+  }
+
+  /** Loads the logs that are in a directory. */
+  NodeLogs(DataDirectory directory, Factory factory) throws IOException {
+    this.directory = directory;
+    this.factory = factory;
+    List<Replica> replicas = new ArrayList<>();
+    for (String log : directory.logs()) {
+      replicas.add(factory.load(directory.group(log)));
+    }
+    this.all = List.copyOf(replicas);
+    this.router =
+        new ShardRouter(all.stream().filter(Replica::isServed).<Shard>map(Replica::shard).toList());
+  }
+
+  /** Calls an observer for every replica, present and future. */
+  synchronized void onEvery(Consumer<Replica> observer) {
+    all.forEach(observer);
+    observers.add(observer);
+  }
+
+  /** The replica of an added shard, created if the node has none yet. */
+  synchronized Replica open(String shard) throws IOException {
+    if (find(shard).isEmpty()) {
+      Replica replica = factory.load(directory.create(shard));
+      observers.forEach(observer -> observer.accept(replica));
+      List<Replica> more = new ArrayList<>(all);
+      // The personal data log stays last.
+      more.add(more.size() - 1, replica);
+      all = List.copyOf(more);
+    }
+    return named(shard);
+  }
+
+  List<Replica> all() {
+    return all;
+  }
+
+  List<RaftGroupMember> members() {
+    return all.stream().map(Replica::member).toList();
+  }
+
+  ShardRouter router() {
+    return router;
   }
 
   Replica catalogue() {
     return all.getFirst();
   }
 
+  Optional<Replica> find(String group) {
+    return all.stream().filter(replica -> replica.group().equals(group)).findFirst();
+  }
+
   Replica named(String group) {
-    for (Replica replica : all) {
-      if (replica.group().equals(group)) {
-        return replica;
-      }
-    }
-    throw new IllegalArgumentException("no shard " + group);
+    return find(group).orElseThrow(() -> new IllegalArgumentException("no shard " + group));
   }
 
-  /** The logs that sell. */
-  List<Shard> shards() {
-    return all.stream().filter(Replica::sells).<Shard>map(Replica::shard).toList();
-  }
-
-  /** Whether every log that sells takes requests. */
+  /** Whether every served shard takes requests. */
   boolean areReady() {
-    return shards().stream().allMatch(shard -> shard.status().ready());
+    return router.shards().stream().allMatch(shard -> shard.status().ready());
+  }
+
+  /** Renews the durable marker of every log. */
+  void promise() throws IOException {
+    for (Replica replica : all) {
+      replica.promise();
+    }
   }
 
   /** How a log's state is made. */

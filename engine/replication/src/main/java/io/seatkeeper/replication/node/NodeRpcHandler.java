@@ -16,6 +16,12 @@ record NodeRpcHandler(DataDirectory directory, NodeHealth health, TimeSource tim
 
   void answerAt(PeerService service) {
     service.handle(PeerMethod.BACKED_UP, _ -> directory.backupNote().told(time.millis()));
+    service.handleAside(
+        PeerMethod.BACKUP_STARTED,
+        _ -> {
+          directory.backupNote().started(time.millis());
+          return NOTHING;
+        });
     service.handle(PeerMethod.REPLACES, _ -> SupersededClusterCheck.answer(directory.identity()));
     service.handle(PeerMethod.LEAVE, request -> leave(new PeerReader(request).text()));
   }

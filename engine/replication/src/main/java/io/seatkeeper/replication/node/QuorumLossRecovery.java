@@ -126,8 +126,12 @@ public final class QuorumLossRecovery implements AutoCloseable {
     }
   }
 
+  private List<String> logs() {
+    return lost().logs(log -> survivors.stream().anyMatch(each -> each.logs().contains(log)));
+  }
+
   private void compare() throws IOException {
-    for (String log : survivors.getFirst().identity().logs()) {
+    for (String log : logs()) {
       List<LogReplay.Extent> extents = new ArrayList<>();
       for (OfflineDataDirectory survivor : survivors) {
         extents.add(replay(survivor, log).extent());
@@ -169,6 +173,9 @@ public final class QuorumLossRecovery implements AutoCloseable {
     NodeIdentity next = NodeIdentity.recovered(lost());
     DataDirectory.Filling filling =
         directory -> {
+          for (String log : logs()) {
+            directory.create(log);
+          }
           for (Map.Entry<String, List<Copy>> log : copies.entrySet()) {
             for (int at = 0; at < survivors.size(); at++) {
               if (log.getValue().get(at).taken()) {

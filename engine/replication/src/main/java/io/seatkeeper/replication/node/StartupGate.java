@@ -14,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Blocks a starting node until it may open. */
-record StartupGate(NodeLogs logs, NodeHealth health, TimeSource time) {
+record StartupGate(NodeLogs logs, ShardLoader loader, NodeHealth health, TimeSource time) {
   private static final Logger LOGGER = LoggerFactory.getLogger(StartupGate.class);
   private static final long LOOK_MILLIS = 5;
   private static final long WORD_NANOS = 5_000_000_000L;
@@ -24,9 +24,9 @@ record StartupGate(NodeLogs logs, NodeHealth health, TimeSource time) {
 
   /** Waits until the logs of a node go on that has nobody else to ask. */
   void awaitLeadership() {
-    while (!logs.areReady()) {
+    while (!isReady()) {
       health.throwIfBroken();
-      pause();
+      advance();
     }
   }
 
@@ -42,17 +42,18 @@ record StartupGate(NodeLogs logs, NodeHealth health, TimeSource time) {
     long electionNanos = ELECTION_ROUNDS * electionTimeout.toNanos();
     long leaderlessNanos = time.nanos() + electionNanos;
     long nextWordNanos = time.nanos() + WORD_NANOS;
-    while (!cluster.isMember() || !logs.areReady()) {
+    while (!isReady() || !cluster.isMember()) {
       health.throwIfBroken();
       clusterCheck.refuse();
       cluster.askForAdmission();
-      if (!cluster.isMember() || logs.shards().stream().noneMatch(log -> log.status().ready())) {
+      if (!cluster.isMember()
+          || logs.router().shards().stream().noneMatch(log -> log.status().ready())) {
         leaderlessNanos = time.nanos() + electionNanos;
       } else if (time.nanos() - leaderlessNanos > 0 && lacksOnlyLeaders(cluster)) {
         LOGGER.warn("Serving the other shards while waiting for {}", cluster.whatIsMissing());
         break;
       }
-      pause();
+      advance();
       if (time.nanos() - nextWordNanos > 0) {
         nextWordNanos = time.nanos() + WORD_NANOS;
         LOGGER.info("Waiting for {}", cluster.whatIsMissing());
@@ -61,19 +62,25 @@ record StartupGate(NodeLogs logs, NodeHealth health, TimeSource time) {
     clusterCheck.refuseAtLast();
   }
 
+  /** In this order, because only a catalogue that has caught up lists all shards. */
+  private boolean isReady() {
+    return logs.areReady() && loader.isComplete();
+  }
+
   private boolean lacksOnlyLeaders(ClusterParticipant cluster) throws IOException {
     List<PeerStatus> nodes = cluster.operator().answering();
     boolean all = true;
     for (Replica replica : logs.all()) {
-      if (replica.sells() && !replica.shard().status().ready()) {
+      if (replica.isServed() && !replica.shard().status().ready()) {
         all &= LeaderlessReplay.advance(replica, nodes);
       }
     }
-    return all;
+    return all && loader.isComplete();
   }
 
-  private void pause() {
+  private void advance() {
     try {
+      loader.advance();
       time.sleep(Duration.ofMillis(LOOK_MILLIS));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

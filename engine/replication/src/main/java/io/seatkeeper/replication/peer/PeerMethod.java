@@ -64,7 +64,11 @@ public enum PeerMethod {
   /** Store the region in which a log should be led. */
   PREFER_REGION(28, Lane.OTHER),
   /** Do a piece of background work for its coordinator. */
-  DELEGATE(29, Lane.OTHER);
+  DELEGATE(29, Lane.OTHER),
+  /** Add shards, as the catalogue's leader. */
+  ADD_SHARDS(30, Lane.OTHER),
+  /** A full backup has started, so no group should move. */
+  BACKUP_STARTED(31, Lane.OTHER);
 
   private static final Map<Byte, PeerMethod> BY_NUMBER =
       Stream.of(values()).collect(Collectors.toUnmodifiableMap(PeerMethod::number, each -> each));

@@ -9,29 +9,24 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.core.workspace.WorkspaceView;
-import io.seatkeeper.replication.cluster.PeerStatus;
 import io.seatkeeper.replication.cluster.Replica;
+import io.seatkeeper.replication.coordination.InitialVoters;
 import io.seatkeeper.replication.raft.RaftNode;
+import io.seatkeeper.replication.state.ClusterDocuments;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
-import java.util.stream.Collectors;
-import org.apache.ratis.protocol.RaftPeer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Bootstraps the personal data log on a node.
  *
  * <p>Once the catalogue reaches the feature version that every build with this log supports, its
- * leader records the log's initial voters there. So all nodes start with the same members, even if
- * some fail meanwhile. Other nodes start empty and ask to be added.
+ * leader records the log's {@link InitialVoters} there.
  */
 public final class PersonalDataBootstrap {
   private static final String NAME = "log/people";
-  private static final String CLUSTER = "cluster ";
 
   private final NodeIdentity identity;
   private final RaftNode raft;
@@ -50,7 +45,8 @@ public final class PersonalDataBootstrap {
   }
 
   /** What the catalogue says of it. */
-  private record Found(@Nullable String workspace, long revision, @Nullable String members) {}
+  private record Found(
+      @Nullable String workspace, long revision, @Nullable InitialVoters members) {}
 
   /** Begins the log, or takes the step towards it that can be taken now. */
   void tryToBegin() throws InterruptedException, ExecutionException, IOException {
@@ -59,13 +55,9 @@ public final class PersonalDataBootstrap {
     }
     Found found = catalogue.shard().read(this::look);
     if (found.members != null) {
-      begin(found.members);
+      raft.begin(NodeIdentity.PEOPLE, found.members.membersFor(identity));
     } else if (found.workspace != null && catalogue.shard().status().leader()) {
-      String members =
-          catalogue.member().peers().stream()
-              .filter(PeerStatus.Peer::voter)
-              .map(peer -> peer.id() + " " + peer.address())
-              .collect(Collectors.joining("\n", CLUSTER + identity.cluster() + "\n", "\n"));
+      String members = InitialVoters.like(catalogue, identity).text();
       catalogue
           .shard()
           .submit(
@@ -88,32 +80,15 @@ public final class PersonalDataBootstrap {
     if (!VersionedFeature.PEOPLE.isIn(view.behaviourVersion()) || workspaces.isEmpty()) {
       return new Found(null, 0, null);
     }
-    List<StoredDocument> papers = new ArrayList<>();
-    for (WorkspaceView workspace : workspaces) {
-      papers.addAll(view.papers(workspace.workspace(), NAME));
-    }
-    papers.sort(Comparator.comparingLong(StoredDocument::revision));
+    List<StoredDocument> papers = ClusterDocuments.oldestFirst(view, NAME);
     for (StoredDocument document : papers) {
-      String members = new String(document.bytes().toArray(), UTF_8);
-      if (members.startsWith(CLUSTER + identity.cluster() + "\n")) {
+      InitialVoters members = new InitialVoters(ClusterDocuments.textOf(document));
+      if (members.areOf(identity)) {
         return new Found(document.workspace(), document.revision(), members);
       }
     }
     return papers.isEmpty()
         ? new Found(workspaces.getFirst().workspace(), 0, null)
         : new Found(papers.getFirst().workspace(), papers.getFirst().revision(), null);
-  }
-
-  private void begin(String members) throws IOException {
-    List<RaftPeer> peers =
-        members
-            .lines()
-            .skip(1)
-            .map(line -> line.split(" ", 2))
-            .map(peer -> RaftNode.peer(peer[0], peer[1]))
-            .toList();
-    boolean first =
-        peers.stream().anyMatch(peer -> peer.getId().toString().equals(identity.node().toString()));
-    raft.begin(NodeIdentity.PEOPLE, first ? peers : List.of());
   }
 }

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.protocol.ClientId;
@@ -67,20 +68,20 @@ public final class RaftNode implements AutoCloseable {
    *
    * @param directory whose node it is, and where its logs are
    * @param network null for a node that is alone for good
-   * @param stateMachines by group name
+   * @param stateMachines by group name; null for a log that the node does not have
    * @param voteSteps what else must be done before a vote leaves, after it is on the disk
    */
   public static RaftNode create(
       DataDirectory directory,
       @Nullable MemberNetwork network,
       ClientId clientId,
-      Map<String, StateMachine> stateMachines,
+      Function<String, @Nullable StateMachine> stateMachines,
       NodeHealth health,
       VoteSendPreconditions.Step... voteSteps)
       throws IOException {
     NodeIdentity identity = directory.identity();
     Map<RaftGroupId, String> logs = new HashMap<>();
-    identity.logs().forEach(name -> logs.put(groupId(identity, name), name));
+    identity.logs(_ -> true).forEach(name -> logs.put(groupId(identity, name), name));
     Parameters parameters = new Parameters();
     RaftProperties properties;
     VoteSendPreconditions votes =
@@ -99,11 +100,13 @@ public final class RaftNode implements AutoCloseable {
             .setOption(RaftStorage.StartupOption.RECOVER)
             .setStateMachineRegistry(
                 group -> {
-                  if (!logs.containsKey(group)) {
+                  String name = logs.get(group);
+                  StateMachine machine = name == null ? null : stateMachines.apply(name);
+                  if (machine == null) {
                     throw new IllegalStateException(
                         "The data directory contains an unknown log: " + group);
                   }
-                  return stateMachines.get(logs.get(group));
+                  return machine;
                 })
             .setProperties(properties)
             .setParameters(parameters)
@@ -113,7 +116,7 @@ public final class RaftNode implements AutoCloseable {
   }
 
   /**
-   * Opens the logs that are there, and begins those that are not.
+   * Opens the logs that are there, and begins the founding ones that are not.
    *
    * @throws NodeStartException with a {@link ListenException} when its port cannot be listened on
    */

@@ -29,20 +29,23 @@ public record ClusterDocuments(Shard catalogue) {
 
   /** The latest text of each document whose name has a prefix, by the rest of its name. */
   public Map<String, String> read(String prefix) {
-    List<StoredDocument> documents =
-        catalogue.read(
-            view ->
-                view.workspaces().stream()
-                    .flatMap(each -> view.papers(each.workspace(), prefix).stream())
-                    .sorted(Comparator.comparingLong(StoredDocument::revision))
-                    .toList());
     Map<String, String> texts = new TreeMap<>();
-    for (StoredDocument document : documents) {
-      texts.put(
-          document.name().substring(prefix.length()),
-          new String(document.bytes().toArray(), UTF_8));
+    for (StoredDocument document : catalogue.read(view -> oldestFirst(view, prefix))) {
+      texts.put(document.name().substring(prefix.length()), textOf(document));
     }
     return texts;
+  }
+
+  /** The documents whose names have a prefix. Several workspaces may have one of the same name. */
+  public static List<StoredDocument> oldestFirst(ShardView view, String prefix) {
+    return view.workspaces().stream()
+        .flatMap(each -> view.papers(each.workspace(), prefix).stream())
+        .sorted(Comparator.comparingLong(StoredDocument::revision))
+        .toList();
+  }
+
+  public static String textOf(StoredDocument document) {
+    return new String(document.bytes().toArray(), UTF_8);
   }
 
   /**
@@ -51,16 +54,22 @@ public record ClusterDocuments(Shard catalogue) {
    * @throws PeerRefusedException when that fails; the message is for an operator
    */
   public void store(String name, String text) {
+    write(name, text, PaperCommand.ANY_REVISION);
+  }
+
+  /** The same for a document that must not exist yet. */
+  public void create(String name, String text) {
+    write(name, text, 0);
+  }
+
+  private void write(String name, String text, long revision) {
     List<WorkspaceView> workspaces = catalogue.read(ShardView::workspaces);
     if (workspaces.isEmpty()) {
       throw new PeerRefusedException("The cluster has no workspace yet. Start a node first.");
     }
     StorePaper command =
         new StorePaper(
-            workspaces.getFirst().workspace(),
-            name,
-            PaperCommand.ANY_REVISION,
-            Bytes.copyOf(text.getBytes(UTF_8)));
+            workspaces.getFirst().workspace(), name, revision, Bytes.copyOf(text.getBytes(UTF_8)));
     try {
       Reply reply =
           catalogue.submit(Request.unkeyed(command)).get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);

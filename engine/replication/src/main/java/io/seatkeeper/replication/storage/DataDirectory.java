@@ -3,20 +3,16 @@ package io.seatkeeper.replication.storage;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A node's data directory, locked for this process.
@@ -41,7 +37,7 @@ public final class DataDirectory implements AutoCloseable {
   private final FileChannel lockChannel;
   private final NodeIdentity identity;
   private final LastBackupFile lastBackupFile;
-  private final Map<String, RaftGroupDirectory> groups = new LinkedHashMap<>();
+  private final Map<String, RaftGroupDirectory> groups = new ConcurrentHashMap<>();
 
   private DataDirectory(Path root, FileChannel lockChannel, NodeIdentity identity, boolean formed)
       throws IOException {
@@ -49,22 +45,25 @@ public final class DataDirectory implements AutoCloseable {
     this.lockChannel = lockChannel;
     this.identity = identity;
     this.lastBackupFile = LastBackupFile.open(root.resolve("last-backup"));
-    for (String group : identity.logs()) {
-      boolean main = group.equals(MAIN);
-      Path place = place(root, group);
-      Path file = place.resolve("marker");
+
+    for (String group : logsIn(root, identity)) {
+      Path file = place(root, group).resolve("marker");
       // A node killed while it began may have come to promise something of its first log only.
-      DurableMarker marker =
-          formed && (main || Files.exists(file)) ? DurableMarker.open(file) : null;
-      groups.put(
-          group,
-          new RaftGroupDirectory(
-              group,
-              place,
-              raft().resolve(identity.groupId(group).toString()),
-              main ? this::form : () -> {},
-              marker));
+      boolean marked = formed && (group.equals(MAIN) || Files.exists(file));
+      register(group, marked ? DurableMarker.open(file) : null);
     }
+  }
+
+  private void register(String group, @Nullable DurableMarker marker) {
+    Path log = raft().resolve(identity.groupId(group).toString());
+    RaftGroupDirectory.Forming forming = group.equals(MAIN) ? this::form : () -> {};
+    groups.putIfAbsent(
+        group, new RaftGroupDirectory(group, place(root, group), log, forming, marker));
+  }
+
+  /** An added shard is known by its folder. */
+  static List<String> logsIn(Path root, NodeIdentity identity) {
+    return identity.logs(group -> Files.isDirectory(place(root, group)));
   }
 
   /** Where a log's snapshots, trails and marker are. */
@@ -157,7 +156,7 @@ public final class DataDirectory implements AutoCloseable {
   private static DataDirectory open(Path root, Opening opening) {
     try {
       PrivateFolder.forUserAlone(root);
-      FileChannel lockChannel = lock(root);
+      FileChannel lockChannel = DirectoryLock.acquire(root);
       try {
         return opening.open(lockChannel);
       } catch (IOException | RuntimeException e) {
@@ -339,42 +338,6 @@ public final class DataDirectory implements AutoCloseable {
     return new DataDirectory(root, lockChannel, identity, false);
   }
 
-  static FileChannel lock(Path root) throws IOException {
-    FileChannel channel =
-        FileChannel.open(
-            root.resolve("lock"),
-            StandardOpenOption.CREATE,
-            StandardOpenOption.READ,
-            StandardOpenOption.WRITE);
-    FileLock held;
-    try {
-      held = channel.tryLock();
-    } catch (OverlappingFileLockException e) {
-      held = null;
-    }
-    if (held == null) {
-      ByteBuffer owner = ByteBuffer.allocate(32);
-      channel.read(owner, 0);
-      channel.close();
-      String process = new String(owner.array(), 0, owner.position(), UTF_8).strip();
-      throw new StorageException(
-          "The data directory "
-              + root
-              + " is used by another process"
-              + (process.isEmpty() ? "" : " (" + process + ")")
-              + ". Stop it, or use another directory.");
-    }
-    try {
-      channel.truncate(0);
-      DurableFiles.writeFully(
-          channel, ByteBuffer.wrap((ProcessHandle.current().pid() + "\n").getBytes(UTF_8)));
-      return channel;
-    } catch (IOException | RuntimeException e) {
-      channel.close();
-      throw e;
-    }
-  }
-
   private static void checkVersion(Path root) throws IOException {
     Path file = root.resolve("version");
     if (!Files.exists(file)) {
@@ -402,13 +365,23 @@ public final class DataDirectory implements AutoCloseable {
     return identity;
   }
 
-  /** The logs that sell, and that of personal data where it has begun. */
+  /** The names of its logs, the catalogue's first. */
+  public List<String> logs() {
+    return identity.logs(groups::containsKey);
+  }
+
+  /** The founding sales logs, and those of the others that have begun. */
   public List<String> begunLogs() {
-    List<String> logs = new ArrayList<>(identity.groups());
-    if (group(NodeIdentity.PEOPLE).promisedIndex() >= 0) {
-      logs.add(NodeIdentity.PEOPLE);
-    }
-    return logs;
+    return logs().stream()
+        .filter(log -> identity.groups().contains(log) || group(log).promisedIndex() >= 0)
+        .toList();
+  }
+
+  /** Creates a log's folder, unless it exists. */
+  public RaftGroupDirectory create(String group) throws IOException {
+    DurableFiles.createDirectories(place(root, group));
+    register(group, null);
+    return group(group);
   }
 
   /** When a backup of the cluster was finished last. */

@@ -5,11 +5,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /** The file that records when a node was last notified of a completed backup of its cluster. */
 public final class LastBackupFile {
+  /** A backup that fails does not report its end. */
+  private static final long TIMEOUT_MILLIS = Duration.ofHours(1).toMillis();
+
   private final Path file;
+  private volatile long startedWallMillis;
   private volatile long finishedWallMillis;
 
   private LastBackupFile(Path file, long finishedWallMillis) {
@@ -41,8 +46,19 @@ public final class LastBackupFile {
     finishedWallMillis = wallMillis;
   }
 
+  /** Notes, in memory, that a full backup has started. */
+  public void started(long wallMillis) {
+    startedWallMillis = wallMillis;
+  }
+
+  /** Whether a full backup is in progress. */
+  public boolean isRunning(long wallMillis) {
+    return Math.abs(wallMillis - startedWallMillis) < TIMEOUT_MILLIS;
+  }
+
   /** Answers a command that tells of a backup. */
   public CompletableFuture<byte[]> told(long wallMillis) {
+    startedWallMillis = 0;
     try {
       finished(wallMillis);
       return CompletableFuture.completedFuture(new byte[0]);

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -87,8 +88,8 @@ public record NodeIdentity(
   }
 
   /**
-   * The names of the logs that sell: {@code main}, which keeps the catalogue, and where there are
-   * several shards {@code s1}, {@code s2} and so on, which keep the events.
+   * The sales logs that the cluster was founded with: {@code main}, which keeps the catalogue, and
+   * where there are several shards {@code s1}, {@code s2} and so on, which keep the events.
    */
   public List<String> groups() {
     List<String> groups = new ArrayList<>(List.of("main"));
@@ -98,9 +99,18 @@ public record NodeIdentity(
     return groups;
   }
 
-  /** The names of all of the cluster's replicated logs, the catalogue's first. */
-  public List<String> logs() {
-    List<String> logs = new ArrayList<>(groups());
+  /** The founding sales logs, followed by the added shards up to the first that does not exist. */
+  public List<String> groups(Predicate<String> exists) {
+    List<String> groups = groups();
+    for (int count = shards; count < MAX_SHARDS && exists.test("s" + groups.size()); count++) {
+      groups.add("s" + groups.size());
+    }
+    return groups;
+  }
+
+  /** The same, followed by the personal data log. */
+  public List<String> logs(Predicate<String> exists) {
+    List<String> logs = groups(exists);
     logs.add(PEOPLE);
     return logs;
   }

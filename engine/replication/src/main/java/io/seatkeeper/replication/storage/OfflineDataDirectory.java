@@ -4,9 +4,7 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.Objects;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,20 +15,12 @@ public final class OfflineDataDirectory implements AutoCloseable {
   private final Path root;
   private final NodeIdentity identity;
   private final @Nullable FileChannel lockChannel;
-  private final Map<String, RaftGroupDirectory> groups = new LinkedHashMap<>();
 
   private OfflineDataDirectory(
       Path root, NodeIdentity identity, @Nullable FileChannel lockChannel) {
     this.root = root;
     this.identity = identity;
     this.lockChannel = lockChannel;
-    for (String group : identity.logs()) {
-      Path place = DataDirectory.place(root, group);
-      Path log = root.resolve("raft").resolve(identity.groupId(group).toString());
-      groups.put(
-          group,
-          new RaftGroupDirectory(group, place, log, () -> {}, marker(place.resolve("marker"))));
-    }
   }
 
   /**
@@ -45,7 +35,7 @@ public final class OfflineDataDirectory implements AutoCloseable {
     }
     FileChannel lock = null;
     try {
-      lock = Files.isWritable(root) ? DataDirectory.lock(root) : null;
+      lock = Files.isWritable(root) ? DirectoryLock.acquire(root) : null;
       return new OfflineDataDirectory(root, DataDirectory.identityIn(root), lock);
     } catch (IOException | RuntimeException e) {
       close(lock);
@@ -76,7 +66,14 @@ public final class OfflineDataDirectory implements AutoCloseable {
 
   /** What belongs to one of the node's logs. */
   public RaftGroupDirectory group(String group) {
-    return Objects.requireNonNull(groups.get(group), group);
+    Path place = DataDirectory.place(root, group);
+    Path log = root.resolve("raft").resolve(identity.groupId(group).toString());
+    return new RaftGroupDirectory(group, place, log, () -> {}, marker(place.resolve("marker")));
+  }
+
+  /** The names of its logs, the catalogue's first. */
+  public List<String> logs() {
+    return DataDirectory.logsIn(root, identity);
   }
 
   /** Founds another node in its place, and puts aside what it has. */

@@ -61,7 +61,7 @@ final class RaftGroupMemberTest {
                   new PeerService(),
                   null),
               ClientId.randomId(),
-              Map.of("main", asking),
+              Map.of("main", asking)::get,
               new NodeHealth((_, _) -> {}));
       member.set(new RaftGroupMember(node, "main"));
 

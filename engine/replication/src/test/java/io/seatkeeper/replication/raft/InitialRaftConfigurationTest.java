@@ -9,7 +9,6 @@ import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -77,7 +76,7 @@ final class InitialRaftConfigurationTest {
             directory,
             null,
             ClientId.randomId(),
-            Map.of("main", new BaseStateMachine(), "people", new BaseStateMachine()),
+            _ -> new BaseStateMachine(),
             new NodeHealth((_, _) -> {}));
     node.start();
     return node;

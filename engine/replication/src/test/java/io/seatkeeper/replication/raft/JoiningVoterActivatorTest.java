@@ -18,7 +18,6 @@ import io.seatkeeper.replication.time.TimeSource;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
@@ -78,7 +77,7 @@ final class JoiningVoterActivatorTest {
             directory,
             new MemberNetwork(cluster, peers, new PeerService(), null),
             ClientId.randomId(),
-            Map.of("main", new BaseStateMachine()),
+            _ -> new BaseStateMachine(),
             new NodeHealth((_, _) -> {}));
     node.start();
     // As a node does before it asks to be taken in: from here on the directory keeps its log.
@@ -86,7 +85,7 @@ final class JoiningVoterActivatorTest {
     firstOrder = node.nextCallId();
     electionEligibility =
         new ElectionEligibility(
-            List.of(new RaftGroupMember(node, "main")), new Scheduler(TimeSource.SYSTEM));
+            () -> List.of(new RaftGroupMember(node, "main")), new Scheduler(TimeSource.SYSTEM));
     electionEligibility.start();
   }
 

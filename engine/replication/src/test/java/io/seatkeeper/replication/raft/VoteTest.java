@@ -255,7 +255,7 @@ final class VoteTest {
             directory,
             new MemberNetwork(cluster, peers, new PeerService(), null),
             client,
-            Map.of("main", new BaseStateMachine()),
+            _ -> new BaseStateMachine(),
             new NodeHealth((_, _) -> {}),
             steps);
     PlayedPeer peer =

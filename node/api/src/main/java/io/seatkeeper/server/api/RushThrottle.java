@@ -5,22 +5,19 @@ import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.scheduling.BackgroundBudget;
 import io.vertx.core.http.HttpMethod;
-import java.util.List;
 import java.util.regex.Pattern;
 
 /** Tells the background budget how busy the sales are, and puts reports and exports under it. */
 final class RushThrottle implements AutoCloseable {
   private static final Pattern REPORT = Pattern.compile(".*(\\.csv|\\.xlsx|/report|/settlement)");
 
-  private final List<Shard.Subscription> subscriptions;
+  private final Shard.Subscription subscription;
   private final BackgroundBudget.Share reports;
 
   RushThrottle(ApiContext context) {
     BackgroundBudget budget = context.background();
-    subscriptions =
-        context.shards().ofEvents().stream()
-            .map(shard -> shard.subscribe((_, _, _, changes) -> budget.count(changes.size())))
-            .toList();
+    subscription =
+        context.shards().subscribe(_ -> (_, _, _, changes) -> budget.count(changes.size()));
     reports = budget.share("report");
     context
         .metrics()
@@ -40,6 +37,6 @@ final class RushThrottle implements AutoCloseable {
 
   @Override
   public void close() {
-    subscriptions.forEach(Shard.Subscription::close);
+    subscription.close();
   }
 }

@@ -16,6 +16,7 @@ import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.ShardUnavailableException;
 import io.seatkeeper.replication.cluster.ClusterParticipant;
+import io.seatkeeper.replication.coordination.AddedShards;
 import io.seatkeeper.replication.peer.PeerRefusedException;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
@@ -121,7 +122,7 @@ public final class PlacementGroupMover implements ClusterParticipant.Mover, Auto
 
   private long begin(String group, String toShard) throws InterruptedException {
     Shard to = shards.named(toShard);
-    if (to == null || !shards.ofEvents().contains(to)) {
+    if (to == null || !AddedShards.acceptingEvents(shards).contains(to)) {
       throw new PeerRefusedException("There is no shard " + toShard + ". See admin shards.");
     }
     ShardPlacementView placed = placement(group);
@@ -147,7 +148,7 @@ public final class PlacementGroupMover implements ClusterParticipant.Mover, Auto
 
   private void look() throws InterruptedException {
     boolean _ = wake.tryAcquire(everyMillis, TimeUnit.MILLISECONDS);
-    if (!closed && shards.catalogue().status().leader()) {
+    if (!closed && shards.shards().size() > 1 && shards.catalogue().status().leader()) {
       attend();
     }
   }
@@ -243,7 +244,7 @@ public final class PlacementGroupMover implements ClusterParticipant.Mover, Auto
   public void close() {
     closed = true;
     wake.release();
-    // A node of one shard has nothing to move.
+
     if (upkeep != null) {
       upkeep.close();
     }

@@ -4,6 +4,7 @@ import io.seatkeeper.replication.CausalToken;
 import io.seatkeeper.replication.CausalTokenException;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.replication.ShardStatus;
 import io.seatkeeper.replication.ShardUnavailableException;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
@@ -11,6 +12,7 @@ import io.seatkeeper.server.problem.Problems;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CausalReads {
   private static final String LINEARIZABLE = "linearizable";
+
+  private static final Pattern ADDED_SHARD = Pattern.compile("s[1-9]\\d?");
 
   private final ShardRouter shards;
   private final Duration bound;
@@ -46,6 +50,9 @@ public final class CausalReads {
     }
     CausalToken token = parse(text);
     Shard shard = shards.named(token.group());
+    if (shard == null && mayBeOfAddedShard(token)) {
+      throw notCaughtUp().thrown();
+    }
     if (shard == null) {
       throw Problem.of(
               ProblemCode.CAUSAL_TOKEN_INVALID,
@@ -58,6 +65,13 @@ public final class CausalReads {
             .await(token, bound)
             .whenComplete(
                 (_, failure) -> exchange.loop().post(() -> caughtUp(exchange, route, failure)));
+  }
+
+  /** A node that was cut off while a shard was added opens it later than the others. */
+  private boolean mayBeOfAddedShard(CausalToken token) {
+    ShardStatus catalogue = shards.catalogue().status();
+    return token.incarnation() == catalogue.incarnation()
+        && ADDED_SHARD.matcher(token.group()).matches();
   }
 
   /**
@@ -143,10 +157,12 @@ public final class CausalReads {
 
   private static Problem notCaughtUp(Throwable failure) {
     Throwable cause = failure.getCause() == null ? failure : failure.getCause();
-    return cause instanceof ShardUnavailableException
-        ? Problem.of(
-            ProblemCode.NOT_CAUGHT_UP,
-            "The node has not caught up with what you have seen. Retry shortly.")
-        : Problems.of(failure);
+    return cause instanceof ShardUnavailableException ? notCaughtUp() : Problems.of(failure);
+  }
+
+  private static Problem notCaughtUp() {
+    return Problem.of(
+        ProblemCode.NOT_CAUGHT_UP,
+        "The node has not caught up with what you have seen. Retry shortly.");
   }
 }

@@ -47,7 +47,7 @@ public final class LiveFeed implements AutoCloseable {
   private final Executor executor;
   private final LiveFeedLimits limits;
   private final LiveCounters counters = new LiveCounters();
-  private final List<ShardFeed> feeds;
+  private final ShardRouter.PerShard<ShardFeed> feeds;
 
   /** Who may read a trail at once: all come back together when a node has died. */
   private final Semaphore resumptions =
@@ -72,23 +72,17 @@ public final class LiveFeed implements AutoCloseable {
     this.executor = executor;
     this.limits = limits;
     this.feeds =
-        router.ofEvents().stream()
-            .map(
-                shard ->
-                    new ShardFeed(
-                        shard,
-                        limits,
-                        counters,
-                        announcements,
-                        event -> arrived(shard, event),
-                        time))
-            .toList();
+        router.attach(
+            shard ->
+                new ShardFeed(
+                    shard, limits, counters, announcements, event -> arrived(shard, event), time),
+            ShardFeed::close);
   }
 
   /** Who watched the event where it was comes back, and is shown it where it is. */
   private void arrived(Shard there, EventChanged event) {
     cache.forget(event.detail());
-    for (ShardFeed feed : feeds) {
+    for (ShardFeed feed : feeds.all()) {
       if (!feed.shard().equals(there)) {
         feed.moved(event.event());
       }
@@ -97,7 +91,7 @@ public final class LiveFeed implements AutoCloseable {
 
   /** How many watch an event on this node. */
   public int watchers(int event) {
-    return feeds.stream().mapToInt(feed -> feed.watchers(event)).sum();
+    return feeds.all().stream().mapToInt(feed -> feed.watchers(event)).sum();
   }
 
   /** How old what this node shows of an event may be: more than 0 when it is cut off. */
@@ -158,7 +152,7 @@ public final class LiveFeed implements AutoCloseable {
 
   private ShardFeed feedOf(String event) {
     Shard shard = EncodedSeatMapCache.shardOf(router, event);
-    for (ShardFeed feed : feeds) {
+    for (ShardFeed feed : feeds.all()) {
       if (feed.shard().equals(shard)) {
         return feed;
       }
@@ -278,6 +272,6 @@ public final class LiveFeed implements AutoCloseable {
   /** Ends every answer and stops. */
   @Override
   public void close() {
-    feeds.forEach(ShardFeed::close);
+    feeds.close();
   }
 }

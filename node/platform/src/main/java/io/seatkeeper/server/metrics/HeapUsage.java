@@ -1,20 +1,19 @@
 package io.seatkeeper.server.metrics;
 
-import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardRouter;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
 import java.lang.management.MemoryUsage;
-import java.util.List;
 
 /** The heap that a node needs, for its metric and for the guard that keeps it from running out. */
 public final class HeapUsage {
   /** A snapshot copies two longs for each object of each event. */
   private static final int SNAPSHOT_BYTES_PER_OBJECT = 2 * Long.BYTES;
 
-  private final List<Shard> shards;
+  private final ShardRouter shards;
 
-  public HeapUsage(List<Shard> shards) {
+  public HeapUsage(ShardRouter shards) {
     this.shards = shards;
   }
 
@@ -43,7 +42,7 @@ public final class HeapUsage {
 
   private long snapshotBytes() {
     return SNAPSHOT_BYTES_PER_OBJECT
-        * shards.stream()
+        * shards.shards().stream()
             .mapToLong(shard -> shard.read(view -> view.indexes().usage().eventObjects()))
             .sum();
   }

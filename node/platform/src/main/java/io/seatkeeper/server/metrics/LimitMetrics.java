@@ -13,7 +13,7 @@ final class LimitMetrics {
 
   LimitMetrics(Node node) {
     this.node = node;
-    this.heap = new HeapUsage(node.shards());
+    this.heap = new HeapUsage(node.router());
   }
 
   void show(MetricFamilies families) {

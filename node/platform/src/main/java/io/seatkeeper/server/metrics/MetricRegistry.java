@@ -90,12 +90,14 @@ public final class MetricRegistry implements AutoCloseable {
       registry.getPrometheusRegistry().register((MultiCollector) MetricRegistry::build);
       return;
     }
-    for (Shard shard : node.shards()) {
-      ShardMetrics shardMetrics = new ShardMetrics(registry, shard.name());
-      shards.put(shard.name(), shardMetrics);
-      shard.observe(shardMetrics);
-    }
-    node.router().ofEvents().forEach(shard -> shard.subscribe(events));
+    node.router()
+        .onEveryShard(
+            shard -> {
+              ShardMetrics shardMetrics = new ShardMetrics(registry, shard.name());
+              shards.put(shard.name(), shardMetrics);
+              shard.observe(shardMetrics);
+            });
+    node.router().subscribe(_ -> events);
     refusals("queue", () -> refusedByQueues(node));
     registry.getPrometheusRegistry().register(new NodeMetrics(node, data, events, time));
   }

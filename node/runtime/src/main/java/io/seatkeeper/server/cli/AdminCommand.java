@@ -112,7 +112,8 @@ public final class AdminCommand implements Runnable {
         names = "--shards",
         defaultValue = "1",
         description =
-            "Number of shards for events; cannot be changed later (default: ${DEFAULT-VALUE}).")
+            "Number of shards for events; 'admin shards --add' adds more (default:"
+                + " ${DEFAULT-VALUE}).")
     private int shards;
 
     @Override
@@ -169,7 +170,7 @@ public final class AdminCommand implements Runnable {
     }
   }
 
-  /** Lists the shards. */
+  /** Lists or adds shards. */
   @Command(
       name = "shards",
       mixinStandardHelpOptions = true,
@@ -178,8 +179,31 @@ public final class AdminCommand implements Runnable {
         "Nodes at the same index of a shard have the same state hash."
       })
   static final class Shards extends Order {
+    @Option(
+        names = "--add",
+        arity = "0..1",
+        fallbackValue = "1",
+        paramLabel = "NUMBER",
+        description =
+            "Adds one shard, or this many, while sales continue. Shards cannot be removed.")
+    private @Nullable Integer add;
+
     @Override
     public Integer call() {
+      return add == null ? list() : add(add);
+    }
+
+    private int add(int count) {
+      NumberBounds.check("--add", count, 1, NodeIdentity.MAX_SHARDS - 1);
+      return carryOut(
+          setup -> {
+            System.out.println("Added " + String.join(", ", setup.addShards(count)) + ".");
+            System.out.println("Quiet groups now move to even out the load; see 'admin groups'.");
+            return ExitCode.WELL;
+          });
+    }
+
+    private int list() {
       return carryOut(
           setup -> {
             ClusterStatusTableFormatter.shards(ObservedCluster.of(setup))

@@ -99,6 +99,16 @@ public record LocalNode(String name, Path folder, String host, int port, int clu
         Integer.parseInt(address.substring(address.lastIndexOf(':') + 1)));
   }
 
+  /** A further node beside this one, on the next free ports. */
+  public LocalNode next(String itsName, UnaryOperator<String> hosts) {
+    return new LocalNode(
+        itsName,
+        folder.resolveSibling(itsName),
+        hosts.apply(itsName),
+        freePortFrom(port + 1),
+        freePortFrom(clusterPort + 1));
+  }
+
   /** Where it answers. */
   public URI url() {
     return URI.create("http://" + host + ":" + port);

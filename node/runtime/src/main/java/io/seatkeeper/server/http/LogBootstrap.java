@@ -3,7 +3,6 @@ package io.seatkeeper.server.http;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.CreateWorkspace;
-import io.seatkeeper.core.command.Command.NumberEvents;
 import io.seatkeeper.core.command.Command.SwitchBehaviour;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Outcome;
@@ -13,6 +12,7 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.replication.NodeBuildInfo;
 import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.coordination.ShardSetup;
 import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import java.io.IOException;
@@ -26,9 +26,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class LogBootstrap {
   private static final int TOKEN_SECRET_BYTES = 32;
-
-  /** Each shard numbers its events from a million of its own, so that they can move. */
-  private static final int EVENTS_A_SHARD = 1 << 20;
 
   private LogBootstrap() {}
 
@@ -66,8 +63,7 @@ final class LogBootstrap {
   }
 
   private static void numberEvents(Shard shard, int ordinal) {
-    int first = ordinal * EVENTS_A_SHARD;
-    Outcome outcome = outcome(shard, new NumberEvents(first, first + EVENTS_A_SHARD - 1));
+    Outcome outcome = outcome(shard, ShardSetup.eventNumbers(ordinal));
     boolean numbered =
         outcome instanceof Refused refused && refused.rejection() == Rejection.EVENT_NUMBERS_GIVEN;
     if (outcome instanceof Refused && !numbered) {

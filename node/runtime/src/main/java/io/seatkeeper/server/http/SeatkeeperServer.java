@@ -43,6 +43,7 @@ import io.seatkeeper.server.metrics.MetricRegistry;
 import io.seatkeeper.server.metrics.ShutdownMetrics;
 import io.seatkeeper.server.payment.PageSalePolicy;
 import io.seatkeeper.server.payment.PaymentSettings;
+import io.seatkeeper.server.rebalance.GroupBalancer;
 import io.seatkeeper.server.rebalance.PlacementGroupMoveStep;
 import io.seatkeeper.server.rebalance.PlacementGroupMover;
 import io.seatkeeper.server.scheduling.PeriodicTask;
@@ -96,6 +97,7 @@ public final class SeatkeeperServer implements AutoCloseable {
   private final ScheduledTask textUpkeep;
   private final Path dataDirectory;
   private final PlacementGroupMover mover;
+  private final ScheduledTask balancer;
   private final ClusterEndpoints cluster;
   private final long drainMillis;
   private final AtomicBoolean aloneDrains = new AtomicBoolean();
@@ -142,23 +144,20 @@ public final class SeatkeeperServer implements AutoCloseable {
     keys.refresh();
     ActiveMailServer mail = new ActiveMailServer(config.mail());
     RateLimits limits = config.limits().withGatewaysAt(config.gatewayPort());
-    this.api =
-        new Api(
-            ApiContext.over(
-                node,
-                config.node().dataDirectory(),
-                metricRegistry,
-                setups,
-                payments,
-                mail,
-                limits.proxies(),
-                config.origins(),
-                config.limits().signedBuyers(),
-                scheduler),
-            keys,
-            condition(),
-            outside,
-            node.cluster().isPresent() ? MAIL_HANDOVER : Duration.ZERO);
+    ApiContext context =
+        ApiContext.over(
+            node,
+            config.node().dataDirectory(),
+            metricRegistry,
+            setups,
+            payments,
+            mail,
+            limits.proxies(),
+            config.origins(),
+            config.limits().signedBuyers(),
+            scheduler);
+    Duration handover = node.cluster().isPresent() ? MAIL_HANDOVER : Duration.ZERO;
+    this.api = new Api(context, keys, condition(), outside, handover);
     metricRegistry.findEvents(api::eventNumber);
     EncodedSeatMapCache cache = new EncodedSeatMapCache(node.router(), liveThreads, time);
     this.feed =
@@ -174,8 +173,8 @@ public final class SeatkeeperServer implements AutoCloseable {
     ServerMetrics.watch(mover, metricRegistry);
     List<Route> routes = new ArrayList<>(api.routes());
     routes.addAll(new LiveEndpoints(cache, feed, liveThreads, time).routes());
-    node.router().ofEvents().forEach(shard -> shard.subscribe(metricRegistry.rates()));
-    node.router().ofEvents().forEach(shard -> shard.subscribe(metricRegistry.witness()));
+    node.router().subscribe(_ -> metricRegistry.rates());
+    node.router().subscribe(_ -> metricRegistry.witness());
     routes.addAll(
         new EventStatisticsEndpoint(api.events(), metricRegistry, feed::watchers, time).routes());
     this.cluster =
@@ -236,10 +235,9 @@ public final class SeatkeeperServer implements AutoCloseable {
     this.keyUpkeep = PeriodicTask.every(scheduler, KEYS_MILLIS, "key-upkeep", keys::refresh);
     this.textUpkeep =
         PeriodicTask.every(scheduler, TEXTS_MILLIS, "text-upkeep", api.texts()::refresh);
-    if (node.router().ofEvents().size() > 1) {
-      mover.start(scheduler);
-      node.cluster().ifPresent(cluster -> cluster.onMove(mover));
-    }
+    mover.start(scheduler);
+    node.cluster().ifPresent(cluster -> cluster.onMove(mover));
+    this.balancer = new GroupBalancer(node, mover, context::allowsRebalancing).start();
   }
 
   /**
@@ -438,6 +436,7 @@ public final class SeatkeeperServer implements AutoCloseable {
     idempotencySizingTask.close();
     keyUpkeep.close();
     textUpkeep.close();
+    balancer.close();
     mover.close();
     pipeline.drain();
     feed.close();

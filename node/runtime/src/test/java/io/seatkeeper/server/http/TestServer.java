@@ -13,6 +13,7 @@ import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.cluster.BackupManifest;
 import io.seatkeeper.replication.cluster.ClusterBackup;
+import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.personaldata.PersonalDataLog;
 import io.seatkeeper.replication.snapshot.SnapshotId;
 import io.seatkeeper.replication.storage.NodeIdentity;
@@ -42,6 +43,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A real node on a free port, with a client that speaks to it over loopback. */
@@ -282,6 +284,28 @@ public final class TestServer implements AutoCloseable {
     server.node().placement().orElseThrow().restDuring(_ -> true);
   }
 
+  /** Runs an admin command against the node's cluster. */
+  public <T> T admin(Function<ClusterSetup, T> command) {
+    try (ClusterSetup setup = new ClusterSetup(config.node())) {
+      return command.apply(setup);
+    }
+  }
+
+  public List<String> addShards(int count) {
+    return admin(setup -> setup.addShards(count));
+  }
+
+  public void move(String group, String shard) {
+    try (ClusterSetup setup = new ClusterSetup(config.node())) {
+      setup.move(group, shard);
+    }
+  }
+
+  /** The name of the shard that sells an event. */
+  public String shardOf(String event) {
+    return Objects.requireNonNull(router().having(event)).name();
+  }
+
   /** The folder of the node's read model. */
   public Path readModel() {
     return config.node().dataDirectory().resolve(ReadModel.FOLDER);
@@ -322,8 +346,7 @@ public final class TestServer implements AutoCloseable {
   /** Makes a full backup, as {@code admin backup} does of a standalone node. */
   public void backUpTo(Path target) throws IOException, InterruptedException {
     NodeIdentity own = server.node().identity();
-    Map<String, SnapshotId> snapshots =
-        ClusterBackup.snapshots(own.logs().stream().map(server.node()::replica).toList());
+    Map<String, SnapshotId> snapshots = ClusterBackup.snapshots(server.node().logs());
     ClusterBackup.copyDirectory(
         config.node().dataDirectory(),
         new BackupManifest(

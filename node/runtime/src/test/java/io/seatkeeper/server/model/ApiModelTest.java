@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Order(1)
 class ApiModelTest {
 
+  private static final long FIRST_SEED = TestSeed.orRandom();
   private static final int MAX_COVERING_SCENARIOS = 40;
 
   private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -53,11 +54,11 @@ class ApiModelTest {
 
   @Test
   void shouldAgreeWithTheLedger() {
-    long first = TestSeed.orRandom();
+
     int seeds = Integer.getInteger("seatkeeper.model.seeds", 5);
     Map<String, String> broken = new LinkedHashMap<>();
 
-    for (long seed = first; seed < first + seeds; seed++) {
+    for (long seed = FIRST_SEED; seed < FIRST_SEED + seeds; seed++) {
       for (Fault fault : Scenario.of(seed).play(newRun(PATIENCE))) {
         if (!broken.containsKey(fault.rule())) {
           broken.put(
@@ -66,7 +67,7 @@ class ApiModelTest {
       }
     }
 
-    assertThat(broken.values()).as("seeds from %d", first).isEmpty();
+    assertThat(broken.values()).as("seeds from %d", FIRST_SEED).isEmpty();
   }
 
   @Test
@@ -145,7 +146,9 @@ class ApiModelTest {
   private static ModelNode node() {
     try {
       if (node == null) {
-        node = new ModelNode(directory.resolve("node-" + ++nodes));
+        // Only a cluster that is founded with one shard has events in its catalogue's log.
+        int shards = 1 + Math.floorMod(FIRST_SEED + nodes, 2);
+        node = new ModelNode(directory.resolve("node-" + ++nodes), shards);
       }
       return node;
     } catch (IOException e) {

@@ -42,10 +42,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-/**
- * A real node with two shards and two workspaces, its mail server, and a shop that receives
- * webhooks.
- */
+/** A real node with two workspaces, its mail server, and a shop that receives webhooks. */
 final class ModelNode implements AutoCloseable {
   /** More than a webhook's retry queue holds. */
   static final int SPARE_SEATS = 110;
@@ -69,7 +66,7 @@ final class ModelNode implements AutoCloseable {
   private int runs;
   private int restores;
 
-  ModelNode(Path directory) throws IOException {
+  ModelNode(Path directory, int shards) throws IOException {
     shop = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     shop.createContext("/", this::receive);
     shop.start();
@@ -85,7 +82,7 @@ final class ModelNode implements AutoCloseable {
                 .withMail(post.settings("https://tickets.example"));
     ServerConfig config = configs.apply(directory.resolve("data-0"));
     try (ClusterSetup setup = new ClusterSetup(config.node())) {
-      setup.init(2);
+      setup.init(shards);
     }
     payments = PaymentSettings.builtIn(config.node().time());
     server = TestServer.start(config, payments);

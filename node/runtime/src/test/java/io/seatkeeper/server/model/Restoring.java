@@ -80,7 +80,9 @@ final class Restoring {
   private static long withinStep(Run run, int at) {
     Moment moment = run.moments.get(at);
     Moment next = run.moments.get(Math.min(at + 1, run.moments.size() - 1));
-    boolean safe = moment.settings.equals(next.settings) && !moment.step.equals("delete event");
+    boolean safe =
+        moment.settings.equals(next.settings)
+            && !Set.of("delete event", Resharding.ADD, Resharding.MOVE).contains(moment.step);
     return safe ? (long) (run.random.nextDouble() * (next.wallMillis - moment.wallMillis)) : 0;
   }
 

@@ -61,7 +61,9 @@ record Scenario(List<Step> steps) {
           new Operation("intrude", 2, Disturbances::intrude),
           new Operation("expire", 1, Disturbances::expire),
           new Operation("lapse", 1, Disturbances::lapse),
-          new Operation("restart", 0.4, Disturbances::restart));
+          new Operation("restart", 0.4, Disturbances::restart),
+          new Operation(Resharding.ADD, 3, Resharding::addShard),
+          new Operation(Resharding.MOVE, 4, Resharding::moveGroup));
 
   /** The number of operations per covering scenario. */
   private static final int COVERED = 10;

@@ -1,7 +1,7 @@
 package io.seatkeeper.server.payment;
 
-import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardException;
+import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
@@ -38,7 +38,7 @@ public final class PaymentReconciler implements AutoCloseable {
 
   private final TimeSource time;
   private final PaymentProcessor payments;
-  private final List<ReconciliationSchedule> watches;
+  private final ShardRouter.PerShard<ReconciliationSchedule> watches;
   private final long everyMillis;
   private final AtomicLong asked = new AtomicLong();
   private final Semaphore slots = new Semaphore(MAX_AT_ONCE);
@@ -53,11 +53,13 @@ public final class PaymentReconciler implements AutoCloseable {
    * @param settleAfter how long a payment may stall before it is reconciled
    */
   public PaymentReconciler(
-      List<Shard> shards, PaymentProcessor payments, Duration settleAfter, TimeSource time) {
+      ShardRouter shards, PaymentProcessor payments, Duration settleAfter, TimeSource time) {
     this.time = time;
     this.payments = payments;
     this.watches =
-        shards.stream().map(shard -> new ReconciliationSchedule(shard, settleAfter, time)).toList();
+        shards.attach(
+            shard -> new ReconciliationSchedule(shard, settleAfter, time),
+            ReconciliationSchedule::close);
     this.everyMillis = Math.clamp(settleAfter.toMillis() / 2, 1, MAX_EVERY_MILLIS);
   }
 
@@ -70,7 +72,7 @@ public final class PaymentReconciler implements AutoCloseable {
    * leads.
    */
   public int waiting() {
-    return watches.stream().mapToInt(ReconciliationSchedule::waiting).sum();
+    return watches.all().stream().mapToInt(ReconciliationSchedule::waiting).sum();
   }
 
   /** How often this node has queried a provider about an order on its own initiative. */
@@ -79,7 +81,7 @@ public final class PaymentReconciler implements AutoCloseable {
   }
 
   private void look() throws InterruptedException {
-    for (ReconciliationSchedule schedule : watches) {
+    for (ReconciliationSchedule schedule : watches.all()) {
       PeriodicTask.attempt(NAME, schedule::refresh);
     }
     fillSlots(time.nanos() + TimeUnit.MILLISECONDS.toNanos(everyMillis));
@@ -101,8 +103,9 @@ public final class PaymentReconciler implements AutoCloseable {
   private boolean beginNext() {
     List<Urgency> order = begun % PATIENT_EVERY == PATIENT_EVERY - 1 ? PATIENT_FIRST : URGENT_FIRST;
     for (Urgency urgency : order) {
-      for (int shard = 0; shard < watches.size(); shard++) {
-        ReconciliationSchedule schedule = watches.get((int) ((begun + shard) % watches.size()));
+      for (int shard = 0; shard < watches.all().size(); shard++) {
+        ReconciliationSchedule schedule =
+            watches.all().get((int) ((begun + shard) % watches.all().size()));
         ReconciliationSchedule.Due due = schedule.next(urgency);
         if (due != null) {
           begun++;
@@ -138,7 +141,7 @@ public final class PaymentReconciler implements AutoCloseable {
 
   @Override
   public void close() {
-    watches.forEach(ReconciliationSchedule::close);
+    watches.close();
     if (upkeep != null) {
       upkeep.close();
     }

@@ -3,6 +3,7 @@ package io.seatkeeper.server.payment;
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.Change.OrderChanged;
 import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.TimeSource;
 import java.time.Duration;
 import java.util.List;
@@ -19,7 +20,7 @@ public final class ProviderPollTrigger implements Lookout, AutoCloseable {
 
   private final BooleanSupplier onDuty;
   private final LongSupplier clockNanos;
-  private final List<Shard.Subscription> subscriptions;
+  private final Shard.Subscription subscription;
   private volatile long changedNanos;
 
   /**
@@ -27,18 +28,17 @@ public final class ProviderPollTrigger implements Lookout, AutoCloseable {
    *
    * @param shards the shards that hold events
    */
-  public ProviderPollTrigger(BooleanSupplier onDuty, List<Shard> shards, TimeSource time) {
+  public ProviderPollTrigger(BooleanSupplier onDuty, ShardRouter shards, TimeSource time) {
     this(onDuty, shards, time::nanos);
   }
 
   /** Starts listening, with a different clock. */
-  ProviderPollTrigger(BooleanSupplier onDuty, List<Shard> shards, LongSupplier clockNanos) {
+  ProviderPollTrigger(BooleanSupplier onDuty, ShardRouter shards, LongSupplier clockNanos) {
     this.onDuty = onDuty;
     this.clockNanos = clockNanos;
     // The node that led before may have left something.
     this.changedNanos = clockNanos.getAsLong();
-    this.subscriptions =
-        shards.stream().map(shard -> shard.subscribe((_, _, _, changes) -> hear(changes))).toList();
+    this.subscription = shards.subscribe(_ -> (_, _, _, changes) -> hear(changes));
   }
 
   private void hear(List<Change> changes) {
@@ -62,6 +62,6 @@ public final class ProviderPollTrigger implements Lookout, AutoCloseable {
 
   @Override
   public void close() {
-    subscriptions.forEach(Shard.Subscription::close);
+    subscription.close();
   }
 }

@@ -4,7 +4,7 @@ import io.seatkeeper.core.command.Command.Tick;
 import io.seatkeeper.core.command.OrderCommand.VoidOrder;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
@@ -36,7 +36,7 @@ public final class UnpaidOrderExpiry implements AutoCloseable {
   private static final long ASK_TIME_NANOS = Duration.ofMinutes(1).toNanos();
 
   private final TimeSource time;
-  private final List<UnpaidOrderDeadlines> watches;
+  private final ShardRouter.PerShard<UnpaidOrderDeadlines> watches;
   private final PaymentOrderAccess orders;
   private final Duration every;
   private final Set<Unpaid> onHold = new LinkedHashSet<>();
@@ -49,10 +49,10 @@ public final class UnpaidOrderExpiry implements AutoCloseable {
    * @param every the interval between checks
    */
   public UnpaidOrderExpiry(
-      List<Shard> shards, PaymentOrderAccess orders, Duration every, TimeSource time) {
+      ShardRouter shards, PaymentOrderAccess orders, Duration every, TimeSource time) {
     this.time = time;
     this.askedNanos = time.nanos();
-    this.watches = shards.stream().map(UnpaidOrderDeadlines::new).toList();
+    this.watches = shards.attach(UnpaidOrderDeadlines::new, UnpaidOrderDeadlines::close);
     this.orders = orders;
     this.every = every;
   }
@@ -70,7 +70,7 @@ public final class UnpaidOrderExpiry implements AutoCloseable {
         onHold.remove(unpaid);
       }
     }
-    for (UnpaidOrderDeadlines deadlines : watches) {
+    for (UnpaidOrderDeadlines deadlines : watches.all()) {
       PeriodicTask.attempt(
           NAME,
           () -> {
@@ -121,7 +121,7 @@ public final class UnpaidOrderExpiry implements AutoCloseable {
 
   @Override
   public void close() {
-    watches.forEach(UnpaidOrderDeadlines::close);
+    watches.close();
     if (upkeep != null) {
       upkeep.close();
     }

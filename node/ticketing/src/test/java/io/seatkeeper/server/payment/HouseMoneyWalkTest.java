@@ -10,6 +10,7 @@ import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.PaymentRecorded;
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.payment.OfflinePayment.Way;
@@ -88,7 +89,7 @@ class HouseMoneyWalkTest {
 
   private UnpaidOrderExpiry ender() {
     return new UnpaidOrderExpiry(
-        List.of(house.shard()), house, Duration.ofMillis(1), TimeSource.SYSTEM);
+        new ShardRouter(List.of(house.shard())), house, Duration.ofMillis(1), TimeSource.SYSTEM);
   }
 
   private void walk(OrderName order) throws InterruptedException {

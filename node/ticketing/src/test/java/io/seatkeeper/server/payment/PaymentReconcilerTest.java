@@ -4,6 +4,7 @@ import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
 import io.seatkeeper.core.outcome.Change.EventChanged;
 import io.seatkeeper.core.outcome.Change.EventFact;
 import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.payment.ReconciliationSchedule.Urgency;
@@ -38,7 +39,8 @@ class PaymentReconcilerTest {
 
   private PaymentReconciler settler(Duration settleAfter) {
     PaymentReconciler paymentReconciler =
-        new PaymentReconciler(List.of(house.shard()), payments, settleAfter, TimeSource.SYSTEM);
+        new PaymentReconciler(
+            new ShardRouter(List.of(house.shard())), payments, settleAfter, TimeSource.SYSTEM);
     paymentReconciler.start(new Scheduler(TimeSource.SYSTEM));
     return paymentReconciler;
   }

@@ -2,6 +2,7 @@ package io.seatkeeper.server.payment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.replication.ShardRouter;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -14,7 +15,9 @@ class ProviderPollTriggerTest {
     AtomicLong nanos = new AtomicLong();
     try (ProviderPollTrigger trigger =
         new ProviderPollTrigger(
-            () -> house.shard().status().leader(), List.of(house.shard()), nanos::get)) {
+            () -> house.shard().status().leader(),
+            new ShardRouter(List.of(house.shard())),
+            nanos::get)) {
       assertThat(trigger.isBusy()).isTrue();
 
       nanos.addAndGet(ProviderPollTrigger.LATELY.toNanos());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
 import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.payment.OfflinePayment.Way;
@@ -22,7 +23,8 @@ class UnpaidOrderExpiryTest {
 
   @AutoClose
   private final UnpaidOrderExpiry expiry =
-      new UnpaidOrderExpiry(List.of(house.shard()), house, Duration.ofMillis(1), TimeSource.SYSTEM);
+      new UnpaidOrderExpiry(
+          new ShardRouter(List.of(house.shard())), house, Duration.ofMillis(1), TimeSource.SYSTEM);
 
   private OrderName awaited(long number, long millis) {
     OrderName order = house.open(number);

@@ -55,6 +55,9 @@ final class EventRules {
       throw ModelRejection.of(Rejection.CHART_UNKNOWN, command.chart());
     }
 
+    ModelRejection.when(
+        shard.eventsEver > shard.lastEvent - shard.firstEvent, Rejection.TOO_MUCH_STATE, "events");
+
     shard.aboutToChange();
     int number = shard.firstEvent + shard.eventsEver;
     shard.eventsEver++;

@@ -231,7 +231,13 @@ public final class NaiveShard extends NaiveView {
         Rejection.MALFORMED_COMMAND,
         "event numbers");
     if (first != firstEvent || last != lastEvent) {
-      ModelRejection.when(eventsEver > 0, Rejection.EVENT_NUMBERS_GIVEN, firstEvent);
+      boolean dropsUnused =
+          behaviourVersion >= 23
+              && first == firstEvent
+              && last < lastEvent
+              && last - first + 1 >= eventsEver;
+      ModelRejection.when(
+          eventsEver > 0 && !dropsUnused, Rejection.EVENT_NUMBERS_GIVEN, firstEvent);
       aboutToChange();
     }
     firstEvent = first;

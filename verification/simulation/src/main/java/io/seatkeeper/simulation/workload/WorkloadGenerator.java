@@ -196,7 +196,7 @@ public final class WorkloadGenerator {
       return new SwitchBehaviour(random.between(0, SeatEngine.NEWEST_BEHAVIOUR));
     }
     if (random.chance(20)) {
-      return new NumberEvents(random.oneOf(1000, 1, 0), random.oneOf(9999, -1));
+      return new NumberEvents(random.oneOf(1000, 1, 0), random.oneOf(9999, 1500, 1001, -1));
     }
     return random.chance(90)
         ? new ConfigureShard(random.between(5, 200), random.between(2000, 100_000))

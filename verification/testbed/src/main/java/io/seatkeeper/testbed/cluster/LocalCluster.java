@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -70,7 +71,9 @@ public final class LocalCluster implements ShutdownCleanup.Part {
     this.factory = factory;
     this.log = log;
     Files.createDirectories(options.folder());
-    this.nodes = LocalNode.plan(options.folder(), options.nodes(), options.port(), factory::host);
+    this.nodes =
+        new CopyOnWriteArrayList<>(
+            LocalNode.plan(options.folder(), options.nodes(), options.port(), factory::host));
     this.poller = LocalClusterPoller.start(nodes, this::supervisorOrNull);
   }
 
@@ -143,6 +146,17 @@ public final class LocalCluster implements ShutdownCleanup.Part {
    */
   public void enter(String name) throws IOException, InterruptedException {
     join(node(name), "enter", ENTER);
+  }
+
+  /** Joins and starts one more node, with the first node's build. HAProxy does not learn of it. */
+  public LocalNode addNode() throws IOException, InterruptedException {
+    LocalNode node = nodes.getLast().next("n" + (nodes.size() + 1), factory::host);
+    node.configure(nodes, factory.settings() + alerts);
+    node.build(nodes.getFirst().build());
+    join(node, "join", List.of());
+    supervise(node);
+    nodes.add(node);
+    return node;
   }
 
   /** A node by its name. */

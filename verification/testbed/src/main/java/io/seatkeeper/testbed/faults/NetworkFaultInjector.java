@@ -21,7 +21,7 @@ public final class NetworkFaultInjector implements AutoCloseable {
 
   private static final AtomicInteger LABS = new AtomicInteger();
   private static final int CLIENT_HOST = 254;
-  private static final int MAX_NODES = 9;
+  public static final int MAX_NODES = 9;
 
   private final NetworkCommands commands;
   private final String id;

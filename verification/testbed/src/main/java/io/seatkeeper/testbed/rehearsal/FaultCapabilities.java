@@ -53,9 +53,16 @@ public final class FaultCapabilities implements AutoCloseable {
       Set<FaultKind> kinds, List<String> nodes, Function<String, Path> data, Path folder)
       throws IOException {
     FaultCapabilities faultCapabilities = new FaultCapabilities(kinds);
+    List<String> all = new ArrayList<>(nodes);
+    if (nodes.size() == NetworkFaultInjector.MAX_NODES
+        && faultCapabilities.possible.remove(RehearsedFault.Way.NODE_ADDED)) {
+      faultCapabilities.leftOut.add("add-node: the cluster already has its maximum size");
+    } else if (kinds.contains(FaultKind.ADD_NODE)) {
+      all.add("n" + (nodes.size() + 1));
+    }
     try {
-      faultCapabilities.openNetwork(kinds, nodes);
-      faultCapabilities.openClocks(kinds, nodes, folder);
+      faultCapabilities.openNetwork(kinds, all);
+      faultCapabilities.openClocks(kinds, all, folder);
       faultCapabilities.openDisk(kinds, nodes, data);
       return faultCapabilities;
     } catch (IOException | RuntimeException e) {

@@ -25,6 +25,7 @@ final class FaultInjector {
   /** Longer than a start, a join and a repair take on a busy machine. */
   private static final long WHOLE_MILLIS = 60_000;
 
+  private static final int MAX_ADDED_SHARDS = 3;
   private static final long LEAST_STEP_SECONDS = 2;
   private static final long MAX_STEP_SECONDS = TimeUnit.HOURS.toSeconds(6);
 
@@ -33,6 +34,7 @@ final class FaultInjector {
   private final LongSupplier clockMillis;
   private final List<String> replaced = new ArrayList<>();
   private int number;
+  private int addedShards;
 
   /**
    * An injector.
@@ -60,7 +62,7 @@ final class FaultInjector {
     String leader = rehearsalTarget.leader().orElse("");
     String node = target(fault, leader);
     long startMillis = clockMillis.getAsLong();
-    int ends = rehearsalTarget.ends(node);
+    int ends = fault.way() == RehearsedFault.Way.DISK_FULL ? rehearsalTarget.ends(node) : 0;
     String what =
         switch (fault.way()) {
           case KILLED -> kill(node, fault);
@@ -73,6 +75,8 @@ final class FaultInjector {
           case DATA_RESTORED -> restoreData(node, fault);
           case TAIL_TORN -> tearTail(node, fault);
           case REPLACED -> replace(node, fault);
+          case NODE_ADDED -> addNode();
+          case SHARD_ADDED -> addShard();
         };
     long endMillis = clockMillis.getAsLong();
     boolean whole =
@@ -95,7 +99,31 @@ final class FaultInjector {
         0);
   }
 
+  /**
+   * Whether a kind may occur again. All nodes share one machine, so the cluster grows only a
+   * little.
+   */
+  boolean canRepeat(FaultKind kind) {
+    return kind != FaultKind.ADD_NODE
+        && (kind != FaultKind.ADD_SHARD || addedShards < MAX_ADDED_SHARDS);
+  }
+
+  private String addNode() throws IOException, InterruptedException {
+    rehearsalTarget.addNode();
+    return "joined as an additional node (admin join)";
+  }
+
+  private String addShard() throws IOException, InterruptedException {
+    addedShards++;
+    return "saw the event move to the new shard "
+        + rehearsalTarget.addShard(Rehearsal.EVENT)
+        + " (admin shards --add)";
+  }
+
   private String target(RehearsedFault fault, String leader) {
+    if (fault.way() == RehearsedFault.Way.NODE_ADDED) {
+      return "n" + (rehearsalTarget.nodes().size() + 1);
+    }
     if (fault.way() == RehearsedFault.Way.DISK_FULL) {
       return faultCapabilities.diskNode();
     }

@@ -20,6 +20,10 @@ public enum FaultKind {
   DISK,
   /** A node's machine is exchanged for an empty one, as operators do every week. */
   REPLACE,
+  /** A node joins the cluster. */
+  ADD_NODE,
+  /** A shard is added, and the event moves to it. */
+  ADD_SHARD,
   /** The provider who takes the buyers' money is slow, breaks off, or has too much to do. */
   PAYMENT;
 
@@ -35,7 +39,7 @@ public enum FaultKind {
 
   /** Its name on the command line and in reports. */
   public String word() {
-    return name().toLowerCase(Locale.ROOT);
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   /**

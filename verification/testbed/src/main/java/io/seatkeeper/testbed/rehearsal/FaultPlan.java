@@ -43,6 +43,11 @@ final class FaultPlan {
     return ways.isEmpty();
   }
 
+  /** Leaves a kind out of all later rounds. */
+  void drop(FaultKind kind) {
+    ways.remove(kind);
+  }
+
   /** The next one. */
   RehearsedFault next() {
     if (round.isEmpty()) {

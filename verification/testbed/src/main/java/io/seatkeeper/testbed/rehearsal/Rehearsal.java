@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One sale on a cluster under fault injection, and the verification afterwards. */
 public final class Rehearsal {
-  private static final String EVENT = "rehearsal";
+  static final String EVENT = "rehearsal";
   private static final int MAX_CONNECTIONS = 96;
   private static final int PLACES_A_SECOND = 60;
   private static final int MAX_PLACES = 12_000;
@@ -200,14 +200,17 @@ public final class Rehearsal {
     List<String> ends = unexpectedNodeExits.look();
     // What did not go as it should tells of its nodes itself.
     reasons.addAll(why.isEmpty() ? ends : List.of(why));
-    int misfits = plan.isEmpty() ? MISFITS : 0;
-    while (misfits < MISFITS && reasons.isEmpty()) {
+    int misfits = 0;
+    while (!plan.isEmpty() && misfits < MISFITS && reasons.isEmpty()) {
       RehearsedFault fault = plan.next();
       long overtime = faults.size() < options.leastFaults() ? OVERTIME_MILLIS : 0;
       if (elapsedMillis() + fault.way().wholeMillis() > endMillis + overtime) {
         misfits++;
       } else {
         inject(injector, fault, multiEventLoadRun);
+        if (!injector.canRepeat(fault.way().kind())) {
+          plan.drop(fault.way().kind());
+        }
       }
     }
     Thread.sleep(Math.max(0, endMillis - elapsedMillis()));

@@ -20,7 +20,7 @@ public interface RehearsalTarget {
   /** The secret key of the cluster's test workspace. */
   String secretKey() throws IOException;
 
-  /** Who led a moment ago. */
+  /** Who led the event's shard a moment ago. */
   Optional<String> leader();
 
   /** Has a node lead, if the cluster can do that now. */
@@ -62,6 +62,12 @@ public interface RehearsalTarget {
    * @throws IOException when that does not work; the message says why
    */
   void enter(String node) throws IOException, InterruptedException;
+
+  /** Joins and starts one more node; does not wait for it. */
+  void addNode() throws IOException, InterruptedException;
+
+  /** Adds a shard, moves a group to it, and returns the shard's name. */
+  String addShard(String group) throws IOException, InterruptedException;
 
   /** Waits until every node says that it is ready; false when it takes longer. */
   boolean awaitReady(long millis) throws InterruptedException;

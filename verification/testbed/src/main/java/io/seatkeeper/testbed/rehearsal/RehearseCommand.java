@@ -34,7 +34,8 @@ import picocli.CommandLine.Option;
       "Starts a cluster on this machine and runs a sale while injecting seeded faults into its"
           + " nodes, one at a time: killed and paused processes, network partitions, wall clock"
           + " jumps, full disks, lost data directories, torn log writes and replaced machines. At"
-          + " most a minority of the nodes is down at any time.",
+          + " most a minority of the nodes is down at any time. A node and shards are added in"
+          + " between.",
       "With --faults payment, buyers also pay by card through a fake Stripe that misbehaves, and"
           + " nodes are killed as well.",
       "Then verifies the sale from the client side, compares the nodes' states and checks every"
@@ -84,8 +85,8 @@ public final class RehearseCommand implements Callable<Integer> {
       split = ",",
       paramLabel = "KIND",
       description =
-          "Kinds of fault: kill, pause, cut, clock, disk, replace (default: all of these), and"
-              + " payment, which cannot be combined with cut.")
+          "Kinds of fault: kill, pause, cut, clock, disk, replace, add-node, add-shard (default:"
+              + " all of these), and payment, which cannot be combined with cut.")
   private List<String> faults = List.of();
 
   @Option(names = "--waiting-room", description = "Sends all buyers through a waiting room.")

@@ -20,12 +20,13 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /** A local cluster as the target of a rehearsal. */
 final class RehearsedCluster implements RehearsalTarget, ShutdownCleanup.Part {
-  private static final String SHARD = "main";
+  private static final long MEMBERS_MILLIS = 30_000;
   private static final int MAX_VOTERS = 3;
   private static final long LOOK_MILLIS = 50;
   private static final long LEAD_MILLIS = 3_000;
@@ -36,12 +37,13 @@ final class RehearsedCluster implements RehearsalTarget, ShutdownCleanup.Part {
   private final List<String> nodes;
   private final ClusterSetup operator;
   private final HttpClient client = NodeReadiness.client();
+  private String shard = "main";
   private volatile boolean closed;
 
   /** A cluster that was started. */
   RehearsedCluster(LocalCluster cluster, List<String> nodes) {
     this.cluster = cluster;
-    this.nodes = List.copyOf(nodes);
+    this.nodes = new CopyOnWriteArrayList<>(nodes);
     this.operator =
         new ClusterSetup(Configuration.read(cluster.node(nodes.getFirst()).config()).node());
   }
@@ -63,13 +65,13 @@ final class RehearsedCluster implements RehearsalTarget, ShutdownCleanup.Part {
 
   @Override
   public Optional<String> leader() {
-    return cluster.view().leader(SHARD).map(LocalClusterStatus.Member::name);
+    return cluster.view().leader(shard).map(LocalClusterStatus.Member::name);
   }
 
   @Override
   public void lead(String node) throws InterruptedException {
     try {
-      operator.transfer(SHARD, node);
+      operator.transfer(shard, node);
       long startNanos = System.nanoTime();
       while (!leader().equals(Optional.of(node))
           && System.nanoTime() - startNanos < TimeUnit.MILLISECONDS.toNanos(LEAD_MILLIS)) {
@@ -112,6 +114,32 @@ final class RehearsedCluster implements RehearsalTarget, ShutdownCleanup.Part {
   public void enter(String node) throws IOException, InterruptedException {
     checkOpen();
     cluster.enter(node);
+  }
+
+  @Override
+  public void addNode() throws IOException, InterruptedException {
+    checkOpen();
+    nodes.add(cluster.addNode().name());
+  }
+
+  @Override
+  public String addShard(String group) throws IOException, InterruptedException {
+    // A replaced node's old identity stays a member for a few seconds, and every member must
+    // respond.
+    await(
+        MEMBERS_MILLIS,
+        () ->
+            hellos().stream()
+                .flatMap(node -> node.groups().stream())
+                .allMatch(log -> log.peers().size() == nodes.size()));
+    try {
+      String added = operator.addShards(1).getFirst();
+      operator.move(group, added);
+      shard = added;
+      return added;
+    } catch (PeerUnreachableException | PeerRefusedException e) {
+      throw new IOException(e.getMessage(), e);
+    }
   }
 
   private void checkOpen() throws IOException {

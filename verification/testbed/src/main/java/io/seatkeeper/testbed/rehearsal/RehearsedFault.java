@@ -33,7 +33,9 @@ record RehearsedFault(Way way, boolean atLeader, long choice, long lastsMillis, 
     DATA_RESTORED(FaultKind.DISK, 1_000, 3_000, 30_000),
     TAIL_TORN(FaultKind.DISK, 500, 1_500, 9_000),
     /** The node's machine is emptied, and a new node enters under its name and address. */
-    REPLACED(FaultKind.REPLACE, 0, 500, 15_000);
+    REPLACED(FaultKind.REPLACE, 0, 500, 15_000),
+    NODE_ADDED(FaultKind.ADD_NODE, 0, 0, 15_000),
+    SHARD_ADDED(FaultKind.ADD_SHARD, 0, 0, 9_000);
 
     private final FaultKind kind;
     private final long leastMillis;

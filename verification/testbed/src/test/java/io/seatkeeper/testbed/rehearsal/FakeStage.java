@@ -115,4 +115,15 @@ final class FakeStage implements RehearsalTarget {
   public String words() {
     return "";
   }
+
+  @Override
+  public void addNode() {
+    calls.add("add node");
+  }
+
+  @Override
+  public String addShard(String group) {
+    calls.add("add shard");
+    return "s1";
+  }
 }

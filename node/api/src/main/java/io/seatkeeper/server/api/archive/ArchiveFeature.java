@@ -33,7 +33,7 @@ public final class ArchiveFeature extends ApiFeature {
    */
   public ArchiveFeature(ApiContext context, EventDetailsFeature shows, List<ApiFeature> others) {
     this.context = context;
-    this.heap = new HeapUsage(context.shards().shards());
+    this.heap = new HeapUsage(context.shards());
     this.groups = new FinishedGroups(shows.book);
     this.documents =
         new FinishedDocuments(

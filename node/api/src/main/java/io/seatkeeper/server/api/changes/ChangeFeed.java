@@ -34,20 +34,19 @@ final class ChangeFeed {
   private final DocumentChangeSource.Books books;
   private final ChangeMapper mapper;
   private final FeedIndex index;
-  private final List<Map<Integer, AuditChangeSource.Gap>> gaps = new ArrayList<>();
+  private final Map<Shard, Map<Integer, AuditChangeSource.Gap>> gaps = new ConcurrentHashMap<>();
 
   ChangeFeed(ApiContext context, DocumentChangeSource.Books books, ChangeMapper mapper) {
     this.shards = context.shards();
     this.index = new FeedIndex(context.readModel(), shards, books.folders());
     this.books = books;
     this.mapper = mapper;
-    shards.ofEvents().forEach(_ -> gaps.add(new ConcurrentHashMap<>()));
   }
 
   /** Before the first change. */
   ChangeFeedCursor start() {
     return new ChangeFeedCursor(
-        incarnation(), Collections.nCopies(gaps.size() + 1, Position.START));
+        incarnation(), Collections.nCopies(shards.ofEvents().size() + 1, Position.START));
   }
 
   /** After all that this node has. */
@@ -79,7 +78,12 @@ final class ChangeFeed {
       int number = trails.size();
       trails.add(
           new AuditChangeSource(
-              shard, after.at(number + 1), filter, mapper, index, gaps.get(number)));
+              shard,
+              after.at(number + 1),
+              filter,
+              mapper,
+              index,
+              gaps.computeIfAbsent(shard, _ -> new ConcurrentHashMap<>())));
     }
     strands.addAll(trails);
     List<WorkspaceChange> items = new ArrayList<>();
@@ -92,8 +96,7 @@ final class ChangeFeed {
       next = earliest(strands, trails);
     }
     ChangeFeedCursor cursor =
-        new ChangeFeedCursor(
-            after.incarnation(), strands.stream().map(ChangeSource::position).toList());
+        after.advancedTo(strands.stream().map(ChangeSource::position).toList());
     return new ChangePage(items, cursor.text(), next != null);
   }
 

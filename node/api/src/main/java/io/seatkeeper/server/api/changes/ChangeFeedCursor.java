@@ -58,6 +58,13 @@ record ChangeFeedCursor(long incarnation, List<Position> positions) {
     return strand < positions.size() ? positions.get(strand) : Position.START;
   }
 
+  /** Keeps its positions in added shards that this node has not opened yet. */
+  ChangeFeedCursor advancedTo(List<Position> reached) {
+    return new ChangeFeedCursor(
+        incarnation,
+        Stream.concat(reached.stream(), positions.stream().skip(reached.size())).toList());
+  }
+
   /** Letters, digits, dots and dashes. */
   String text() {
     StringBuilder text = new StringBuilder(Long.toUnsignedString(incarnation, RADIX));

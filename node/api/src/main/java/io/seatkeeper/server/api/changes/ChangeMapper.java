@@ -244,7 +244,8 @@ final class ChangeMapper {
   /** The order as it is now, wherever its event has moved; null when there is none any more. */
   private @Nullable OrderView order(Shard likely, Change change, String reference) {
     return Stream.concat(
-            Stream.of(likely), auditLog.shards().stream().filter(shard -> !shard.equals(likely)))
+            Stream.of(likely),
+            auditLog.shards().ofEvents().stream().filter(shard -> !shard.equals(likely)))
         .flatMap(
             shard -> Stream.ofNullable(shard.read(view -> view.order(change.event(), reference))))
         .findFirst()

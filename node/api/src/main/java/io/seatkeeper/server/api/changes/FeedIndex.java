@@ -77,7 +77,7 @@ final class FeedIndex {
                       id)));
     }
     database.add(documents);
-    database.add(new AuditLogs(shards.ofEvents()));
+    database.add(new AuditLogs(shards));
   }
 
   private static String source(String workspace, String folder) {
@@ -150,10 +150,10 @@ final class FeedIndex {
 
   /** Follows the ends of the audit logs. */
   private static final class AuditLogs implements Mirror {
-    private final List<Shard> shards;
+    private final ShardRouter shards;
     private final Map<Shard, Long> seenIndexes = new HashMap<>();
 
-    AuditLogs(List<Shard> shards) {
+    AuditLogs(ShardRouter shards) {
       this.shards = shards;
     }
 
@@ -169,7 +169,7 @@ final class FeedIndex {
 
     @Override
     public void catchUp(Sql sql) throws SQLException {
-      for (Shard shard : shards) {
+      for (Shard shard : shards.ofEvents()) {
         long index = shard.read(ShardView::index);
         long seen = Math.min(index, seenIndexes.getOrDefault(shard, 0L));
         for (LastChange change : shard.audit().changedSince(seen + 1)) {

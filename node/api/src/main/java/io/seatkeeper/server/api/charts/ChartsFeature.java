@@ -12,7 +12,7 @@ public final class ChartsFeature extends ApiFeature {
   public final ChartDetailsStore details;
 
   public ChartsFeature(ApiContext context) {
-    HeapUsage heap = new HeapUsage(context.shards().shards());
+    HeapUsage heap = new HeapUsage(context.shards());
     HeapGuard guard = new HeapGuard(heap, context.time());
     context.dispatcher().listen(guard);
     imports = new ImportLimiter(heap.maxBytes(), guard);

@@ -78,7 +78,7 @@ public final class BackupEndpoints {
       node.backedUp();
       return answer(Map.of());
     }
-    List<Replica> replicas = node.identity().logs().stream().map(node::replica).toList();
+    List<Replica> replicas = node.logs();
     try {
       return answer(ClusterBackup.snapshots(replicas));
     } catch (PeerRefusedException e) {

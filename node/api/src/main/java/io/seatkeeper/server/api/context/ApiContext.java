@@ -18,6 +18,7 @@ import io.seatkeeper.server.readmodel.ReadModel;
 import io.seatkeeper.server.scheduling.BackgroundBudget;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import java.nio.file.Path;
+import java.time.Duration;
 
 /**
  * Dependencies shared by all API features.
@@ -88,7 +89,7 @@ public record ApiContext(
         pageSale,
         events,
         new EventArchive(shards, events),
-        new EventAuditLog(shards.ofEvents()),
+        new EventAuditLog(shards),
         new Restores(shards.catalogue()),
         new CommandDispatcher(events, metrics, scheduler.time()),
         new TokenLeaseConverter(shards),
@@ -114,5 +115,10 @@ public record ApiContext(
    */
   public <T extends Record> DocumentStore<T> documentStore(String folder, Class<T> type, T none) {
     return new DocumentStore<>(catalogue(), dispatcher, folder, type, none);
+  }
+
+  /** Whether groups may move by themselves: neither around a rush, nor in a quarantined cluster. */
+  public boolean allowsRebalancing() {
+    return !background.hadRushWithin(Duration.ofMinutes(1)) && restores.isReleased();
   }
 }

@@ -7,6 +7,7 @@ import io.seatkeeper.replication.AuditReader.AuditQuery;
 import io.seatkeeper.replication.AuditReader.AuditRecord;
 import io.seatkeeper.replication.AuditReader.Direction;
 import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardRouter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -15,11 +16,7 @@ import java.util.List;
  * An event's audit log across all shards that have hosted it, ordered by event version. Each shard
  * stores the part that was written there.
  */
-public record EventAuditLog(List<Shard> shards) {
-  public EventAuditLog {
-    shards = List.copyOf(shards);
-  }
-
+public record EventAuditLog(ShardRouter shards) {
   /** One page, as if there were only one trail. */
   public AuditPage read(AuditQuery query) {
     boolean oldestFirst = query.direction() == Direction.OLDEST_FIRST;
@@ -27,7 +24,7 @@ public record EventAuditLog(List<Shard> shards) {
     List<AuditRecord> all = new ArrayList<>();
     // Up to here every part was read; 0 while all were read to their ends.
     long read = 0;
-    for (Shard shard : shards) {
+    for (Shard shard : shards.ofEvents()) {
       AuditPage page = shard.audit().read(query);
       page.records().stream().filter(record -> !isDeparture(record)).forEach(all::add);
       if (page.next() != 0 && (read == 0 || order.compare(page.next(), read) < 0)) {

@@ -55,7 +55,7 @@ public final class EventDirectory implements AutoCloseable {
   private final Predicate<Mode> pageSells;
   private final Map<String, EventMetadata> known = new ConcurrentHashMap<>();
   private final AtomicLong deletions = new AtomicLong();
-  private final List<Shard.Subscription> subscriptions;
+  private final Shard.Subscription subscription;
 
   /**
    * A directory of every shard's events.
@@ -65,8 +65,7 @@ public final class EventDirectory implements AutoCloseable {
   public EventDirectory(ShardRouter shards, Predicate<Mode> pageSells) {
     this.shards = shards;
     this.pageSells = pageSells;
-    this.subscriptions =
-        shards.ofEvents().stream().map(shard -> shard.subscribe(new Follower(shard))).toList();
+    this.subscription = shards.subscribe(Follower::new);
     shards.ofEvents().forEach(this::readAll);
   }
 
@@ -233,17 +232,21 @@ public final class EventDirectory implements AutoCloseable {
             });
   }
 
-  /** A node that started while a shard had no leader may lack its latest events. */
+  /** A node lacks events of a shard that is new to it, or had no leader when it started. */
   private void requireCaughtUp(String group) {
-    for (Shard shard : shards.ofEvents()) {
-      ShardPlacementView placed =
-          shard.hasCaughtUp() ? null : shards.catalogue().read(view -> view.placement(group));
-      if (placed != null && placed.shard().equals(shard.name())) {
-        throw Problem.of(
-                ProblemCode.NOT_CAUGHT_UP, "The event's shard has no leader. Retry shortly.")
-            .thrown();
-      }
+    ShardPlacementView placed = shards.catalogue().read(view -> view.placement(group));
+    Shard shard = placed == null ? null : shards.named(placed.shard());
+    if (placed != null && (shard == null || !shard.hasCaughtUp())) {
+      throw notCaughtUp();
     }
+  }
+
+  /** The error for an event whose shard this node cannot read yet. */
+  public static ProblemException notCaughtUp() {
+    return Problem.of(
+            ProblemCode.NOT_CAUGHT_UP,
+            "The node has not caught up with the event's shard. Retry shortly.")
+        .thrown();
   }
 
   private @Nullable EventMetadata readWhereItIs(String key) {
@@ -329,7 +332,7 @@ public final class EventDirectory implements AutoCloseable {
 
   @Override
   public void close() {
-    subscriptions.forEach(Shard.Subscription::close);
+    subscription.close();
   }
 
   private void readAll(Shard shard) {

@@ -59,7 +59,7 @@ public final class AuditEndpoint {
 
   public AuditEndpoint(EventDirectory events, ShardRouter shards) {
     this.events = events;
-    this.auditLog = new EventAuditLog(shards.ofEvents());
+    this.auditLog = new EventAuditLog(shards);
   }
 
   public List<Route> routes() {

@@ -4,6 +4,7 @@ import io.seatkeeper.core.log.ChangeJournal.Changes;
 import io.seatkeeper.core.log.ChangeJournal.Cursor;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.index.DocumentMirror;
 import io.seatkeeper.server.api.index.DocumentProjection;
@@ -62,7 +63,7 @@ final class EventIndex implements Mirror {
       WHERE workspace = ? AND (starts_at, key) %1$s (?, ?) ORDER BY starts_at %2$s, key %2$s
       """;
 
-  private final List<Shard> shards;
+  private final ShardRouter shards;
   private final Database database;
   private final Map<Shard, Cursor> cursors = new HashMap<>();
 
@@ -84,7 +85,7 @@ final class EventIndex implements Mirror {
   }
 
   EventIndex(ApiContext context, EventDetailsStore shows) {
-    this.shards = context.shards().ofEvents();
+    this.shards = context.shards();
     this.database = context.readModel().database("events");
     DocumentMirror documents = new DocumentMirror(context.catalogue());
     documents.add(
@@ -162,7 +163,7 @@ final class EventIndex implements Mirror {
 
   @Override
   public void catchUp(Sql sql) throws SQLException {
-    for (Shard shard : shards) {
+    for (Shard shard : shards.ofEvents()) {
       Changes<Integer> changes =
           shard.read(view -> view.indexes().changedEvents(cursors.get(shard)));
       List<Integer> changed = changes.keys();

@@ -8,9 +8,11 @@ import io.seatkeeper.core.outcome.Outcome.GroupPlaced;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ChartView;
 import io.seatkeeper.core.state.ShardPlacementView;
+import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.replication.coordination.AddedShards;
 import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.SetupListener;
@@ -18,15 +20,20 @@ import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.rebalance.IdempotentCommandSender;
 import io.seatkeeper.server.rebalance.ShardProvisioner;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Assigns a shard to a placement group and copies there what its events need. Every step is
  * idempotent, and an event whose creation fails leaves nothing visible behind.
  */
 public final class EventShardAssigner {
+  private static final Duration CATCH_UP = Duration.ofSeconds(2);
+
   private final ShardRouter shards;
   private final EventDirectory events;
   private final IdempotentCommandSender commandSender;
@@ -65,20 +72,25 @@ public final class EventShardAssigner {
         .anyMatch(event -> event.mode() == Mode.LIVE && !event.workspace().equals(workspace))) {
       throw Problem.of(Rejection.EVENT_EXISTS, key).thrown();
     }
-    if (shards.shards().size() == 1) {
-      return new Place(shards.catalogue(), version);
+    Function<ShardView, @Nullable ChartView> find = view -> view.chart(workspace, chart, version);
+    if (shards.catalogue().read(find) == null) {
+      CommandDispatcher.catchUp(List.of(shards.catalogue()), CATCH_UP);
     }
-    ChartView wanted = shards.catalogue().read(view -> view.chart(workspace, chart, version));
+    ChartView wanted = shards.catalogue().read(find);
     if (wanted == null) {
       throw Problem.of(Rejection.CHART_UNKNOWN, chart).thrown();
     }
+    // Recorded with one shard too: another node may already know of a second.
     Shard shard = place(EventDirectory.groupOf(key));
+    if (shard.equals(shards.catalogue())) {
+      return new Place(shard, version);
+    }
     provisioner.workspace(shards.catalogue(), shard, workspace);
     provisioner.chart(shard, wanted);
     return new Place(shard, wanted.version());
   }
 
-  /** The group's shard; a new group goes where the fewest are. */
+  /** The group's shard; a new group is assigned one. */
   private Shard place(String group) throws InterruptedException {
     ShardPlacementView placed = shards.catalogue().read(view -> view.placement(group));
     String name = placed == null ? null : placed.shard();
@@ -88,17 +100,19 @@ public final class EventShardAssigner {
     }
     Shard shard = shards.named(name);
     if (shard == null) {
-      throw new IllegalStateException("the catalogue has group " + group + " on " + name);
+      throw EventDirectory.notCaughtUp();
     }
     return shard;
   }
 
+  /** Archived events cause no load. Placements break ties, because they precede their events. */
   private String emptiest() {
-    List<String> names = shards.ofEvents().stream().map(Shard::name).toList();
-    return shards
-        .catalogue()
-        .read(
-            view -> Collections.min(names, Comparator.comparingInt(view.indexes()::placementsOn)));
+    Comparator<Shard> load =
+        Comparator.<Shard>comparingInt(shard -> shard.read(ShardView::eventCount))
+            .thenComparingInt(
+                shard ->
+                    shards.catalogue().read(view -> view.indexes().placementsOn(shard.name())));
+    return Collections.min(AddedShards.acceptingEvents(shards), load).name();
   }
 
   /** These commands repeat harmlessly by nature; they have no keys. */

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * the state, so a response never shows an outdated order. Not for event loops.
  */
 public final class OrderIndex {
-  private final List<Shard> shards;
+  private final ShardRouter shards;
   private final Database database;
   private final OrderMirror orders;
   private final DocumentMirror documents;
@@ -28,7 +28,7 @@ public final class OrderIndex {
   public record Located(Shard shard, OrderView order) {}
 
   public OrderIndex(ReadModel readModel, ShardRouter router) {
-    this.shards = router.ofEvents();
+    this.shards = router;
     this.database = readModel.database("orders");
     this.orders = new OrderMirror(shards);
     this.documents = new DocumentMirror(router.catalogue());
@@ -78,7 +78,7 @@ public final class OrderIndex {
 
   /** A moving order is on two shards for a moment; only the later copy changes. */
   private Optional<Located> locate(OrderKey key) {
-    return shards.stream()
+    return shards.ofEvents().stream()
         .flatMap(
             shard ->
                 Stream.ofNullable(shard.read(view -> view.indexes().order(key)))

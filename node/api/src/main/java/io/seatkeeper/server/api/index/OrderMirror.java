@@ -9,6 +9,7 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.ShardView.OrderKey;
 import io.seatkeeper.replication.ArchiveDamagedException;
 import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.readmodel.Mirror;
 import io.seatkeeper.server.readmodel.Sql;
 import java.sql.SQLException;
@@ -43,7 +44,7 @@ final class OrderMirror implements Mirror {
   /** Orders read under one lock. */
   private static final int BATCH = 500;
 
-  private final List<Shard> shards;
+  private final ShardRouter shards;
   private final List<OrderProjection> projections = new CopyOnWriteArrayList<>();
   private final Map<Shard, Cursor> cursors = new HashMap<>();
 
@@ -66,7 +67,7 @@ final class OrderMirror implements Mirror {
 
   private record Group(long hash, List<OrderView> orders) {}
 
-  OrderMirror(List<Shard> shards) {
+  OrderMirror(ShardRouter shards) {
     this.shards = shards;
   }
 
@@ -86,7 +87,7 @@ final class OrderMirror implements Mirror {
 
   @Override
   public void catchUp(Sql sql) throws SQLException {
-    for (Shard shard : shards) {
+    for (Shard shard : shards.ofEvents()) {
       Seen seen = shard.read(view -> Seen.of(view.indexes(), cursors.get(shard)));
       List<OrderKey> keys = seen.changes.keys();
       if (keys == null) {

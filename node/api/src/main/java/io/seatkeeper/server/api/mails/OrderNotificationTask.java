@@ -58,7 +58,7 @@ public final class OrderNotificationTask implements AutoCloseable {
   private final OutboxSender outboxSender;
   private final Queue<Heard> heard = new ConcurrentLinkedQueue<>();
   private final AtomicInteger count = new AtomicInteger();
-  private final List<Shard.Subscription> subscriptions;
+  private final Shard.Subscription subscription;
   private boolean leading;
   private boolean backlog;
   private long remindedNanos;
@@ -77,10 +77,7 @@ public final class OrderNotificationTask implements AutoCloseable {
     this.service = service;
     this.reminders = reminders;
     this.outboxSender = outboxSender;
-    this.subscriptions =
-        shards.ofEvents().stream()
-            .map(shard -> shard.subscribe((_, _, _, changes) -> hear(shard, changes)))
-            .toList();
+    this.subscription = shards.subscribe(shard -> (_, _, _, changes) -> hear(shard, changes));
   }
 
   /** What finds an event and its buyers. */
@@ -225,7 +222,7 @@ public final class OrderNotificationTask implements AutoCloseable {
 
   @Override
   public void close() {
-    subscriptions.forEach(Shard.Subscription::close);
+    subscription.close();
     outboxSender.close();
   }
 }

@@ -30,7 +30,7 @@ public final class OrdersFeature extends ApiFeature {
     ProviderPollTrigger trigger =
         new ProviderPollTrigger(
             () -> context.catalogue().status().leader() && context.restores().isReleased(),
-            context.shards().ofEvents(),
+            context.shards(),
             context.time());
     onClose(trigger::close);
     context.payments().providers().follow(trigger);

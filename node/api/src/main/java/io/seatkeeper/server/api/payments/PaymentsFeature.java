@@ -75,13 +75,11 @@ public final class PaymentsFeature extends ApiFeature {
         new ProviderEventHandler(orders, money, payments::lookAfter, disputes, context.time());
     onClose(handler::close);
     PaymentReconciler paymentReconciler =
-        new PaymentReconciler(
-            context.shards().ofEvents(), payments, money.settleAfter(), context.time());
+        new PaymentReconciler(context.shards(), payments, money.settleAfter(), context.time());
     onStart(paymentReconciler::start);
     onClose(paymentReconciler::close);
     UnpaidOrderExpiry unpaid =
-        new UnpaidOrderExpiry(
-            context.shards().ofEvents(), orders, Duration.ofSeconds(1), context.time());
+        new UnpaidOrderExpiry(context.shards(), orders, Duration.ofSeconds(1), context.time());
     onStart(unpaid::start);
     onClose(unpaid::close);
     schedule(new LostDisputeBackfill(context.catalogue(), disputes, handler)::start);

@@ -90,7 +90,7 @@ public final class ClusterRestore {
     OfflineCluster cluster = new OfflineCluster(logs);
     // Random, so that two restores of one backup get different series.
     int series = 1 + (int) (identity.incarnation() % SERIES);
-    for (String log : identity.groups()) {
+    for (String log : cluster.contents.logs().keySet()) {
       cluster.apply(log, new SwitchBehaviour(SeatEngine.NEWEST_BEHAVIOUR));
       cluster.apply(log, new StartReceiptSeries(series));
     }

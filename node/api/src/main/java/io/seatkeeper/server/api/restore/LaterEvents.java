@@ -116,14 +116,12 @@ final class LaterEvents {
   /** The shard for an event's group. */
   private String place(Located end) throws IOException {
     Set<String> logs = cluster.contents.logs().keySet();
-    if (logs.size() == 1) {
-      return DataDirectory.MAIN;
-    }
+
     ShardPlacementView placed = cluster.catalogue().placement(end.event().group());
     if (placed != null) {
       return placed.shard();
     }
-    String log = end.log().isEmpty() ? Collections.max(logs) : end.log();
+    String log = logs.contains(end.log()) ? end.log() : Collections.max(logs);
     cluster.apply(DataDirectory.MAIN, new PlaceGroup(end.event().group(), log));
     return log;
   }

@@ -24,10 +24,10 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class FreeEventGuard implements ChangeListener, AutoCloseable {
   private final Set<Integer> free = ConcurrentHashMap.newKeySet();
   private final AtomicLong changes = new AtomicLong();
-  private final List<Shard.Subscription> subscriptions;
+  private final Shard.Subscription subscription;
 
   public FreeEventGuard(ShardRouter shards) {
-    this.subscriptions = shards.ofEvents().stream().map(shard -> shard.subscribe(this)).toList();
+    this.subscription = shards.subscribe(_ -> this);
   }
 
   @Override
@@ -91,6 +91,6 @@ public final class FreeEventGuard implements ChangeListener, AutoCloseable {
 
   @Override
   public void close() {
-    subscriptions.forEach(Shard.Subscription::close);
+    subscription.close();
   }
 }

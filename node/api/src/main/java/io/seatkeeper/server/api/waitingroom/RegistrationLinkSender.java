@@ -3,9 +3,17 @@ package io.seatkeeper.server.api.waitingroom;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.replication.coordination.WorkerPool;
+import io.seatkeeper.replication.peer.PeerReader;
+import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerUnreachableException;
+import io.seatkeeper.replication.peer.PeerWriter;
+import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.shows.OrganiserProfileStore;
 import io.seatkeeper.server.json.Base64Url;
 import io.seatkeeper.server.mail.ActiveMailServer;
@@ -15,6 +23,7 @@ import io.seatkeeper.server.mail.MailSettings;
 import io.seatkeeper.server.mail.SmtpClient;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.ticketing.page.EmailTexts;
 import io.seatkeeper.server.ticketing.page.PageTexts;
@@ -31,7 +40,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends queue registration links synchronously. Nothing is stored about the recipients except, for
- * a few minutes, that they were sent a link.
+ * a few minutes, that they were sent a link. The node that coordinates emails sends all links, so
+ * that their limits hold for the whole cluster.
  */
 final class RegistrationLinkSender implements AutoCloseable {
 
@@ -41,10 +51,13 @@ final class RegistrationLinkSender implements AutoCloseable {
   /** Nobody can flood somebody else's inbox or phone. */
   private static final long PAUSE_NANOS = Duration.ofMinutes(10).toNanos();
 
+  static final String KIND = "registration-link";
   private static final int MAX_REMEMBERED = 100_000;
   private static final int MAX_WAITING = 64;
 
   private final TimeSource time;
+  private final WorkerPool workers;
+  private final EventDirectory events;
   private final ActiveMailServer activeMailServer;
   private final WebhookClient webhookClient;
   private final QueueSigningKeys keys;
@@ -56,14 +69,15 @@ final class RegistrationLinkSender implements AutoCloseable {
   private @Nullable SmtpClient client;
 
   RegistrationLinkSender(
-      ActiveMailServer activeMailServer,
+      ApiContext context,
       WebhookClient webhookClient,
       QueueSigningKeys keys,
       PageTexts texts,
-      OrganiserProfileStore profiles,
-      TimeSource time) {
-    this.time = time;
-    this.activeMailServer = activeMailServer;
+      OrganiserProfileStore profiles) {
+    this.time = context.time();
+    this.workers = context.workers();
+    this.events = context.events();
+    this.activeMailServer = context.mail();
     this.webhookClient = webhookClient;
     this.keys = keys;
     this.texts = texts;
@@ -123,7 +137,56 @@ final class RegistrationLinkSender implements AutoCloseable {
     return now;
   }
 
+  private enum Result {
+    SENT,
+    INVALID_ADDRESS,
+    OVERLOADED,
+    FAILED
+  }
+
   void mail(Link link, String to, byte[] secret) throws InterruptedException {
+    requireMail(link.event().workspace());
+    requireSent(send(link, to, secret, ""));
+  }
+
+  void text(Link link, String phone, byte[] secret, String url) throws InterruptedException {
+    requireSent(send(link, phone, secret, url));
+  }
+
+  /**
+   * @param url of the service for text messages; empty for an email
+   */
+  private Result send(Link link, String to, byte[] secret, String url) throws InterruptedException {
+    WorkerPool.Worker coordinator = workers.leaderOf(NodeIdentity.PEOPLE, KIND).orElse(null);
+    if (coordinator == null) {
+      return sendHere(link, to, secret, url);
+    }
+    PeerWriter request = new PeerWriter();
+    List.of(link.event.workspace(), link.event.key(), link.origin, link.shop, link.language, to)
+        .forEach(request::text);
+    try {
+      return Result.valueOf(
+          new String(coordinator.call(request.bytes(secret).text(url).toBytes()), UTF_8));
+    } catch (PeerRefusedException _) {
+      return sendHere(link, to, secret, url);
+    } catch (PeerUnreachableException _) {
+      return Result.FAILED;
+    }
+  }
+
+  /** Sends a link for another node. */
+  byte[] sendForPeer(byte[] message) throws InterruptedException {
+    PeerReader request = new PeerReader(message);
+    try {
+      EventMetadata event = events.find(WorkspaceScope.of(request.text()), request.text());
+      Link link = new Link(event, request.text(), request.text(), request.text());
+      return sendHere(link, request.text(), request.bytes(), request.text()).name().getBytes(UTF_8);
+    } catch (ProblemException e) {
+      throw new PeerRefusedException(e.problem().detail());
+    }
+  }
+
+  private Result sendMail(Link link, String to, byte[] secret) throws InterruptedException {
     MailSettings now = requireMail(link.event().workspace());
     EmailTexts emailTexts = new EmailTexts(texts, link.language());
     String name = link.eventName();
@@ -146,18 +209,15 @@ final class RegistrationLinkSender implements AutoCloseable {
             "",
             null,
             List.of());
-    once(
-        secret,
-        () -> {
-          SmtpClient.Delivery delivery = serverFor(now).send(email, PATIENCE).delivery();
-          if (delivery == SmtpClient.Delivery.REFUSED) {
-            throw noAddress();
-          }
-          return delivery == SmtpClient.Delivery.SENT;
-        });
+    return switch (serverFor(now).send(email, PATIENCE).delivery()) {
+      case SENT -> Result.SENT;
+      case REFUSED -> Result.INVALID_ADDRESS;
+      case LATER, AWAY -> Result.FAILED;
+    };
   }
 
-  void text(Link link, String phone, byte[] secret, String url) throws InterruptedException {
+  private Result sendText(Link link, String phone, byte[] secret, String url)
+      throws InterruptedException {
     String address = link.with(secret);
     String said =
         new EmailTexts(texts, link.language()).lineSubject(link.eventName()) + " " + address;
@@ -169,12 +229,10 @@ final class RegistrationLinkSender implements AutoCloseable {
             .put("text", said)
             .toBuffer()
             .getBytes();
-    once(
-        secret,
-        () ->
-            webhookClient
-                .send(url, keys.ofTexts(link.event()), "sms_" + UUID.randomUUID(), body)
-                .isDelivered());
+    String id = "sms_" + UUID.randomUUID();
+    return webhookClient.send(url, keys.ofTexts(link.event()), id, body).isDelivered()
+        ? Result.SENT
+        : Result.FAILED;
   }
 
   static RuntimeException noAddress() {
@@ -186,26 +244,38 @@ final class RegistrationLinkSender implements AutoCloseable {
   }
 
   /** Who has got the link lately is answered like everybody else, and gets nothing. */
-  private void once(byte[] secret, CommandDispatcher.Attempt<Boolean> send)
+  private Result sendHere(Link link, String to, byte[] secret, String url)
       throws InterruptedException {
     String person = Base64Url.of(secret);
     if (!waiting.tryAcquire()) {
-      throw Problems.overloaded(2).thrown();
+      return Result.OVERLOADED;
     }
-    boolean sent = !begin(person);
+    Result result = Result.FAILED;
     try {
-      sent = sent || send.make();
+      if (begin(person)) {
+        result = url.isEmpty() ? sendMail(link, to, secret) : sendText(link, to, secret, url);
+      } else {
+        result = Result.SENT;
+      }
+      return result;
     } finally {
       waiting.release();
-      if (!sent) {
+      if (result != Result.SENT) {
         forget(person);
       }
     }
-    if (!sent) {
-      throw Problem.of(
-              ProblemCode.UNAVAILABLE, "The link could not be sent. Try again in a minute.")
-          .retryAfter(60)
-          .thrown();
+  }
+
+  private static void requireSent(Result result) {
+    switch (result) {
+      case SENT -> {}
+      case INVALID_ADDRESS -> throw noAddress();
+      case OVERLOADED -> throw Problems.overloaded(2).thrown();
+      case FAILED ->
+          throw Problem.of(
+                  ProblemCode.UNAVAILABLE, "The link could not be sent. Try again in a minute.")
+              .retryAfter(60)
+              .thrown();
     }
   }
 

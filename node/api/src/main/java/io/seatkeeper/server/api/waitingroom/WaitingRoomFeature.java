@@ -52,12 +52,8 @@ public final class WaitingRoomFeature extends ApiFeature {
     onClose(webhookClient::close);
     RegistrationLinkSender links =
         new RegistrationLinkSender(
-            context.mail(),
-            webhookClient,
-            keys,
-            texts.texts.pages(),
-            shows.profiles,
-            context.time());
+            context, webhookClient, keys, texts.texts.pages(), shows.profiles);
+    context.workers().handle(RegistrationLinkSender.KIND, links::sendForPeer);
     onClose(links::close);
 
     QueueStatusCache cache =
@@ -98,7 +94,7 @@ public final class WaitingRoomFeature extends ApiFeature {
 
     WaitingRoomTask rooms =
         new WaitingRoomTask(
-            context.shards().ofEvents(),
+            context.shards(),
             () -> isQuick(context.metrics().commandRates()),
             new DrandClient(webhookClient, context.time()),
             context.time());

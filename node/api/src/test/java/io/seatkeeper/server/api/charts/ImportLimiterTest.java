@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.metrics.HeapUsage;
 import io.seatkeeper.server.problem.ProblemException;
@@ -25,7 +26,9 @@ class ImportLimiterTest {
   @Test
   void shouldReadOneAtATimeInASmallHeap() throws InterruptedException {
     ImportLimiter importLimiter =
-        new ImportLimiter(256L << 20, new HeapGuard(new HeapUsage(List.of()), TimeSource.SYSTEM));
+        new ImportLimiter(
+            256L << 20,
+            new HeapGuard(new HeapUsage(new ShardRouter(List.of())), TimeSource.SYSTEM));
     importLimiter.begin(0, 0);
 
     assertThatThrownBy(() -> importLimiter.begin(0, 0)).isInstanceOf(ProblemException.class);

@@ -2,8 +2,13 @@ package io.seatkeeper.server.api.restore;
 
 import static io.seatkeeper.server.http.TestShop.sound;
 
+import io.seatkeeper.replication.ClusterConfig;
+import io.seatkeeper.replication.NodeConfig;
 import io.seatkeeper.replication.backup.BackupSettings;
 import io.seatkeeper.replication.backup.RestorePoint;
+import io.seatkeeper.replication.peer.FreePort;
+import io.seatkeeper.replication.storage.DataDirectory;
+import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.replication.time.AdjustableTime;
 import io.seatkeeper.server.http.ServerConfig;
 import io.seatkeeper.server.http.TestPost;
@@ -29,12 +34,27 @@ final class RestoreScene implements AutoCloseable {
   TestShop gala;
 
   private final Path directory;
+  private final @Nullable ClusterConfig cluster;
   private final AdjustableTime time = new AdjustableTime();
   private long point;
   private int restores;
 
   RestoreScene(Path directory) throws IOException {
+    this(directory, null);
+  }
+
+  /** The same with a cluster of one node, to which shards can be added. */
+  static RestoreScene inCluster(Path directory) throws IOException {
+    return new RestoreScene(
+        directory, ClusterConfig.of("n1", "127.0.0.1:" + FreePort.any(), List.of()));
+  }
+
+  private RestoreScene(Path directory, @Nullable ClusterConfig cluster) throws IOException {
     this.directory = directory;
+    this.cluster = cluster;
+    if (cluster != null) {
+      DataDirectory.found(directory.resolve("data"), NodeIdentity.founder(1));
+    }
     server = TestServer.start(config("data"));
     server.awaitPeople();
     Path folder = Files.createDirectory(directory.resolve("backup"));
@@ -45,14 +65,18 @@ final class RestoreScene implements AutoCloseable {
 
   private ServerConfig config(String name) {
     ServerConfig config = TestServer.config(directory.resolve(name));
-    return config
-        .withNode(config.node().withTime(time))
-        .withMail(post.settings("https://tickets.example"));
+    NodeConfig node =
+        cluster == null ? config.node() : TestServer.stableMember(directory.resolve(name), cluster);
+    return config.withNode(node.withTime(time)).withMail(post.settings("https://tickets.example"));
   }
 
   /** The restore goes back to now. */
   void mark() {
     point = server.restorePoint();
+  }
+
+  void markAt(long wallMillis) {
+    point = wallMillis;
   }
 
   /** Stops the node, and starts one that is restored to the mark. */

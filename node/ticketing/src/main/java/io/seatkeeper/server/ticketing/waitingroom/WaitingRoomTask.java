@@ -11,6 +11,7 @@ import io.seatkeeper.core.state.WaitingRoomView;
 import io.seatkeeper.core.waitingroom.QueueDraw;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
@@ -42,7 +43,7 @@ public final class WaitingRoomTask implements AutoCloseable {
   private static final long EVERY_MILLIS = 1000;
 
   private final TimeSource time;
-  private final List<Shard> shards;
+  private final ShardRouter shards;
   private final BooleanSupplier quick;
   private final DrawSeedComputer seeds;
   private final Map<Shard, Led> led = new HashMap<>();
@@ -58,9 +59,9 @@ public final class WaitingRoomTask implements AutoCloseable {
    * @param quick whether this node has answered holds in time lately
    */
   public WaitingRoomTask(
-      List<Shard> shards, BooleanSupplier quick, DrandClient beacons, TimeSource time) {
+      ShardRouter shards, BooleanSupplier quick, DrandClient beacons, TimeSource time) {
     this.time = time;
-    this.shards = List.copyOf(shards);
+    this.shards = shards;
     this.quick = quick;
     this.seeds = new DrawSeedComputer(beacons);
   }
@@ -71,7 +72,7 @@ public final class WaitingRoomTask implements AutoCloseable {
 
   private void look() throws InterruptedException {
     boolean isQuick = quick.getAsBoolean();
-    for (Shard shard : shards) {
+    for (Shard shard : shards.ofEvents()) {
       PeriodicTask.attempt(NAME, () -> lookAfter(shard, isQuick));
     }
     seeds.keep(undrawn.values().stream().flatMap(Set::stream).collect(Collectors.toSet()));

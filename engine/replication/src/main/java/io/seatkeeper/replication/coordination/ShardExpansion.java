@@ -1,0 +1,129 @@
+package io.seatkeeper.replication.coordination;
+
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.version.VersionedFeature;
+import io.seatkeeper.replication.cluster.ClusterAdminClient;
+import io.seatkeeper.replication.cluster.PeerStatus;
+import io.seatkeeper.replication.cluster.Replica;
+import io.seatkeeper.replication.peer.PeerMethod;
+import io.seatkeeper.replication.peer.PeerReader;
+import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerService;
+import io.seatkeeper.replication.peer.PeerWriter;
+import io.seatkeeper.replication.state.ClusterDocuments;
+import io.seatkeeper.replication.storage.DataDirectory;
+import io.seatkeeper.replication.storage.NodeIdentity;
+import io.seatkeeper.replication.time.TimeSource;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Adds shards, on the catalogue's leader. A shard is first announced, and then activated once every
+ * node serves it, so that no node overlooks its events (ADR 0067).
+ */
+public final class ShardExpansion {
+  private static final Logger LOGGER = LoggerFactory.getLogger(ShardExpansion.class);
+  private static final Duration TIMEOUT = Duration.ofSeconds(55);
+  private static final Duration INTERVAL = Duration.ofMillis(50);
+
+  private final NodeIdentity identity;
+  private final Replica catalogue;
+  private final ClusterDocuments documents;
+  private final ClusterAdminClient cluster;
+  private final TimeSource time;
+
+  public ShardExpansion(
+      NodeIdentity identity,
+      Replica catalogue,
+      ClusterAdminClient cluster,
+      PeerService service,
+      TimeSource time) {
+    this.identity = identity;
+    this.catalogue = catalogue;
+    this.documents = new ClusterDocuments(catalogue.shard());
+    this.cluster = cluster;
+    this.time = time;
+    service.handleAside(PeerMethod.ADD_SHARDS, this::add);
+  }
+
+  private byte[] add(byte[] request) throws InterruptedException {
+    long deadline = time.nanos() + TIMEOUT.toNanos();
+    List<String> names = announce(new PeerReader(request).number());
+    while (catalogue.shard().read(AddedShards::in).awaitsActivation(names.getLast())) {
+      if (time.nanos() - deadline > 0) {
+        throw new PeerRefusedException(
+            "Still waiting for %s to open %s. The cluster continues by itself; see 'admin shards'."
+                .formatted(String.join(", ", notServing(names.getLast())), names.getLast()));
+      }
+      time.sleep(INTERVAL);
+    }
+    return new PeerWriter().list(names, PeerWriter::text).toBytes();
+  }
+
+  /** Shards that an interrupted command has announced count towards the number. */
+  private synchronized List<String> announce(long count) throws InterruptedException {
+    if (!VersionedFeature.ADDING_SHARDS.isIn(catalogue.shard().read(ShardView::behaviourVersion))) {
+      throw new PeerRefusedException(
+          "Adding shards requires feature version %d. Upgrade all nodes, then run 'admin behaviour --switch'."
+              .formatted(VersionedFeature.ADDING_SHARDS.since()));
+    }
+    AddedShards added = catalogue.shard().read(AddedShards::in);
+    int shards = identity.shards() + added.activated().size();
+    if (count < 1 || count > NodeIdentity.MAX_SHARDS - shards) {
+      throw new PeerRefusedException(
+          "A cluster can have up to %d shards, and this one has %d. Nothing was added."
+              .formatted(NodeIdentity.MAX_SHARDS, shards));
+    }
+    List<String> absent = notServing(DataDirectory.MAIN);
+    if (!absent.isEmpty()) {
+      throw new PeerRefusedException(
+          "Adding shards requires every node. Start %s, or use 'admin remove'; then try again."
+              .formatted(String.join(", ", absent)));
+    }
+    if (shards == 1) {
+      ShardSetup.prepareSoleShard(catalogue.shard());
+    }
+    int active = identity.groups(added.activated()::containsKey).size();
+    List<String> names = identity.groups(_ -> true).subList(active, active + (int) count);
+    for (String name : names) {
+      if (!added.announced().containsKey(name)) {
+        documents.create(
+            AddedShards.ANNOUNCED + name, InitialVoters.like(catalogue, identity).text());
+      }
+    }
+    return names;
+  }
+
+  /** Activates the announced shards that every node serves, in order. */
+  public void activate(AddedShards added) {
+    for (String name : identity.groups(added.announced()::containsKey)) {
+      if (added.awaitsActivation(name)) {
+        if (!catalogue.shard().isLedHere() || !notServing(name).isEmpty()) {
+          return;
+        }
+        documents.create(AddedShards.ACTIVATED + name, name);
+        LOGGER.info("Shard {} now accepts events", name);
+      }
+    }
+  }
+
+  /** The names or addresses of the nodes that do not respond, or do not serve a log yet. */
+  private List<String> notServing(String log) {
+    int ordinal = identity.groups(_ -> true).indexOf(log);
+    return Stream.concat(
+            cluster.nodes().stream()
+                .filter(node -> !node.answers() || servedLogs(node.hello()) <= ordinal)
+                .map(node -> node.hello().name()),
+            cluster.unheard().stream().map(PeerStatus.Peer::address))
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  private static long servedLogs(PeerStatus node) {
+    return node.profile() == null ? 0 : node.profile().servedLogs();
+  }
+}

@@ -1,0 +1,179 @@
+package io.seatkeeper.server.rebalance;
+
+import io.seatkeeper.core.command.GroupState;
+import io.seatkeeper.core.command.SaleSchedule;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.cluster.PeerStatus;
+import io.seatkeeper.replication.coordination.AddedShards;
+import io.seatkeeper.replication.node.Node;
+import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.state.ClusterDocuments;
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.rebalance.GroupBalancePlan.Group;
+import io.seatkeeper.server.rebalance.GroupBalancePlan.Move;
+import io.seatkeeper.server.scheduling.PeriodicTask;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Moves quiet placement groups after shards were added, on the catalogue's leader. It stops once
+ * the shards are balanced, so that an operator's later moves stay in place.
+ */
+public final class GroupBalancer {
+  private static final Logger LOG = LoggerFactory.getLogger(GroupBalancer.class);
+
+  /** Holds the name of the last shard at the time when the cluster was balanced. */
+  private static final String BALANCED = "log/balanced";
+
+  /** A point-in-time restore needs a few seconds without a move. */
+  private static final Duration INTERVAL = Duration.ofSeconds(5);
+
+  private static final Duration QUIET = Duration.ofSeconds(30);
+  private static final Duration BEFORE_ON_SALE = Duration.ofHours(1);
+
+  /** Copying a group blocks both shards, so larger ones are left to the operator. */
+  private static final int MAX_ORDERS = 10_000;
+
+  private static final int MAX_OBJECTS = 200_000;
+
+  private final Node node;
+  private final PlacementGroupMover mover;
+  private final BooleanSupplier allowed;
+  private final TimeSource time;
+  private final Set<String> skipped = new HashSet<>();
+  private Map<Activity, Long> unchangedSinceNanos = Map.of();
+
+  /**
+   * @param version grows with every change of the group's events
+   * @param expectsBuyers whether an event has a waiting room, or goes on sale soon
+   */
+  private record Activity(Group group, long version, long objects, boolean expectsBuyers) {}
+
+  public GroupBalancer(Node node, PlacementGroupMover mover, BooleanSupplier allowed) {
+    this.node = node;
+    this.mover = mover;
+    this.allowed = allowed;
+    this.time = node.scheduler().time();
+  }
+
+  public ScheduledTask start() {
+    return PeriodicTask.every(node.scheduler(), INTERVAL.toMillis(), "group-balancer", this::run);
+  }
+
+  private void run() throws InterruptedException {
+    Shard catalogue = node.shard();
+    List<Shard> shards = node.router().ofEvents();
+    if (shards.size() == node.identity().shards() || !catalogue.isLedHere()) {
+      return;
+    }
+    ClusterDocuments documents = new ClusterDocuments(catalogue);
+    String last = shards.getLast().name();
+    if (!documents.read(BALANCED).containsValue(last) && isStable(shards) && !moveOne(shards)) {
+      documents.store(BALANCED, last);
+      skipped.clear();
+      unchangedSinceNanos = Map.of();
+      LOG.info("The groups are balanced over {} shards", shards.size());
+    }
+  }
+
+  private boolean isStable(List<Shard> shards) {
+    List<PeerStatus> nodes =
+        node.cluster().map(each -> each.operator().answering()).orElse(List.of());
+    return allowed.getAsBoolean()
+        && !node.isBackingUp()
+        && nodes.stream().map(PeerStatus::build).distinct().count() == 1
+        && AddedShards.acceptingEvents(node.router()).equals(shards)
+        && shards.stream().allMatch(shard -> shard.status().ready())
+        && node.shard().read(view -> view.indexes().movingPlacements().isEmpty());
+  }
+
+  /** Returns false if no move would help, not even that of a busy group. */
+  private boolean moveOne(List<Shard> shards) throws InterruptedException {
+    Map<Group, Activity> groups = observe(shards);
+    List<Move> moves =
+        new GroupBalancePlan(shards.size(), List.copyOf(groups.keySet()))
+            .candidates().stream().filter(move -> !skipped.contains(move.group().name())).toList();
+    for (Move move : moves) {
+      Activity activity = Objects.requireNonNull(groups.get(move.group()));
+      long since = Objects.requireNonNull(unchangedSinceNanos.get(activity));
+      if (!activity.expectsBuyers && time.nanos() - since >= QUIET.toNanos()) {
+        move(activity, shards.get(move.group().shard()), shards.get(move.to()));
+        break;
+      }
+    }
+    return !moves.isEmpty();
+  }
+
+  private void move(Activity activity, Shard from, Shard to) throws InterruptedException {
+    String group = activity.group.name();
+    if (activity.objects > MAX_OBJECTS
+        || from.read(view -> view.indexes().ordersOfGroup(group).size()) > MAX_ORDERS) {
+      skipped.add(group);
+      LOG.info("Group {} is too large to move automatically; use 'admin move'", group);
+      return;
+    }
+    long rejected = mover.givenUp();
+    try {
+      mover.move(group, to.name());
+    } catch (PeerRefusedException e) {
+      LOG.info("Could not rebalance group {}: {}", group, e.getMessage());
+      if (mover.givenUp() > rejected) {
+        skipped.add(group);
+      }
+    }
+  }
+
+  private Map<Group, Activity> observe(List<Shard> shards) {
+    Map<Group, Activity> groups = new LinkedHashMap<>();
+    Map<Activity, Long> since = new HashMap<>();
+    for (Shard shard : shards) {
+      for (Activity activity : shard.read(view -> activities(view, shards.indexOf(shard)))) {
+        groups.put(activity.group, activity);
+        since.put(activity, unchangedSinceNanos.getOrDefault(activity, time.nanos()));
+      }
+    }
+    unchangedSinceNanos = since;
+    return groups;
+  }
+
+  /** The newest groups first, because they have the most left to sell. */
+  private List<Activity> activities(ShardView view, int shard) {
+    return view.residentEvents().reversed().stream()
+        .filter(event -> view.group(event.group()).state() == GroupState.ACTIVE)
+        .collect(Collectors.groupingBy(EventView::group, LinkedHashMap::new, Collectors.toList()))
+        .values()
+        .stream()
+        .map(
+            events ->
+                new Activity(
+                    new Group(events.getFirst().group(), shard, events.size()),
+                    events.stream().mapToLong(EventView::version).sum(),
+                    events.stream().mapToLong(event -> event.venue().objectCount()).sum(),
+                    events.stream().anyMatch(this::expectsBuyers)))
+        .toList();
+  }
+
+  private boolean expectsBuyers(EventView event) {
+    SaleSchedule schedule = event.sale().schedule();
+    long now = time.millis();
+    return (event.room() != null && event.room().plan().on())
+        || Stream.concat(
+                Stream.of(schedule.onSaleWallMillis()),
+                schedule.presales().stream().map(SaleSchedule.PresaleWindow::fromWallMillis))
+            .anyMatch(opens -> opens >= now && opens - now < BEFORE_ON_SALE.toMillis());
+  }
+}

@@ -1,0 +1,43 @@
+package io.seatkeeper.server.model;
+
+import io.seatkeeper.replication.state.ClusterDocuments;
+import io.seatkeeper.server.api.context.EventDirectory;
+import io.seatkeeper.server.http.TestServer;
+import java.time.Duration;
+
+/** Shards are added and groups move. Neither changes the ledger. */
+final class Resharding {
+  static final String ADD = "add shard";
+  static final String MOVE = "move group";
+  private static final int MAX_SHARDS = 4;
+
+  /** A restore shifts a point that is within a second of a move. */
+  private static final Duration MARGIN = Duration.ofMillis(1_500);
+
+  private Resharding() {}
+
+  static void addShard(Run run) {
+    TestServer server = run.node.server();
+    if (server.router().ofEvents().size() < MAX_SHARDS) {
+      String added = server.addShards(1).getFirst();
+      // The scenario makes the moves, so that its restore points stay clear of them.
+      new ClusterDocuments(server.shard()).store("log/balanced", added);
+      move(run, added);
+    }
+  }
+
+  static void moveGroup(Run run) {
+    move(run, run.pick(run.node.server().router().ofEvents()).name());
+  }
+
+  private static void move(Run run, String shard) {
+    TestServer server = run.node.server();
+    String event = run.pick(run.ledger.events).key;
+    if (!server.shardOf(event).equals(shard)) {
+      run.log.add("  " + event + " to " + shard);
+      server.advance(MARGIN);
+      server.move(EventDirectory.groupOf(event), shard);
+      server.advance(MARGIN);
+    }
+  }
+}

@@ -1,0 +1,142 @@
+package io.seatkeeper.server.rebalance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.core.command.Command.CreateEvent;
+import io.seatkeeper.core.command.EventSettings;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.replication.ClusterConfig;
+import io.seatkeeper.replication.peer.FreePort;
+import io.seatkeeper.replication.time.AdjustableTime;
+import io.seatkeeper.server.http.TestServer;
+import io.seatkeeper.server.http.TestServer.Response;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Shards that are added to a node that began standalone. */
+@Tag("integration")
+class AddedShardTest {
+  private TestServer server;
+
+  @BeforeEach
+  void start(@TempDir Path data) {
+    TestServer standalone = TestServer.start(data);
+    standalone.createEvent("gala");
+    standalone.close();
+    ClusterConfig cluster = ClusterConfig.of("n1", "127.0.0.1:" + FreePort.any(), List.of());
+    server =
+        standalone.joinedBy(
+            TestServer.config(data)
+                .withNode(TestServer.stableMember(data, cluster).withTime(new AdjustableTime())));
+  }
+
+  @AfterEach
+  void stop() {
+    server.close();
+  }
+
+  private Response book(String event) {
+    Response booked =
+        server.post("/v1/events/" + event + "/bookings", "{\"objects\":[\"Stalls-A-1\"]}");
+    assertThat(booked.status()).as(booked.body()).isEqualTo(201);
+    return booked;
+  }
+
+  private Response read(String token) {
+    return server.send(
+        "GET",
+        "/v1/events/gala/objects/Stalls-A-1",
+        server.secretKey(),
+        null,
+        Map.of("Seatkeeper-Token", token));
+  }
+
+  private List<String> shardsOf(String... events) {
+    return Stream.of(events).map(server::shardOf).toList();
+  }
+
+  private void passRounds(Runnable eachRound) {
+    for (int round = 0; round < 10; round++) {
+      eachRound.run();
+      server.advance(Duration.ofSeconds(10));
+    }
+  }
+
+  @Test
+  void shouldKeepAGroupOfAnEarlierReleaseTogether() {
+    String workspace = server.shard().read(view -> view.workspaces().getFirst().workspace());
+    server
+        .shard()
+        .submit(
+            Request.unkeyed(
+                new CreateEvent(workspace, "old.1", "", "house", 0, EventSettings.DEFAULT)))
+        .join();
+
+    assertThat(server.addShards(2)).containsExactly("s1", "s2");
+    List.of("old.2", "opera", "ballet").forEach(server::createEvent);
+
+    assertThat(shardsOf("old.1", "old.2", "opera", "ballet"))
+        .containsExactly("main", "main", "s1", "s2");
+  }
+
+  @Test
+  void shouldKeepCausalTokensValid() {
+    String token = book("gala").header("Seatkeeper-Token");
+
+    server.addShards(1);
+    server.move("gala", "s1");
+
+    assertThat(read(token).json("status")).isEqualTo("booked");
+    assertThat(read(token.replace(".main.", ".s2.")).code()).isEqualTo("NOT_CAUGHT_UP");
+  }
+
+  @Test
+  void shouldContinueTheFeedFromAnEarlierCursor() {
+    Object cursor = server.get("/v1/changes").json("cursor");
+
+    server.addShards(1);
+    server.createEvent("opera");
+    book("opera");
+
+    Response page = server.get("/v1/changes?after=" + cursor);
+    assertThat(page.body()).contains("opera", "Stalls-A-1").doesNotContain("gala");
+    Response next = server.get("/v1/changes?after=" + page.json("cursor") + ".7z");
+    assertThat(next.list("items")).isEmpty();
+    assertThat(next.json("cursor"))
+        .as("the position in a shard that is not open yet")
+        .asString()
+        .endsWith(".7z");
+  }
+
+  @Test
+  void shouldMoveOnlyQuietGroups() {
+    List.of("opera", "ballet", "rock").forEach(server::createEvent);
+    server.addShards(1);
+
+    passRounds(
+        () -> server.patch("/v1/events/rock", "{\"name\":\"" + server.time().millis() + "\"}"));
+
+    assertThat(shardsOf("gala", "opera", "ballet", "rock"))
+        .containsExactly("main", "s1", "s1", "main");
+  }
+
+  @Test
+  void shouldKeepAnOperatorsMoveOnceBalanced() {
+    server.createEvent("opera");
+    server.addShards(1);
+    passRounds(() -> {});
+
+    server.move("opera", "main");
+    passRounds(() -> {});
+
+    assertThat(shardsOf("gala", "opera")).containsOnly("main");
+  }
+}
