@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -160,6 +161,8 @@ public record RestorePoint(VerifiedBackup backup, long wallMillis, Map<String, B
       logs.put(
           log, (ShardView) copy.stateAt(SeatEngineStateMachine.FACTORY, Long.MAX_VALUE, collect));
     }
+    // A group that has moved has changes in several logs.
+    changes.sort(Comparator.comparingLong(AuditRecord::wallMillis));
     return new BackupContents(logs, backup.reach(), changes, purged);
   }
 

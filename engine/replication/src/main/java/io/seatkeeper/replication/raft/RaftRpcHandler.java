@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
@@ -36,6 +37,7 @@ final class RaftRpcHandler implements AutoCloseable {
   private final RaftServer server;
   private final VoteSendPreconditions steps;
   private final AppendSequencer sequencer;
+  private final Map<RaftGroupId, Object> offerLocks = new ConcurrentHashMap<>();
 
   /** A log may have to wait for its lock: that holds up no other log, and no connection. */
   private final Map<RaftGroupId, ExecutorService> threads = new HashMap<>();
@@ -142,9 +144,19 @@ final class RaftRpcHandler implements AutoCloseable {
         RaftMemberRpcClient.read(InstallSnapshotRequestProto.parser(), bytes);
     RaftGroupId log = ownLog(request.getServerRequest());
     InstallSnapshotReplyProto declined = declineIfCaughtUp(server.getDivision(log), request);
-    InstallSnapshotReplyProto reply = declined == null ? server.installSnapshot(request) : declined;
+    InstallSnapshotReplyProto reply = declined == null ? install(log, request) : declined;
     vouchForTerm(log, Math.max(request.getLeaderTerm(), reply.getTerm()));
     return reply.toByteArray();
+  }
+
+  /**
+   * One at a time: on a slow node offers overlap, and Ratis stores their members without a lock.
+   */
+  private InstallSnapshotReplyProto install(RaftGroupId log, InstallSnapshotRequestProto offer)
+      throws IOException {
+    synchronized (offerLocks.computeIfAbsent(log, _ -> new Object())) {
+      return server.installSnapshot(offer);
+    }
   }
 
   /**

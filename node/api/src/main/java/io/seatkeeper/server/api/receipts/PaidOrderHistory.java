@@ -36,9 +36,13 @@ public record PaidOrderHistory(EventAuditLog trail, LaterSales laterSales, Set<O
     this(context.auditLog(), context.restores().laterSales(), Set.of(booked));
   }
 
-  /** The order of what one log entry did: an order is told of after its places. */
+  /**
+   * By time first, because log indexes start over when a group moves. Within an entry, an order
+   * follows its places.
+   */
   private static final Comparator<AuditRecord> IN_TURN =
-      Comparator.comparingLong(AuditRecord::index)
+      Comparator.comparingLong(AuditRecord::wallMillis)
+          .thenComparingLong(AuditRecord::index)
           .thenComparing(record -> record.change() instanceof OrderChanged);
 
   /** How an order stood, the first time first; none when it was never paid for what it had. */

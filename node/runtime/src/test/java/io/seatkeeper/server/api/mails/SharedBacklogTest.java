@@ -13,6 +13,7 @@ import io.seatkeeper.replication.time.AdjustableTime;
 import io.seatkeeper.server.http.HinderedPost;
 import io.seatkeeper.server.http.ServerConfig;
 import io.seatkeeper.server.http.TestHouse;
+import io.seatkeeper.server.http.TestLine;
 import io.seatkeeper.server.http.TestPost;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestShop;
@@ -134,20 +135,30 @@ class SharedBacklogTest {
     assertThat(relay.peakSessions()).isBetween(1, SmtpClient.AT_ONCE);
   }
 
-  @Test void shouldSendOneRegistrationLinkWhicheverNodesAreAsked() {
- TestServer founder = start(PAGES).server();
- TestLine line = TestLine.open(founder, "tour", "");
- sound(line.put("/waiting-room/registration", "{'mail':true}"));
+  @Test
+  void shouldSendOneRegistrationLinkWhicheverNodesAreAsked() {
+    TestServer founder = start(PAGES).server();
+    founder.createEvent("with-the-usual-chart");
+    TestLine line = TestLine.open(founder, "tour", "");
+    sound(line.put("/waiting-room/registration", "{'mail':true}"));
 
- for (TestServer node : nodes.reversed()) {
-  node.advanceUntil("the node offers registration", Duration.ofMillis(500), () -> node.get("/v1/events/tour/line").body().contains("\"registration\""));
-  sound(node.post("/v1/events/tour/line/registrations", "{\"mail\":\"zoe@example.org\"}", node.publicKey()));
+    for (TestServer node : nodes.reversed()) {
+      node.advanceUntil(
+          "the node offers registration",
+          Duration.ofMillis(500),
+          () -> node.get("/v1/events/tour/line").body().contains("\"registration\""));
+      sound(
+          node.post(
+              "/v1/events/tour/line/registrations",
+              "{\"mail\":\"zoe@example.org\"}",
+              node.publicKey()));
 
-  assertThat(post.lettersTo("zoe@example.org")).hasSize(1);
- }
-}
+      assertThat(post.lettersTo("zoe@example.org")).hasSize(1);
+    }
+  }
 
-@Test void shouldNotUseNodesWithOtherMailSettings() {
+  @Test
+  void shouldNotUseNodesWithOtherMailSettings() {
     sellOutAndAwaitEmails(start("https://elsewhere.example"));
 
     assertThat(helpersTotal("background_seconds_total{kind=\"mail\"}")).isZero();
