@@ -60,7 +60,7 @@ export class TillDesk {
     if (token) {
       // The event's route waits for no other shard. During an upgrade, older nodes do not have it.
       await this.desk.delete(eventPath(this.event, 'hold-tokens', token))
-        .catch((error) => error.status === 404 && this.desk.delete(`/v1/hold-tokens/${token}`))
+        .catch((/** @type {{status?: number}} */ error) => error.status === 404 && this.desk.delete(`/v1/hold-tokens/${token}`))
         .catch(() => null);
     }
   }

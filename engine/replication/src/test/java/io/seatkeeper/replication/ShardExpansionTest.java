@@ -16,6 +16,7 @@ import io.seatkeeper.replication.coordination.InitialVoters;
 import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.node.QuorumLossRecovery;
 import io.seatkeeper.replication.state.ClusterDocuments;
+import io.seatkeeper.replication.storage.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -97,6 +98,12 @@ final class ShardExpansionTest {
                   == 2);
       assertThatThrownBy(() -> add(cluster, 1)).hasMessageContaining("Start n1");
       assertThat(AddedShards.acceptingEvents(router)).hasSize(1);
+      try (ClusterSetup setup = new ClusterSetup(cluster.config(1))) {
+        assertThat(setup.pendingShards(setup.hellos().getFirst()))
+            .singleElement()
+            .asString()
+            .startsWith("s1 does not accept events yet: it is waiting for n1");
+      }
 
       cluster.start(0);
 
@@ -119,6 +126,19 @@ final class ShardExpansionTest {
       }
 
       assertHasWorkspace(cluster.start(0).shards().get(2));
+    }
+  }
+
+  @Test
+  void shouldNameTheMissingFolderOfAnAddedShard() throws IOException {
+    try (Cluster cluster = Cluster.sellingSeats(root, 1, 1, 1000)) {
+      start(cluster, 1, SeatEngine.NEWEST_BEHAVIOUR);
+      add(cluster, 1);
+      cluster.stop(0);
+      Path folder = root.resolve("n1/shards/s1");
+      DurableFiles.deleteTree(folder);
+
+      assertThatThrownBy(() -> cluster.start(0)).hasMessageContaining(folder + " is missing");
     }
   }
 

@@ -2,6 +2,7 @@ package io.seatkeeper.replication.cluster;
 
 import io.seatkeeper.core.state.ShardPlacementView;
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.NodeHealth;
 import io.seatkeeper.replication.peer.PeerChannels;
 import io.seatkeeper.replication.peer.PeerMethod;
 import io.seatkeeper.replication.peer.PeerRefusedException;
@@ -18,17 +19,22 @@ import io.seatkeeper.replication.storage.PrivateFolder;
 import io.seatkeeper.replication.storage.RaftGroupDirectory;
 import io.seatkeeper.replication.storage.StorageException;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Backs up a running cluster, and bootstraps a new cluster from such a backup.
@@ -39,6 +45,9 @@ import java.util.function.Supplier;
  * group in two shards or in none.
  */
 public final class ClusterBackup {
+  private static final Logger LOGGER = LoggerFactory.getLogger(ClusterBackup.class);
+  private static final Duration USUAL_MOVE = Duration.ofSeconds(3);
+  private static final long NOTICE_MILLIS = 8_000;
   private static final long SNAPSHOT_MILLIS = 70_000;
 
   /** The epoch of a group that was placed while the backup was made. */
@@ -48,6 +57,62 @@ public final class ClusterBackup {
   private static final String AUDIT = "audit";
 
   private ClusterBackup() {}
+
+  /** Copies a cluster, which does not rebalance meanwhile. */
+  static BackupManifest take(ClusterSetup cluster, Path target) throws IOException {
+    List<PeerStatus> nodes = cluster.hellos();
+    PeerChannels peers = cluster.peers();
+    announce(peers, nodes, true);
+    try {
+      awaitMoves(cluster);
+      BackupManifest manifest = copy(peers, nodes, cluster::placements, target);
+      tell(peers, nodes);
+      return manifest;
+    } finally {
+      announce(peers, nodes, false);
+    }
+  }
+
+  /** A node that misses this may move a group, which the backup detects. */
+  private static void announce(PeerChannels peers, List<PeerStatus> nodes, boolean running) {
+    byte[] request = new PeerWriter().yes(running).toBytes();
+    nodes.stream()
+        .map(node -> peers.call(node.address(), PeerMethod.BACKUP_RUNNING, request, NOTICE_MILLIS))
+        .toList()
+        .forEach(call -> call.handle((_, _) -> true).join());
+  }
+
+  /** Gives a move in progress the time that it usually needs. */
+  private static void awaitMoves(ClusterSetup cluster) throws InterruptedIOException {
+    try {
+      if (cluster.placements().stream().anyMatch(group -> group.movingTo() != null)) {
+        cluster.time().sleep(USUAL_MOVE);
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("the backup was interrupted");
+    }
+  }
+
+  /** Nodes show when they were last backed up; one that does not hear of it shows an older time. */
+  private static void tell(PeerChannels peers, List<PeerStatus> nodes) {
+    List<CompletableFuture<byte[]>> told =
+        nodes.stream()
+            .map(
+                node ->
+                    peers.call(node.address(), PeerMethod.BACKED_UP, new byte[0], NOTICE_MILLIS))
+            .toList();
+    told.forEach(
+        call ->
+            call.exceptionally(
+                    failure -> {
+                      LOGGER.warn(
+                          "The backup is complete, but a node could not record it: {}",
+                          NodeHealth.rootMessage(failure));
+                      return new byte[0];
+                    })
+                .join());
+  }
 
   /**
    * Copies a cluster.

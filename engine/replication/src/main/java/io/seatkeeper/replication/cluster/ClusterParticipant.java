@@ -197,7 +197,8 @@ public final class ClusterParticipant implements AutoCloseable {
         new PeerStatus.Profile(
             cluster.locality().zone(),
             load.permille(),
-            replicas.get().stream().filter(Replica::isServed).count()));
+            replicas.get().stream().filter(Replica::isServed).count(),
+            Runtime.getRuntime().maxMemory()));
   }
 
   /** The node is open for requests from now on. */

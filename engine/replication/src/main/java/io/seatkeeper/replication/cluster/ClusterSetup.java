@@ -3,7 +3,6 @@ package io.seatkeeper.replication.cluster;
 import io.seatkeeper.core.state.ShardPlacementView;
 import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.replication.NodeConfig;
-import io.seatkeeper.replication.NodeHealth;
 import io.seatkeeper.replication.NodeStartException;
 import io.seatkeeper.replication.peer.PeerChannels;
 import io.seatkeeper.replication.peer.PeerMethod;
@@ -277,36 +276,7 @@ public final class ClusterSetup implements AutoCloseable {
    * @throws StorageException when the directory is not empty
    */
   public BackupManifest backup(Path target) throws IOException {
-    List<PeerStatus> nodes = hellos();
-    // A node that misses this may move a group, which the backup detects.
-    nodes.stream()
-        .map(
-            node ->
-                peers.call(node.address(), PeerMethod.BACKUP_STARTED, new byte[0], HELLO_MILLIS))
-        .toList()
-        .forEach(call -> call.handle((_, _) -> true).join());
-    BackupManifest manifest = ClusterBackup.copy(peers, nodes, this::placements, target);
-    tell(nodes);
-    return manifest;
-  }
-
-  /** Nodes show when they were last backed up; one that does not hear of it shows an older time. */
-  private void tell(List<PeerStatus> nodes) {
-    List<CompletableFuture<byte[]>> told =
-        nodes.stream()
-            .map(
-                node -> peers.call(node.address(), PeerMethod.BACKED_UP, new byte[0], HELLO_MILLIS))
-            .toList();
-    told.forEach(
-        call ->
-            call.exceptionally(
-                    failure -> {
-                      LOGGER.warn(
-                          "The backup is complete, but a node could not record it: {}",
-                          NodeHealth.rootMessage(failure));
-                      return new byte[0];
-                    })
-                .join());
+    return ClusterBackup.take(this, target);
   }
 
   /**
@@ -395,6 +365,15 @@ public final class ClusterSetup implements AutoCloseable {
         OperatorCommandRouter.answer(
             peers.call(catalogueLeader(), PeerMethod.ADD_SHARDS, request, MOVE_MILLIS));
     return new PeerReader(response).list(PeerReader::text);
+  }
+
+  /** A sentence for each added shard that is not active yet; none if the node cannot tell. */
+  public List<String> pendingShards(PeerStatus node) {
+    return peers
+        .call(node.address(), PeerMethod.PENDING_SHARDS, new byte[0], REPORT_MILLIS)
+        .thenApply(response -> new PeerReader(response).list(PeerReader::text))
+        .exceptionally(_ -> List.of())
+        .join();
   }
 
   /** Which placement group is where, by the catalogue's leader. */

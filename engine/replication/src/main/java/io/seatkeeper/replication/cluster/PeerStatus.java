@@ -100,8 +100,17 @@ public record PeerStatus(
    *
    * @param loadPermille the share of its processors that it has used recently
    * @param servedLogs how many sales logs it serves; 0 for a build that cannot add shards
+   * @param heapBytes its maximum heap; 0 for such a build
    */
-  public record Profile(String zone, long loadPermille, long servedLogs) {}
+  public record Profile(String zone, long loadPermille, long servedLogs, long heapBytes) {
+    private static Profile read(PeerReader from) {
+      String zone = from.text();
+      long load = from.number();
+      return from.hasMore()
+          ? new Profile(zone, load, from.number(), from.number())
+          : new Profile(zone, load, 0, 0);
+    }
+  }
 
   public Locality locality() {
     return new Locality(region, profile == null ? "" : profile.zone);
@@ -202,7 +211,11 @@ public record PeerStatus(
             .number(ages.askers())
             .number(openMillis);
     if (profile != null) {
-      writer.text(profile.zone).number(profile.loadPermille).number(profile.servedLogs);
+      writer
+          .text(profile.zone)
+          .number(profile.loadPermille)
+          .number(profile.servedLogs)
+          .number(profile.heapBytes);
     }
     return writer.toBytes();
   }
@@ -271,9 +284,7 @@ public record PeerStatus(
         !reader.hasMore() || reader.yes(),
         reader.hasMore() ? new Ages(reader.number(), reader.number()) : Ages.UNSAID,
         reader.hasMore() ? reader.number() : OPEN_UNSAID,
-        reader.hasMore()
-            ? new Profile(reader.text(), reader.number(), reader.hasMore() ? reader.number() : 0)
-            : null);
+        reader.hasMore() ? Profile.read(reader) : null);
   }
 
   private static Log readLog(PeerReader reader) {

@@ -76,7 +76,6 @@ public final class PeerWorkerPool implements WorkerPool {
 
   @Override
   public synchronized Optional<Worker> leastBusy(String kind) {
-    suspendedNanos.values().removeIf(since -> time.nanos() - since > SUSPENSION.toNanos());
     List<PeerStatus> nodes = cluster.answering();
     PeerStatus self = nodes.getFirst();
     PeerStatus best =
@@ -84,7 +83,7 @@ public final class PeerWorkerPool implements WorkerPool {
             .filter(node -> node.profile() != null && node.build().equals(self.build()))
             .filter(
                 node -> node.votes() && node.isAvailable() && node.region().equals(self.region()))
-            .filter(node -> !suspendedNanos.containsKey(new Peer(this, node.address(), kind)))
+            .filter(node -> !isSuspended(node, kind))
             .min(Comparator.comparingDouble(this::expectedLoad))
             .orElse(self);
     chosen.addLast(best.node());
@@ -100,10 +99,16 @@ public final class PeerWorkerPool implements WorkerPool {
   public Optional<Worker> leaderOf(String log, String kind) {
     return cluster.answering().stream()
         .skip(1)
+        .filter(node -> !isSuspended(node, kind))
         .filter(
             node -> node.groups().stream().anyMatch(its -> its.group().equals(log) && its.leads()))
         .findFirst()
         .map(node -> new Peer(this, node.address(), kind));
+  }
+
+  private boolean isSuspended(PeerStatus node, String kind) {
+    suspendedNanos.values().removeIf(since -> time.nanos() - since > SUSPENSION.toNanos());
+    return suspendedNanos.containsKey(new Peer(this, node.address(), kind));
   }
 
   private double expectedLoad(PeerStatus node) {

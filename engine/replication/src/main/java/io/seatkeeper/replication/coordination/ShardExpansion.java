@@ -15,7 +15,9 @@ import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.replication.time.TimeSource;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +30,9 @@ public final class ShardExpansion {
   private static final Logger LOGGER = LoggerFactory.getLogger(ShardExpansion.class);
   private static final Duration TIMEOUT = Duration.ofSeconds(55);
   private static final Duration INTERVAL = Duration.ofMillis(50);
+
+  /** Each log has an 8 MiB buffer outside the heap. Together they stay within an eighth of it. */
+  private static final long HEAP_MIB_PER_SHARD = 64;
 
   private final NodeIdentity identity;
   private final Replica catalogue;
@@ -47,6 +52,9 @@ public final class ShardExpansion {
     this.cluster = cluster;
     this.time = time;
     service.handleAside(PeerMethod.ADD_SHARDS, this::add);
+    service.handleAside(
+        PeerMethod.PENDING_SHARDS,
+        _ -> new PeerWriter().list(pending(), PeerWriter::text).toBytes());
   }
 
   private byte[] add(byte[] request) throws InterruptedException {
@@ -55,8 +63,7 @@ public final class ShardExpansion {
     while (catalogue.shard().read(AddedShards::in).awaitsActivation(names.getLast())) {
       if (time.nanos() - deadline > 0) {
         throw new PeerRefusedException(
-            "Still waiting for %s to open %s. The cluster continues by itself; see 'admin shards'."
-                .formatted(String.join(", ", notServing(names.getLast())), names.getLast()));
+            String.join(" ", pending()) + " The cluster continues by itself; see 'admin shards'.");
       }
       time.sleep(INTERVAL);
     }
@@ -83,6 +90,9 @@ public final class ShardExpansion {
           "Adding shards requires every node. Start %s, or use 'admin remove'; then try again."
               .formatted(String.join(", ", absent)));
     }
+    cluster
+        .answering()
+        .forEach(node -> requireHeap(node.name(), profileOf(node).heapBytes(), shards + count));
     if (shards == 1) {
       ShardSetup.prepareSoleShard(catalogue.shard());
     }
@@ -95,6 +105,30 @@ public final class ShardExpansion {
       }
     }
     return names;
+  }
+
+  static void requireHeap(String node, long heapBytes, long shards) {
+    if (heapBytes >> 20 < shards * HEAP_MIB_PER_SHARD) {
+      throw new PeerRefusedException(
+          "%d shards need %d MiB of heap on every node, but %s has %d MiB. Nothing was added."
+              .formatted(shards, shards * HEAP_MIB_PER_SHARD, node, heapBytes >> 20));
+    }
+  }
+
+  /** A sentence for each shard that is announced and not active. */
+  private List<String> pending() {
+    AddedShards added = catalogue.shard().read(AddedShards::in);
+    List<String> sentences = new ArrayList<>();
+    for (String name : identity.groups(added.announced()::containsKey)) {
+      if (added.awaitsActivation(name)) {
+        List<String> nodes = notServing(name);
+        sentences.add(
+            "%s does not accept events yet: it is waiting for %s."
+                .formatted(
+                    name, nodes.isEmpty() ? "the catalogue's leader" : String.join(", ", nodes)));
+      }
+    }
+    return sentences;
   }
 
   /** Activates the announced shards that every node serves, in order. */
@@ -115,7 +149,7 @@ public final class ShardExpansion {
     int ordinal = identity.groups(_ -> true).indexOf(log);
     return Stream.concat(
             cluster.nodes().stream()
-                .filter(node -> !node.answers() || servedLogs(node.hello()) <= ordinal)
+                .filter(node -> !node.answers() || profileOf(node.hello()).servedLogs() <= ordinal)
                 .map(node -> node.hello().name()),
             cluster.unheard().stream().map(PeerStatus.Peer::address))
         .distinct()
@@ -123,7 +157,7 @@ public final class ShardExpansion {
         .toList();
   }
 
-  private static long servedLogs(PeerStatus node) {
-    return node.profile() == null ? 0 : node.profile().servedLogs();
+  private static PeerStatus.Profile profileOf(PeerStatus node) {
+    return Objects.requireNonNullElse(node.profile(), new PeerStatus.Profile("", 0, 0, 0));
   }
 }

@@ -17,9 +17,9 @@ record NodeRpcHandler(DataDirectory directory, NodeHealth health, TimeSource tim
   void answerAt(PeerService service) {
     service.handle(PeerMethod.BACKED_UP, _ -> directory.backupNote().told(time.millis()));
     service.handleAside(
-        PeerMethod.BACKUP_STARTED,
-        _ -> {
-          directory.backupNote().started(time.millis());
+        PeerMethod.BACKUP_RUNNING,
+        request -> {
+          directory.backupNote().runningSince(new PeerReader(request).yes() ? time.millis() : 0);
           return NOTHING;
         });
     service.handle(PeerMethod.REPLACES, _ -> SupersededClusterCheck.answer(directory.identity()));

@@ -67,8 +67,10 @@ public enum PeerMethod {
   DELEGATE(29, Lane.OTHER),
   /** Add shards, as the catalogue's leader. */
   ADD_SHARDS(30, Lane.OTHER),
-  /** A full backup has started, so no group should move. */
-  BACKUP_STARTED(31, Lane.OTHER);
+  /** A full backup, during which no group should move, starts or ends. */
+  BACKUP_RUNNING(31, Lane.OTHER),
+  /** Describe the added shards that are not active yet. */
+  PENDING_SHARDS(32, Lane.OTHER);
 
   private static final Map<Byte, PeerMethod> BY_NUMBER =
       Stream.of(values()).collect(Collectors.toUnmodifiableMap(PeerMethod::number, each -> each));

@@ -55,10 +55,14 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   private void register(String group, @Nullable DurableMarker marker) {
-    Path log = raft().resolve(identity.groupId(group).toString());
+    Path log = logOf(root, identity, group);
     RaftGroupDirectory.Forming forming = group.equals(MAIN) ? this::form : () -> {};
     groups.putIfAbsent(
         group, new RaftGroupDirectory(group, place(root, group), log, forming, marker));
+  }
+
+  static Path logOf(Path root, NodeIdentity identity, String group) {
+    return root.resolve("raft").resolve(identity.groupId(group).toString());
   }
 
   /** An added shard is known by its folder. */
@@ -306,6 +310,11 @@ public final class DataDirectory implements AutoCloseable {
               + " is missing or empty, but node.id says that this directory was node "
               + identity.node()
               + ": its log is gone.");
+    }
+    for (String group : identity.groups(log -> Files.exists(logOf(root, identity, log)))) {
+      if (!identity.groups().contains(group) && !Files.isDirectory(place(root, group))) {
+        throw StorageException.lost(place(root, group) + " is missing, but its log exists.");
+      }
     }
     checkVersion(root);
     return new DataDirectory(root, lockChannel, identity, true);

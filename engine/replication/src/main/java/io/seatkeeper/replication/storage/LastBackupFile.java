@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** The file that records when a node was last notified of a completed backup of its cluster. */
 public final class LastBackupFile {
-  /** A backup that fails does not report its end. */
+  /** A backup that is killed does not report its end. */
   private static final long TIMEOUT_MILLIS = Duration.ofHours(1).toMillis();
 
   private final Path file;
@@ -46,8 +46,8 @@ public final class LastBackupFile {
     finishedWallMillis = wallMillis;
   }
 
-  /** Notes, in memory, that a full backup has started. */
-  public void started(long wallMillis) {
+  /** Notes, in memory, when the full backup in progress started; 0 for none. */
+  public void runningSince(long wallMillis) {
     startedWallMillis = wallMillis;
   }
 
@@ -58,7 +58,6 @@ public final class LastBackupFile {
 
   /** Answers a command that tells of a backup. */
   public CompletableFuture<byte[]> told(long wallMillis) {
-    startedWallMillis = 0;
     try {
       finished(wallMillis);
       return CompletableFuture.completedFuture(new byte[0]);

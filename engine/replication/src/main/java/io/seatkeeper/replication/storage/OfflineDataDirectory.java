@@ -67,7 +67,7 @@ public final class OfflineDataDirectory implements AutoCloseable {
   /** What belongs to one of the node's logs. */
   public RaftGroupDirectory group(String group) {
     Path place = DataDirectory.place(root, group);
-    Path log = root.resolve("raft").resolve(identity.groupId(group).toString());
+    Path log = DataDirectory.logOf(root, identity, group);
     return new RaftGroupDirectory(group, place, log, () -> {}, marker(place.resolve("marker")));
   }
 

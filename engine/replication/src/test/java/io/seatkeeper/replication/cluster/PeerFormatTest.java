@@ -90,13 +90,13 @@ class PeerFormatTest {
   void shouldReadTheHelloOfALaterBuildThatSaysMore() throws IOException {
     ByteArrayOutputStream current = new ByteArrayOutputStream();
     current.writeBytes(hello(new NodeBuildInfo("0.2.0", 4), 3).toBytes());
-    current.writeBytes(new PeerWriter().text("z1").number(250).number(3).toBytes());
+    current.writeBytes(new PeerWriter().text("z1").number(250).number(3).number(99).toBytes());
     byte[] said = current.toByteArray();
 
     PeerStatus read = PeerStatus.of(Arrays.copyOf(said, said.length + 5));
 
     assertThat(read.toBytes()).isEqualTo(said);
-    assertThat(read.profile()).isEqualTo(new PeerStatus.Profile("z1", 250, 3));
+    assertThat(read.profile()).isEqualTo(new PeerStatus.Profile("z1", 250, 3, 99));
     assertThat(read.build().knows(4)).isTrue();
     assertThat(read.build().knows(5)).isFalse();
   }
@@ -200,6 +200,6 @@ class PeerFormatTest {
     earlier.writeBytes(new PeerWriter().text("z1").number(250).toBytes());
 
     assertThat(PeerStatus.of(earlier.toByteArray()).profile())
-        .isEqualTo(new PeerStatus.Profile("z1", 250, 0));
+        .isEqualTo(new PeerStatus.Profile("z1", 250, 0, 0));
   }
 }

@@ -16,7 +16,7 @@ final class PlacementScheduleTest {
   private static final Topology BEFORE =
       new Topology(List.of(), List.of(new Topology.Log("main", true, List.of("a", "b"), "a")));
   private static final Topology AFTER = BEFORE.after(new PlacementStep.TransferLeader("main", "b"));
-  private static final PeerStatus.Profile PROFILE = new PeerStatus.Profile("", 0, 1);
+  private static final PeerStatus.Profile PROFILE = new PeerStatus.Profile("", 0, 1, 0);
   private static final PeerStatus WARM = node("1", 30_000, PROFILE);
 
   private final AtomicLong nanos = new AtomicLong();

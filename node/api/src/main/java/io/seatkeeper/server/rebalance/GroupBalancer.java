@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -42,6 +43,14 @@ public final class GroupBalancer {
   /** A point-in-time restore needs a few seconds without a move. */
   private static final Duration INTERVAL = Duration.ofSeconds(5);
 
+  /**
+   * Followed by the last shard's name, it lists the groups that the operator has moved meanwhile.
+   */
+  private static final String PINNED = "log/pinned.";
+
+  /** Some groups never become quiet. */
+  private static final Duration TIME_LIMIT = Duration.ofDays(1);
+
   private static final Duration QUIET = Duration.ofSeconds(30);
   private static final Duration BEFORE_ON_SALE = Duration.ofHours(1);
 
@@ -54,6 +63,7 @@ public final class GroupBalancer {
   private final PlacementGroupMover mover;
   private final BooleanSupplier allowed;
   private final TimeSource time;
+  private final ClusterDocuments documents;
   private final Set<String> skipped = new HashSet<>();
   private Map<Activity, Long> unchangedSinceNanos = Map.of();
 
@@ -67,25 +77,50 @@ public final class GroupBalancer {
     this.node = node;
     this.mover = mover;
     this.allowed = allowed;
+    this.documents = new ClusterDocuments(node.shard());
     this.time = node.scheduler().time();
   }
 
+  /** Also takes the operator's moves from now on. */
   public ScheduledTask start() {
+    node.cluster().ifPresent(cluster -> cluster.onMove(this::moveForOperator));
     return PeriodicTask.every(node.scheduler(), INTERVAL.toMillis(), "group-balancer", this::run);
   }
 
-  private void run() throws InterruptedException {
-    Shard catalogue = node.shard();
-    List<Shard> shards = node.router().ofEvents();
-    if (shards.size() == node.identity().shards() || !catalogue.isLedHere()) {
-      return;
+  private void moveForOperator(String group, String shard) throws InterruptedException {
+    mover.move(group, shard);
+    pin(group);
+  }
+
+  private synchronized void pin(String group) {
+    Set<String> pinned = pinned();
+    if (isRebalancing() && pinned.add(group)) {
+      documents.store(PINNED + lastShard(), String.join("\n", pinned));
     }
-    ClusterDocuments documents = new ClusterDocuments(catalogue);
-    String last = shards.getLast().name();
-    if (!documents.read(BALANCED).containsValue(last) && isStable(shards) && !moveOne(shards)) {
-      documents.store(BALANCED, last);
+  }
+
+  private Set<String> pinned() {
+    return new TreeSet<>(documents.read(PINNED).getOrDefault(lastShard(), "").lines().toList());
+  }
+
+  private String lastShard() {
+    return node.shards().getLast().name();
+  }
+
+  private boolean isRebalancing() {
+    Long since = node.shard().read(AddedShards::in).activated().get(lastShard());
+    return since != null
+        && time.millis() - since < TIME_LIMIT.toMillis()
+        && !documents.read(BALANCED).containsValue(lastShard());
+  }
+
+  private void run() throws InterruptedException {
+    List<Shard> shards = node.router().ofEvents();
+    if (!node.shard().isLedHere() || !isRebalancing()) {
       skipped.clear();
       unchangedSinceNanos = Map.of();
+    } else if (isStable(shards) && !moveOne(shards)) {
+      documents.store(BALANCED, shards.getLast().name());
       LOG.info("The groups are balanced over {} shards", shards.size());
     }
   }
@@ -96,6 +131,7 @@ public final class GroupBalancer {
     return allowed.getAsBoolean()
         && !node.isBackingUp()
         && nodes.stream().map(PeerStatus::build).distinct().count() == 1
+        && nodes.stream().noneMatch(PeerStatus::draining)
         && AddedShards.acceptingEvents(node.router()).equals(shards)
         && shards.stream().allMatch(shard -> shard.status().ready())
         && node.shard().read(view -> view.indexes().movingPlacements().isEmpty());
@@ -104,13 +140,21 @@ public final class GroupBalancer {
   /** Returns false if no move would help, not even that of a busy group. */
   private boolean moveOne(List<Shard> shards) throws InterruptedException {
     Map<Group, Activity> groups = observe(shards);
+    skipped.addAll(pinned());
+    Set<Integer> reserved =
+        groups.values().stream()
+            .filter(Activity::expectsBuyers)
+            .map(each -> each.group.shard())
+            .collect(Collectors.toSet());
     List<Move> moves =
         new GroupBalancePlan(shards.size(), List.copyOf(groups.keySet()))
             .candidates().stream().filter(move -> !skipped.contains(move.group().name())).toList();
     for (Move move : moves) {
       Activity activity = Objects.requireNonNull(groups.get(move.group()));
       long since = Objects.requireNonNull(unchangedSinceNanos.get(activity));
-      if (!activity.expectsBuyers && time.nanos() - since >= QUIET.toNanos()) {
+      if (!activity.expectsBuyers
+          && !reserved.contains(move.to())
+          && time.nanos() - since >= QUIET.toNanos()) {
         move(activity, shards.get(move.group().shard()), shards.get(move.to()));
         break;
       }

@@ -121,8 +121,11 @@ public final class PlacementGroupMover implements ClusterParticipant.Mover, Auto
   }
 
   private long begin(String group, String toShard) throws InterruptedException {
+    if (shards.catalogue().read(AddedShards::in).awaitsActivation(toShard)) {
+      throw new PeerRefusedException(toShard + " does not accept events yet. See admin shards.");
+    }
     Shard to = shards.named(toShard);
-    if (to == null || !AddedShards.acceptingEvents(shards).contains(to)) {
+    if (to == null || !shards.ofEvents().contains(to)) {
       throw new PeerRefusedException("There is no shard " + toShard + ". See admin shards.");
     }
     ShardPlacementView placed = placement(group);

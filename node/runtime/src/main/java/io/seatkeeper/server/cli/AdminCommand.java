@@ -206,8 +206,9 @@ public final class AdminCommand implements Runnable {
     private int list() {
       return carryOut(
           setup -> {
-            ClusterStatusTableFormatter.shards(ObservedCluster.of(setup))
-                .forEach(System.out::println);
+            ObservedCluster cluster = ObservedCluster.of(setup);
+            ClusterStatusTableFormatter.shards(cluster).forEach(System.out::println);
+            setup.pendingShards(cluster.nodes().getFirst()).forEach(System.out::println);
             return ExitCode.WELL;
           });
     }

@@ -236,7 +236,6 @@ public final class SeatkeeperServer implements AutoCloseable {
     this.textUpkeep =
         PeriodicTask.every(scheduler, TEXTS_MILLIS, "text-upkeep", api.texts()::refresh);
     mover.start(scheduler);
-    node.cluster().ifPresent(cluster -> cluster.onMove(mover));
     this.balancer = new GroupBalancer(node, mover, context::allowsRebalancing).start();
   }
 

@@ -1,6 +1,7 @@
 package io.seatkeeper.server.rebalance;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.seatkeeper.core.command.Command.CreateEvent;
 import io.seatkeeper.core.command.EventSettings;
@@ -10,10 +11,16 @@ import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.replication.time.AdjustableTime;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -138,5 +145,44 @@ class AddedShardTest {
     passRounds(() -> {});
 
     assertThat(shardsOf("gala", "opera")).containsOnly("main");
+  }
+
+  @Test
+  void shouldKeepAnOperatorsMoveWhileRebalancing() {
+    server.createEvent("opera");
+    server.addShards(1);
+
+    server.move("opera", "s1");
+    server.move("opera", "main");
+    passRounds(() -> {});
+
+    assertThat(shardsOf("gala", "opera")).containsExactly("s1", "main");
+  }
+
+  @Test
+  void shouldRebalanceAfterARejectedBackup(@TempDir Path target) throws IOException {
+    server.createEvent("opera");
+    server.addShards(1);
+    Files.createFile(target.resolve("earlier"));
+
+    server
+        .admin(setup -> assertThatThrownBy(() -> setup.backup(target)))
+        .hasMessageContaining("not empty");
+    passRounds(() -> {});
+
+    assertThat(server.shardOf("opera")).isEqualTo("s1");
+  }
+
+  @Test
+  void shouldSpreadGroupsThatAreCreatedAtOnce() {
+    server.addShards(1);
+    String[] events =
+        IntStream.range(0, 15).mapToObj(number -> "e" + number).toArray(String[]::new);
+
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      Stream.of(events).forEach(event -> threads.execute(() -> server.createEvent(event)));
+    }
+
+    assertThat(Collections.frequency(shardsOf(events), "s1")).isBetween(5, 11);
   }
 }

@@ -21,6 +21,7 @@ import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.rebalance.IdempotentCommandSender;
 import io.seatkeeper.server.rebalance.ShardProvisioner;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -34,10 +35,17 @@ import org.jspecify.annotations.Nullable;
 public final class EventShardAssigner {
   private static final Duration CATCH_UP = Duration.ofSeconds(2);
 
+  private static final long CREATION_MILLIS = 10_000;
+
   private final ShardRouter shards;
   private final EventDirectory events;
   private final IdempotentCommandSender commandSender;
   private final ShardProvisioner provisioner;
+
+  /** The events that this node is still creating, so that simultaneous ones are spread. */
+  private final List<Assignment> assigned = new ArrayList<>();
+
+  private record Assignment(String key, Shard shard, long logMillis) {}
 
   public EventShardAssigner(
       ShardRouter shards,
@@ -81,7 +89,7 @@ public final class EventShardAssigner {
       throw Problem.of(Rejection.CHART_UNKNOWN, chart).thrown();
     }
     // Recorded with one shard too: another node may already know of a second.
-    Shard shard = place(EventDirectory.groupOf(key));
+    Shard shard = place(key);
     if (shard.equals(shards.catalogue())) {
       return new Place(shard, version);
     }
@@ -90,12 +98,13 @@ public final class EventShardAssigner {
     return new Place(shard, wanted.version());
   }
 
-  /** The group's shard; a new group is assigned one. */
-  private Shard place(String group) throws InterruptedException {
+  /** The shard of an event's group; a new group is assigned one. */
+  private Shard place(String key) throws InterruptedException {
+    String group = EventDirectory.groupOf(key);
     ShardPlacementView placed = shards.catalogue().read(view -> view.placement(group));
     String name = placed == null ? null : placed.shard();
     if (name == null) {
-      Reply reply = commandSender.ask(shards.catalogue(), new PlaceGroup(group, emptiest()));
+      Reply reply = commandSender.ask(shards.catalogue(), new PlaceGroup(group, emptiest(key)));
       name = ((GroupPlaced) reply.outcome()).shard();
     }
     Shard shard = shards.named(name);
@@ -106,13 +115,24 @@ public final class EventShardAssigner {
   }
 
   /** Archived events cause no load. Placements break ties, because they precede their events. */
-  private String emptiest() {
+  private synchronized String emptiest(String key) {
+    long now = shards.catalogue().logMillis();
+    assigned.removeIf(
+        each ->
+            now - each.logMillis > CREATION_MILLIS || ShardRouter.isActiveOn(each.shard, each.key));
     Comparator<Shard> load =
-        Comparator.<Shard>comparingInt(shard -> shard.read(ShardView::eventCount))
+        Comparator.comparingLong(this::eventsOn)
             .thenComparingInt(
                 shard ->
                     shards.catalogue().read(view -> view.indexes().placementsOn(shard.name())));
-    return Collections.min(AddedShards.acceptingEvents(shards), load).name();
+    Shard emptiest = Collections.min(AddedShards.acceptingEvents(shards), load);
+    assigned.add(new Assignment(key, emptiest, now));
+    return emptiest.name();
+  }
+
+  private long eventsOn(Shard shard) {
+    return shard.read(ShardView::eventCount)
+        + assigned.stream().filter(each -> each.shard.equals(shard)).count();
   }
 
   /** These commands repeat harmlessly by nature; they have no keys. */
