@@ -115,8 +115,11 @@ class GrowingClusterTest {
       Files.writeString(first.config(), clustered);
       restart(first);
       report("restarting with a cluster section");
-      start(nodes.subList(1, 6), ProgramClasspath.STARTERS);
-      report("joining five nodes");
+      // One by one: five starting JVMs would starve each other on a small machine.
+      for (LocalNode node : nodes.subList(1, 6)) {
+        start(List.of(node), ProgramClasspath.STARTERS);
+        report("joining " + node.name());
+      }
       assertThat(admin("shards", "--add", "3")).contains("Added s1, s2, s3.");
       report("adding three shards");
       Map.of("tour", "s1", "e2", "s2", "e3", "s3").forEach(operator::move);
