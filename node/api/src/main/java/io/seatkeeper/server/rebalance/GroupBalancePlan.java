@@ -5,8 +5,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Chooses the moves that even out the shards' events. Groups move only to later shards: those
- * assign higher numbers, and events that reuse a key are ordered by number.
+ * Chooses the moves that even out the shards' events. Groups move only to later shards, towards
+ * those that were added.
  *
  * @param shards how many shards there are
  */

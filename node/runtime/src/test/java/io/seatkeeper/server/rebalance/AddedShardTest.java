@@ -11,6 +11,8 @@ import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.replication.time.AdjustableTime;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.server.http.TestShop;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -133,6 +135,51 @@ class AddedShardTest {
 
     assertThat(shardsOf("gala", "opera", "ballet", "rock"))
         .containsExactly("main", "s1", "s1", "main");
+  }
+
+  @Test
+  void shouldNotMoveAGroupThatGoesOnSaleSoon() {
+    TestShop.sound(
+        server.post(
+            "/v1/events", JsonObject.of("key", "opera", "chart", "house", "draft", true).encode()));
+    String opens = server.time().instant().plus(Duration.ofMinutes(30)).toString();
+    TestShop.sound(
+        server.put(
+            "/v1/events/opera/sale/schedule",
+            JsonObject.of("onSaleAt", opens, "timeZone", "UTC").encode()));
+    server.addShards(1);
+
+    passRounds(() -> {});
+
+    assertThat(shardsOf("gala", "opera")).containsExactly("s1", "main");
+  }
+
+  @Test
+  void shouldStopRebalancingAfterADay() {
+    server.createEvent("opera");
+    server.addShards(1);
+    server.advance(Duration.ofHours(25));
+
+    passRounds(() -> {});
+
+    assertThat(shardsOf("gala", "opera")).containsOnly("main");
+  }
+
+  @Test
+  void shouldStartANewReceiptSeriesForAKeyReusedOnAnEarlierShard() {
+    server.addShards(1);
+    TestShop first = TestShop.open(server, "opera");
+    assertThat(receiptOfNewOrder(first)).contains("OPERA-000001");
+    server.move("opera", "main");
+    first.delete();
+
+    assertThat(receiptOfNewOrder(TestShop.open(server, "opera"))).contains("OPERA/2-000001");
+  }
+
+  private String receiptOfNewOrder(TestShop shop) {
+    TestShop.Opened order = shop.order("Stalls-A-1");
+    TestShop.sound(shop.step(order, "payments", "{\"payment\":\"charge\"}"));
+    return server.get(shop.path("/orders/" + order.order() + "/receipt")).body();
   }
 
   @Test

@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
       "Measures each node's CPU time per complete purchase, including its webhook and its email, in"
           + " clusters that it starts on this machine. 96 clients buy seats of eight events.",
       "Nodes use only the quick JIT compiler. Compilation and a node's use at rest are subtracted.",
-      "Requires Linux, HAProxy and an otherwise idle machine. Takes about ten minutes."
+      "Requires Linux, HAProxy and an otherwise idle machine. Takes about 15 minutes."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {"0:measured", "2:invalid usage, or a cluster failed"})

@@ -20,7 +20,7 @@ public interface RehearsalTarget {
   /** The secret key of the cluster's test workspace. */
   String secretKey() throws IOException;
 
-  /** Who led the event's shard a moment ago. */
+  /** The last known leader of the event's shard. */
   Optional<String> leader();
 
   /** Has a node lead, if the cluster can do that now. */

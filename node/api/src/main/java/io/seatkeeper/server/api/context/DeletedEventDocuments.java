@@ -98,7 +98,8 @@ public final class DeletedEventDocuments {
     CommandDispatcher.catchUp(shards.shards(), CATCH_UP);
     boolean latest =
         events.deleted(WorkspaceScope.of(event), event.key()).stream()
-            .noneMatch(other -> other.number() > event.number());
+            .limit(1)
+            .allMatch(last -> last.number() == event.number());
     if (latest && shards.having(event.key()) == null) {
       leave(event);
     }

@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -128,7 +129,24 @@ public final class EventArchive {
             scope.includes(name.workspace())
                 && EventDirectory.isNamed(key, name.key(), name.number()),
         kept -> kept.named(EventDirectory.keyOf(key)),
-        Comparator.comparingInt((Past past) -> past.name().number()).reversed());
+        Comparator.comparing((Past past) -> past.name().number(), byCreation()).reversed());
+  }
+
+  /**
+   * Orders event numbers by age. After a move, a new event can have a lower number than an old one.
+   */
+  public Comparator<Integer> byCreation() {
+    Map<Integer, Long> times = new HashMap<>();
+    return Comparator.comparing(
+            (Integer event) -> times.computeIfAbsent(event, this::createdWallMillis))
+        .thenComparing(Comparator.naturalOrder());
+  }
+
+  private long createdWallMillis(int event) {
+    Long created = living(null, event, EventView::createdWallMillis);
+    return created != null
+        ? created
+        : Objects.requireNonNullElse(deleted(event, EventView::createdWallMillis), 0L);
   }
 
   private List<Past> all(

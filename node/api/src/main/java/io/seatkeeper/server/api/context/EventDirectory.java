@@ -161,7 +161,6 @@ public final class EventDirectory implements AutoCloseable {
         .filter(
             event ->
                 scope.includes(event.workspace()) && isNamed(name, event.key(), event.number()))
-        .sorted(Comparator.comparingInt(EventMetadata::number).reversed())
         .toList();
   }
 
@@ -185,6 +184,10 @@ public final class EventDirectory implements AutoCloseable {
     return view.deletedEvents().stream()
         .filter(event -> event.key().equals(key))
         .filter(event -> view.group(event.group()).state() != GroupState.MOVED)
+        .sorted(
+            Comparator.comparingLong(EventView::createdWallMillis)
+                .thenComparingInt(EventView::event)
+                .reversed())
         .map(event -> describe(shard, event, workspaceOf(view, event.workspace())))
         .toList();
   }

@@ -9,6 +9,7 @@ import io.seatkeeper.server.api.context.EventArchive;
 import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.salesrules.CheckoutBodies.CheckoutSettings;
 import io.seatkeeper.server.problem.ProblemException;
+import java.util.Comparator;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -108,8 +109,9 @@ final class ReceiptNumbers {
       return series;
     }
     series = 1;
+    Comparator<Integer> byCreation = archive.byCreation();
     for (EventArchive.Past earlier : archive.named(WorkspaceScope.any(), key).reversed()) {
-      if (earlier.name().number() < number) {
+      if (byCreation.compare(earlier.name().number(), number) < 0) {
         series = Math.max(series, stored(earlier.name().workspace(), earlier.name().number())) + 1;
       }
     }
