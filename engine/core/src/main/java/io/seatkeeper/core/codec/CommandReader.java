@@ -144,6 +144,8 @@ final class CommandReader {
       case JOIN_WAITING_LIST -> ResaleWire.read(known(request.getJoinWaitingList()));
       case LEAVE_WAITING_LIST -> ResaleWire.read(known(request.getLeaveWaitingList()));
       case START_OFFER -> ResaleWire.read(known(request.getStartOffer()));
+      case SUSPEND_OFFER -> ResaleWire.read(known(request.getSuspendOffer()));
+      case HIDE_TICKET_TYPES -> ResaleWire.read(known(request.getHideTicketTypes()));
       case CHANGE_TICKET -> ResaleWire.read(known(request.getChangeTicket()));
       case COMMAND_NOT_SET -> throw new UnreadableException("a request without a command");
       default -> OrderWire.read(request);

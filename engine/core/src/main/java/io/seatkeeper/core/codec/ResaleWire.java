@@ -6,11 +6,13 @@ import static io.seatkeeper.core.codec.ProtobufEnvelope.text;
 import io.seatkeeper.core.codec.format.UnknownFormatException;
 import io.seatkeeper.core.codec.wire.ChangeTicketMessage;
 import io.seatkeeper.core.codec.wire.DemandMessage;
+import io.seatkeeper.core.codec.wire.HideTicketTypesMessage;
 import io.seatkeeper.core.codec.wire.JoinWaitingListMessage;
 import io.seatkeeper.core.codec.wire.LeaveWaitingListMessage;
 import io.seatkeeper.core.codec.wire.RequestMessage;
 import io.seatkeeper.core.codec.wire.SetWaitingListMessage;
 import io.seatkeeper.core.codec.wire.StartOfferMessage;
+import io.seatkeeper.core.codec.wire.SuspendOfferMessage;
 import io.seatkeeper.core.codec.wire.TicketChangeMessage;
 import io.seatkeeper.core.codec.wire.WaitingListEntryMessage;
 import io.seatkeeper.core.codec.wire.WaitingListMessage;
@@ -19,14 +21,17 @@ import io.seatkeeper.core.command.OrderCommand.ChangeTicket;
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.command.WaitingListCommand;
 import io.seatkeeper.core.command.WaitingListCommand.Demand;
+import io.seatkeeper.core.command.WaitingListCommand.HideTicketTypes;
 import io.seatkeeper.core.command.WaitingListCommand.JoinWaitingList;
 import io.seatkeeper.core.command.WaitingListCommand.LeaveWaitingList;
 import io.seatkeeper.core.command.WaitingListCommand.Mode;
 import io.seatkeeper.core.command.WaitingListCommand.SetWaitingList;
 import io.seatkeeper.core.command.WaitingListCommand.StartOffer;
+import io.seatkeeper.core.command.WaitingListCommand.SuspendOffer;
 import io.seatkeeper.core.order.TicketChange;
 import io.seatkeeper.core.waitinglist.WaitingListEntry;
 import io.seatkeeper.core.waitinglist.WaitingListSnapshot;
+import java.util.List;
 import java.util.function.ToIntFunction;
 
 /** Converts waiting lists, returns and transfers to and from protobuf messages. */
@@ -49,6 +54,13 @@ final class ResaleWire {
       case LeaveWaitingList(int event, long entry) ->
           request.setLeaveWaitingList(
               LeaveWaitingListMessage.newBuilder().setEvent(event).setEntry(entry));
+      case SuspendOffer(int event, long token) ->
+          request.setSuspendOffer(SuspendOfferMessage.newBuilder().setEvent(event).setToken(token));
+      case HideTicketTypes(int event, List<String> types) ->
+          request.setHideTicketTypes(
+              HideTicketTypesMessage.newBuilder()
+                  .setEvent(event)
+                  .addAllTicketTypes(types.stream().map(type -> text(type)).toList()));
       case StartOffer(int event, long entry, long token, long deadline) ->
           request.setStartOffer(
               StartOfferMessage.newBuilder()
@@ -88,6 +100,7 @@ final class ResaleWire {
             .setJoins(header.joins())
             .setTokens(header.tokens())
             .setRoomPeople(header.roomPeople())
+            .addAllHiddenTypes(header.hiddenTypes())
             .addAllUsedSlips(list.usedSlips());
     for (WaitingListEntry entry : list.entries()) {
       message.addEntries(
@@ -140,6 +153,14 @@ final class ResaleWire {
         message.getEvent(), message.getEntry(), message.getToken(), message.getDeadlineLogMillis());
   }
 
+  static Command read(SuspendOfferMessage message) {
+    return new SuspendOffer(message.getEvent(), message.getToken());
+  }
+
+  static Command read(HideTicketTypesMessage message) {
+    return new HideTicketTypes(message.getEvent(), message.getTicketTypesList());
+  }
+
   static Command read(ChangeTicketMessage message) {
     return new ChangeTicket(
         message.getEvent(),
@@ -165,7 +186,8 @@ final class ResaleWire {
             message.getHoldToken(),
             message.getJoins(),
             message.getTokens(),
-            message.getRoomPeople()),
+            message.getRoomPeople(),
+            message.getHiddenTypesList()),
         message.getEntriesList().stream().map(ResaleWire::read).toList(),
         message.getUsedSlipsList());
   }

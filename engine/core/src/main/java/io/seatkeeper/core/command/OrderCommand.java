@@ -245,12 +245,32 @@ public sealed interface OrderCommand extends Command {
     /** Somebody else has paid for the place, so the ticket is void. Not a command. */
     RESELL(3),
     /** The ticket goes to another person, with a new ordinal and therefore a new code. */
-    TRANSFER(4);
+    TRANSFER(4),
+    /**
+     * The offer ends without its seller's wish. It stays in the history, so that the seller is
+     * told.
+     */
+    EXPIRE_RETURN(5),
+    /** The resale of this ticket has ended its order. Not a command. */
+    END_BY_RESALE(6),
+    /**
+     * A line as it was before a correction first changed the lines; it fixes the numbers of its
+     * tickets. Not a command.
+     */
+    NUMBER(7);
 
     private final int number;
 
     TicketAction(int number) {
       this.number = number;
+    }
+
+    /** Whether a command can ask for it. */
+    public boolean isCommand() {
+      return this == OFFER_RETURN
+          || this == WITHDRAW_RETURN
+          || this == EXPIRE_RETURN
+          || this == TRANSFER;
     }
 
     /** The number in logs and snapshots. */

@@ -62,4 +62,17 @@ public sealed interface WaitingListCommand extends Command {
   /** Gives an offer its deadline, once the person has been notified. Only the first one counts. */
   record StartOffer(int event, long entry, long token, long deadlineLogMillis)
       implements WaitingListCommand {}
+
+  /**
+   * Stops the time of an offer that cannot be bought. If a place was taken off sale, the entry
+   * waits again.
+   */
+  record SuspendOffer(int event, long token) implements WaitingListCommand {}
+
+  /** Names the ticket types that need a promo code, which the list does not count as on sale. */
+  record HideTicketTypes(int event, List<String> ticketTypes) implements WaitingListCommand {
+    public HideTicketTypes {
+      ticketTypes = List.copyOf(ticketTypes);
+    }
+  }
 }

@@ -8,6 +8,7 @@ import io.seatkeeper.core.command.Prices.TicketType;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.pricing.OrderPricer;
 import io.seatkeeper.core.state.EventState;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,49 @@ final class AddedSeatPricer {
     this.currency = currency;
   }
 
+  /**
+   * Prices the place that is taken for a returned one. It keeps that one's type, and its price
+   * unless the list price differs.
+   */
+  @Nullable Refused refused(OrderItem item, long price, OrderLine returned) {
+    EventState from = selectionCheck.event(returned.event());
+    EventState to = selectionCheck.event(item.event());
+    String type = returned.ticketType();
+    Price before = listPrice(from, returned.object(), type);
+    Price now = listPrice(to, item.object(), type);
+    boolean sameCategory =
+        returned.event() == item.event()
+            && from.venue().object(returned.object()).category()
+                == to.venue().object(item.object()).category();
+    boolean samePrice =
+        before != null
+            && now != null
+            && before.amount() == now.amount()
+            && currency.equals(to.prices().currency());
+    if (price == NewPlace.CURRENT && (sameCategory || samePrice)) {
+      line =
+          new OrderLine(
+              item.event(),
+              item.object(),
+              item.quantity(),
+              type,
+              returned.price(),
+              returned.fee(),
+              returned.typeName());
+      return null;
+    }
+    return refused(
+        new NewPlace(
+            new OrderItem(item.event(), item.object(), item.quantity(), now == null ? "" : type),
+            price));
+  }
+
+  private static @Nullable Price listPrice(EventState event, int object, String type) {
+    return event
+        .prices()
+        .price(event.venue().categories().get(event.venue().object(object).category()).key(), type);
+  }
+
   /** Works the price out; null when the place can be had. */
   @Nullable Refused refused(NewPlace place) {
     OrderItem item = place.item();
@@ -32,7 +76,7 @@ final class AddedSeatPricer {
       return new Refused(Rejection.CURRENCIES_DIFFER, event.key());
     }
     if (place.price() == NewPlace.CURRENT) {
-      OrderPricer maker = new OrderPricer(selectionCheck);
+      OrderPricer maker = new OrderPricer(selectionCheck.view());
       Refused refused = maker.add(List.of(item));
       line = refused == null ? maker.quote().lines().getFirst() : null;
       return refused;
@@ -52,16 +96,14 @@ final class AddedSeatPricer {
             type,
             place.price(),
             0,
-            OrderPricer.typeName(selectionCheck, item.event(), type));
+            OrderPricer.typeName(selectionCheck.view(), item.event(), type));
     return null;
   }
 
   /** How much less a line cost than its places cost now: where prices stayed, by its code. */
   static long savedBy(OrderLine line, EventState event) {
     Prices prices = event.prices();
-    int category = event.venue().object(line.object()).category();
-    String key = event.venue().categories().get(category).key();
-    Price price = prices.price(key, line.ticketType());
+    Price price = listPrice(event, line.object(), line.ticketType());
     if (price == null || price.amount() == 0) {
       return 0;
     }

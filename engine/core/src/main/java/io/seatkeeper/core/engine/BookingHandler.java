@@ -163,7 +163,7 @@ final class BookingHandler implements Handler<BookObjects> {
       refused = new Refused(Rejection.OBJECT_NOT_FREE, SelectionCheck.label(event, object));
     }
     return refused == null
-        ? selectionCheck.takeable(event, object, quantity, saleGate.reach(event, command.access()))
+        ? selectionCheck.bookable(event, object, quantity, saleGate.reach(event, command.access()))
         : refused;
   }
 

@@ -3,6 +3,7 @@ package io.seatkeeper.core.engine;
 import io.seatkeeper.core.chart.IndexPreservingVenueRevision;
 import io.seatkeeper.core.chartchange.ChartChangeConflictFinder;
 import io.seatkeeper.core.command.Command.ChangeChart;
+import io.seatkeeper.core.order.ReturnIndex;
 import io.seatkeeper.core.outcome.Change.EventFact;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.ChartChanged;
@@ -79,6 +80,17 @@ final class ChartChangeHandler implements Handler<ChangeChart> {
     List<Integer> lost = ChartChangeConflictFinder.lostIn(next.venue(), event.view());
     if (!lost.isEmpty()) {
       return new Refused(Rejection.PLACES_IN_USE, named(event, lost));
+    }
+    for (ReturnIndex.Offer offer : event.view().returns()) {
+      int object = offer.ticket().object();
+      Refused refused =
+          selectionCheck.leavesReturns(
+              event,
+              object,
+              event.venue().object(object).capacity() - next.venue().object(object).capacity());
+      if (refused != null) {
+        return refused;
+      }
     }
     String fault = PriceCheck.fault(event.prices(), next.venue());
     if (fault != null) {

@@ -20,7 +20,9 @@ import io.seatkeeper.core.state.InvariantBrokenException;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardState;
 import io.seatkeeper.core.version.VersionedFeature;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -199,7 +201,7 @@ final class CorrectionHandler {
       more -= isSame(returned, item) ? returned.quantity() : 0;
     }
     return more > 0
-        ? selectionCheck.takeable(event, item.object(), more, PurchaseScope.EVERY)
+        ? selectionCheck.bookable(event, item.object(), more, PurchaseScope.EVERY)
         : null;
   }
 
@@ -244,8 +246,13 @@ final class CorrectionHandler {
           return new Refused(Rejection.NOT_BOOKED_BY_ORDER, label);
         }
       }
+      Deque<OrderLine> unpaired =
+          new ArrayDeque<>(
+              VersionedFeature.EXCHANGE_TERMS.isIn(state.behaviourVersion())
+                  ? returned
+                  : List.of());
       for (NewPlace place : command.taken()) {
-        Refused refused = take(place);
+        Refused refused = take(place, unpaired);
         if (refused != null) {
           return refused;
         }
@@ -265,7 +272,10 @@ final class CorrectionHandler {
       for (OrderLine line :
           order.code().equals(OrderCode.COMPLIMENTARY.code()) ? List.<OrderLine>of() : taken) {
         TicketType type = selectionCheck.event(line.event()).prices().ticketType(line.ticketType());
-        int ordered = state.orders().ticketsOrdered(line.event(), line.ticketType());
+        int ordered =
+            state
+                .orders()
+                .ticketsOrdered(line.event(), line.ticketType(), state.behaviourVersion());
         if (type != null
             && more.of(line.event(), type.key()) > TierStatus.remaining(type.tier(), ordered)) {
           return new Refused(Rejection.TICKET_TYPE_SOLD_OUT, type.key());
@@ -296,13 +306,29 @@ final class CorrectionHandler {
       return missing == 0;
     }
 
-    private @Nullable Refused take(NewPlace place) {
-      AddedSeatPricer price = new AddedSeatPricer(selectionCheck, order.currency());
-      Refused refused = price.refused(place);
-      if (refused == null) {
-        taken.add(price.line());
+    /** Taken tickets replace returned ones in the order of the command. */
+    private @Nullable Refused take(NewPlace place, Deque<OrderLine> unpaired) {
+      AddedSeatPricer pricer = new AddedSeatPricer(selectionCheck, order.currency());
+      OrderItem item = place.item();
+
+      for (int missing = item.quantity(); missing > 0; ) {
+        OrderLine old = unpaired.poll();
+        int quantity = old == null ? missing : Math.min(missing, old.quantity());
+        if (old != null && quantity < old.quantity()) {
+          unpaired.push(old.of(old.quantity() - quantity));
+        }
+        OrderItem part = new OrderItem(item.event(), item.object(), quantity, item.ticketType());
+        Refused refused =
+            old != null && item.ticketType().isEmpty()
+                ? pricer.refused(part, place.price(), old)
+                : pricer.refused(new NewPlace(part, place.price()));
+        if (refused != null) {
+          return refused;
+        }
+        pricer.line().appendTo(taken);
+        missing -= quantity;
       }
-      return refused;
+      return null;
     }
 
     private @Nullable Refused money() {
@@ -339,6 +365,17 @@ final class CorrectionHandler {
                   .with(paidFor(returned), command.kept())
                   .with(command.event(), -command.allowance()),
               wallMillis);
+      if (VersionedFeature.TICKET_HOLDERS.isIn(state.behaviourVersion())) {
+        corrected =
+            corrected.with(
+                order
+                    .marks()
+                    .with(
+                        order
+                            .marks()
+                            .tickets()
+                            .numbering(order.lines(), order.corrections().count())));
+      }
       if (order.awaitsPayment()) {
         corrected = corrected.charging(corrected.total());
       }

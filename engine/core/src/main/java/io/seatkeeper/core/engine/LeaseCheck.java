@@ -1,12 +1,14 @@
 package io.seatkeeper.core.engine;
 
 import io.seatkeeper.core.command.TokenLease;
+import io.seatkeeper.core.order.TicketChange;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventState;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardState;
 import io.seatkeeper.core.state.TokenTable;
+import io.seatkeeper.core.version.VersionedFeature;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -95,9 +97,21 @@ final class LeaseCheck {
   /** A buyer may take so many more people of an event. */
   @Nullable Refused withinLimit(EventState event, String buyer, long people) {
     int most = event.settings().purchaseLimit();
-    return most > 0 && !buyer.isEmpty() && event.peopleOf(buyer) + people > most
+    return most > 0
+            && !buyer.isEmpty()
+            && event.peopleOf(buyer) + offeredBy(event, buyer) + people > most
         ? new Refused(Rejection.PURCHASE_LIMIT_EXCEEDED, Integer.toString(most))
         : null;
+  }
+
+  private int offeredBy(EventState event, String buyer) {
+    int people = 0;
+    for (TicketChange ticket : state.orders().returns().ofSeller(buyer)) {
+      if (ticket.event() == event.number()) {
+        people += event.objects().isArea(ticket.object()) ? 1 : event.people(ticket.object());
+      }
+    }
+    return VersionedFeature.RETURN_CLAIMS.isIn(state.behaviourVersion()) ? people : 0;
   }
 
   /** The slot of the token, which is learned now when the shard does not know it. */

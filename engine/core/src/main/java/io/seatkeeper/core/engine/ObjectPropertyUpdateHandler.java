@@ -101,6 +101,17 @@ final class ObjectPropertyUpdateHandler implements Handler<UpdateObjects> {
     if (update.channelCapacities() != null && !leavesEnough(event, update)) {
       return new Refused(Rejection.CHANNEL_CAPACITY_TAKEN, label);
     }
+    List<ChannelCapacity> capacities = update.channelCapacities();
+    Refused offered =
+        capacities == null
+            ? null
+            : selectionCheck.leavesReturns(
+                event,
+                object,
+                event.area(object).capacityAt(0) - capacityOf("", capacities, event, object));
+    if (offered != null) {
+      return offered;
+    }
     String extraData = update.extraData();
     return extraData != null
             && extraData.getBytes(StandardCharsets.UTF_8).length > Limits.EXTRA_DATA_BYTES

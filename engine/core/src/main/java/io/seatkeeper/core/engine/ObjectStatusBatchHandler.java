@@ -133,6 +133,9 @@ final class ObjectStatusBatchHandler implements Handler<ChangePlaces> {
       return refused(Rejection.CHANNEL_NOT_ALLOWED, event, step);
     }
     Refused refused = selectionCheck.inNoOrder(event, step.object());
+    if (refused == null && !step.frees() && !(step.books() && step.token() != 0)) {
+      refused = selectionCheck.leavesReturns(event, step.object(), 1);
+    }
     return refused == null ? roomForStatus(event, step, before) : refused;
   }
 
@@ -170,7 +173,7 @@ final class ObjectStatusBatchHandler implements Handler<ChangePlaces> {
           : selectionCheck.notKept(event, object, people, step.token());
     }
     if (step.books()) {
-      return selectionCheck.takeable(event, object, people, PurchaseScope.of(step.access()));
+      return selectionCheck.bookable(event, object, people, PurchaseScope.of(step.access()));
     }
     if (step.order().isEmpty()) {
       return refused(Rejection.AREA_OWNER_NEEDED, event, step);

@@ -6,14 +6,14 @@ import io.seatkeeper.core.command.OrderCommand.ShopNote;
 import io.seatkeeper.core.command.OrderItem;
 import io.seatkeeper.core.order.OrderAnnotations;
 import io.seatkeeper.core.order.OrderLedger;
-import io.seatkeeper.core.order.OrderLine;
-import io.seatkeeper.core.order.TierAllocation;
-import io.seatkeeper.core.order.TierStatus;
+import io.seatkeeper.core.order.ReturnIndex.Offer;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.OrderOpened;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.pricing.CheckoutPricer;
+import io.seatkeeper.core.pricing.Quote;
 import io.seatkeeper.core.state.EventState;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardState;
@@ -35,6 +35,7 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
   private final SaleGate saleGate;
   private final ChangeLog changes;
   private Quote quote = Quote.NOTHING;
+  private List<Offer> claims = List.of();
 
   OpenOrderHandler(
       ShardState state, SelectionCheck selectionCheck, SaleGate saleGate, ChangeLog changes) {
@@ -102,6 +103,8 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
         Math.max(tokens.deadline(slot), command.payByLogMillis() + Limits.AFTER_ORDER_MILLIS),
         new TokenLifecycle(use.extensions(), use.extendedMillis(), orders));
     state.orders().put(order);
+    claims.forEach(
+        offer -> ResaleFollowUp.assign(state.orders(), order.group(), offer, order.reference()));
     changes.order(event, order);
     return opened(order);
   }
@@ -177,6 +180,7 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
             && known.idempotencyId().equals(command.idempotencyId())
             && known.code().equals(command.code().code())
             && (command.items().isEmpty()
+                || hasSellersTypes(known)
                 || Quote.isOf(
                     known.lines(),
                     command.items(),
@@ -187,6 +191,11 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
     return known.state() == OrderState.OPEN || known.state().isBooked()
         ? opened(known)
         : new Refused(Rejection.ORDER_ENDED, known.state().name());
+  }
+
+  /** Returned tickets can have other types than those that were asked for. */
+  private boolean hasSellersTypes(OrderView order) {
+    return order.state() == OrderState.OPEN && !state.view().claimedBy(order).isEmpty();
   }
 
   private @Nullable Refused token(OpenOrder command, String group) {
@@ -299,9 +308,13 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
 
   /** Works out what it costs, and looks for room and time. */
   private @Nullable Refused quoted(List<OrderItem> items, OpenOrder command) {
-    OrderPricer maker =
-        new OrderPricer(selectionCheck, command.code(), command.event(), command.withoutFees());
-    Refused refused = price(maker, items, command);
+    CheckoutPricer maker =
+        new CheckoutPricer(
+            state.view(),
+            (event, type) -> state.orders().ticketsOrdered(event, type, state.behaviourVersion()),
+            command,
+            Limits.OBJECTS_PER_COMMAND);
+    Refused refused = maker.price(items);
     if (refused != null) {
       return refused;
     }
@@ -322,39 +335,8 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
       return new Refused(Rejection.TOO_MUCH_STATE, "orders");
     }
     quote = maker.quote();
+    claims = maker.claims();
     return null;
-  }
-
-  private @Nullable Refused price(OrderPricer pricer, List<OrderItem> items, OpenOrder command) {
-    if (command.code().code().equals(OrderCode.COMPLIMENTARY.code()) || !hasTiers(items)) {
-      return pricer.add(items);
-    }
-    TierAllocation tiers =
-        new TierAllocation(
-            items,
-            event -> selectionCheck.event(event).prices(),
-            state.orders()::ticketsOrdered,
-            state.wallMillis());
-    TierAllocation.Unavailable unavailable = tiers.unavailable();
-    if (unavailable != null) {
-      return new Refused(
-          unavailable.status() == TierStatus.SOLD_OUT
-              ? Rejection.TICKET_TYPE_SOLD_OUT
-              : Rejection.TICKET_TYPE_NOT_ON_SALE,
-          unavailable.ticketType());
-    }
-    return tiers.items().size() > Limits.OBJECTS_PER_COMMAND
-        ? tooMany()
-        : pricer.add(tiers.items());
-  }
-
-  private boolean hasTiers(List<OrderItem> items) {
-    for (OrderItem item : items) {
-      if (selectionCheck.event(item.event()).prices().hasTiers()) {
-        return true;
-      }
-    }
-    return false;
   }
 
   /** The answer about an order that is open. */
@@ -365,38 +347,5 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
 
   private static Refused tooMany() {
     return new Refused(Rejection.TOO_MANY_OBJECTS, Integer.toString(Limits.OBJECTS_PER_COMMAND));
-  }
-
-  /** What an order costs, and how much more it would cost without its code. */
-  record Quote(String currency, List<OrderLine> lines, long orderFee, long total, long saved) {
-    static final Quote NOTHING = new Quote("", List.of(), 0, 0, 0);
-
-    /**
-     * Whether lines are of exactly these items; an item without a ticket type matches any.
-     *
-     * @param split whether such an item may have been split over several tiers
-     */
-    static boolean isOf(List<OrderLine> lines, List<OrderItem> items, boolean split) {
-      int at = 0;
-      for (OrderItem item : items) {
-        int missing = item.quantity();
-        do {
-          if (at == lines.size() || !matches(lines.get(at), item)) {
-            return false;
-          }
-          missing -= lines.get(at++).quantity();
-        } while (missing > 0 && split && item.ticketType().isEmpty());
-        if (missing != 0) {
-          return false;
-        }
-      }
-      return at == lines.size();
-    }
-
-    private static boolean matches(OrderLine line, OrderItem item) {
-      return line.event() == item.event()
-          && line.object() == item.object()
-          && (item.ticketType().isEmpty() || item.ticketType().equals(line.ticketType()));
-    }
   }
 }

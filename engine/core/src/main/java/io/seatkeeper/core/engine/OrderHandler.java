@@ -12,6 +12,7 @@ import io.seatkeeper.core.command.OrderCommand.ProlongOrder;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
 import io.seatkeeper.core.command.OrderCommand.RecordRefund;
 import io.seatkeeper.core.command.OrderCommand.RecordRefundFailure;
+import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.command.OrderCommand.VoidOrder;
 import io.seatkeeper.core.order.OrderLedger.Refund;
 import io.seatkeeper.core.outcome.OrderState;
@@ -105,7 +106,10 @@ final class OrderHandler implements Handler<OrderCommand> {
   private static VersionedFeature needed(OrderCommand command) {
     return switch (command) {
       case ProlongOrder prolong -> VersionedFeature.MARKING;
-      case ChangeTicket _ -> VersionedFeature.RESALE;
+      case ChangeTicket ticket ->
+          ticket.action() == TicketAction.EXPIRE_RETURN
+              ? VersionedFeature.RETURN_CLAIMS
+              : VersionedFeature.RESALE;
       case ExtendReservation extend -> VersionedFeature.RESERVATION_EXTENSIONS;
       case RecordRefundFailure failure -> VersionedFeature.MARKING;
       case CorrectOrder correct -> VersionedFeature.CORRECTING;

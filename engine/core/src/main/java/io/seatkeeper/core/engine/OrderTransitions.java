@@ -126,7 +126,7 @@ final class OrderTransitions {
     int freed = 0;
     for (OrderLine line : order.lines()) {
       EventState event = state.event(line.event());
-      if (event != null && !event.isFenced()) {
+      if (event != null && !event.isFenced() && !isOffer(event, order)) {
         try {
           transfers.releaseHeld(event, line.object(), line.quantity(), slot, reason);
           freed++;
@@ -136,6 +136,12 @@ final class OrderTransitions {
       }
     }
     return freed;
+  }
+
+  /** The places of a waiting list offer stay held until its own deadline. */
+  private boolean isOffer(EventState event, OrderView order) {
+    return VersionedFeature.RETURN_CLAIMS.isIn(state.behaviourVersion())
+        && event.waitingList().offerOf(order.token()) != null;
   }
 
   private int freeBooked(OrderView order) {

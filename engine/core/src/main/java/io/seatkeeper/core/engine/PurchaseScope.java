@@ -73,6 +73,18 @@ record PurchaseScope(boolean general, boolean everyChannel, List<String> channel
     return room;
   }
 
+  /** The part of a quantity that would come from the general allotment. */
+  int ofGeneral(EventState event, AreaState area, int quantity) {
+    int left = quantity;
+    for (int place : places(event, area)) {
+      if (place == GENERAL_PLACE) {
+        return Math.clamp(left, 0, area.room(place));
+      }
+      left -= area.room(place);
+    }
+    return 0;
+  }
+
   private static boolean contains(int[] places, int count, int place) {
     for (int at = 0; at < count; at++) {
       if (places[at] == place) {

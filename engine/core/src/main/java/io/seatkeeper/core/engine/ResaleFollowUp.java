@@ -11,10 +11,13 @@ import io.seatkeeper.core.outcome.Change.EventFact;
 import io.seatkeeper.core.outcome.Change.ObjectChanged;
 import io.seatkeeper.core.outcome.Change.OrderChanged;
 import io.seatkeeper.core.outcome.Change.Reason;
+import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.EventState;
 import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.OrderTable;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardState;
+import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.core.waitinglist.WaitingListEntry;
 import io.seatkeeper.core.waitinglist.WaitingListEntry.Status;
 import java.util.ArrayList;
@@ -23,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps returns and waiting lists in step with all other changes, within the same log entry. It
@@ -105,6 +109,9 @@ final class ResaleFollowUp {
     }
     if (change instanceof OrderChanged changed) {
       notePayment(event, changed);
+      if (event.waitingList().size() > 0 && mayFreeTickets(event, changed)) {
+        touched.computeIfAbsent(event.number(), _ -> new Touched()).reallocate = true;
+      }
     } else if (event.waitingList().size() > 0 || state.orders().returns().has(event.number())) {
       Touched its = touched.computeIfAbsent(event.number(), _ -> new Touched());
       if (change instanceof ObjectChanged object) {
@@ -115,7 +122,8 @@ final class ResaleFollowUp {
           its.reallocate = true;
         }
       } else if (change instanceof EventChanged fact) {
-        its.reallocate |= REALLOCATING.contains(fact.fact());
+        its.reallocate |=
+            REALLOCATING.contains(fact.fact()) || (fact.fact() == EventFact.PRICED && hasClaims());
         for (int object = 0;
             fact.fact() == EventFact.CHART_CHANGED && object < event.objects().size();
             object++) {
@@ -124,6 +132,17 @@ final class ResaleFollowUp {
         }
       }
     }
+  }
+
+  private boolean hasClaims() {
+    return VersionedFeature.RETURN_CLAIMS.isIn(state.behaviourVersion());
+  }
+
+  /** An ended order frees its offer and its tiers; a payment frees the tier of a seller. */
+  private boolean mayFreeTickets(EventState event, OrderChanged change) {
+    return hasClaims()
+        && change.state() != OrderState.OPEN
+        && (!change.state().isBooked() || event.prices().hasTiers());
   }
 
   /** A payment changes no object, and is published in only one of the order's events. */
@@ -179,13 +198,17 @@ final class ResaleFollowUp {
 
   /**
    * Ensures that every offered ticket has a place: an unbooked one, or one that an unpaid order has
-   * booked. The others are resold. In an area, unsold places are therefore sold before returns.
+   * claimed. The others were booked by a shop or a restore, and are resold.
    */
   private void settleReturns(EventState event, int object, List<ObjectChanged> objectChanges) {
     Map<String, Integer> claimed = new TreeMap<>();
     for (Offer offer : booked(event, object)) {
       String buyer = offer.ticket().buyerOrder();
-      if (claimed.merge(buyer, 1, Integer::sum) > event.bookedBy(object, buyer)) {
+      OrderView open = openBuyer(event, offer);
+      if (claimed.merge(buyer, 1, Integer::sum)
+          > (open == null
+              ? event.bookedBy(object, buyer)
+              : open.quantityOf(event.number(), object))) {
         claimed.merge(buyer, -1, Integer::sum);
         assign(event, offer, "");
       }
@@ -205,10 +228,16 @@ final class ResaleFollowUp {
     withoutPlace(event, object).forEach(offer -> resell(event, offer));
     for (Offer offer : booked(event, object)) {
       OrderView buyer = state.orders().find(event.group(), offer.ticket().buyerOrder());
-      if (buyer == null || !buyer.awaitsPayment()) {
+      if (buyer == null || (openBuyer(event, offer) == null && !buyer.awaitsPayment())) {
         resell(event, offer);
       }
     }
+  }
+
+  private @Nullable OrderView openBuyer(EventState event, Offer offer) {
+    OrderView buyer =
+        hasClaims() ? state.orders().find(event.group(), offer.ticket().buyerOrder()) : null;
+    return buyer != null && buyer.state() == OrderState.OPEN ? buyer : null;
   }
 
   private List<Offer> booked(EventState event, int object) {
@@ -227,19 +256,40 @@ final class ResaleFollowUp {
                     && (status == EventView.FREE || status == EventView.HELD)
                 ? 1
                 : 0;
+    long claimed =
+        booked(event, object).stream().filter(offer -> openBuyer(event, offer) != null).count();
     return offers == null
         ? List.of()
-        : offers.unbooked().stream().limit(Math.max(0, offers.unbooked().size() - places)).toList();
+        : offers.unbooked().stream()
+            .limit(Math.max(0, offers.unbooked().size() + claimed - places))
+            .toList();
   }
 
   private void assign(EventState event, Offer offer, String buyerOrder) {
-    state.orders().put(replace(seller(event, offer), offer, offer.ticket().bookedBy(buyerOrder)));
+    assign(state.orders(), event.group(), offer, buyerOrder);
+  }
+
+  /** Notes which order claims an offered ticket; none if the reference is empty. */
+  static void assign(OrderTable orders, String group, Offer offer, String buyerOrder) {
+    orders.put(
+        replace(
+            Objects.requireNonNull(orders.find(group, offer.order())),
+            offer,
+            offer.ticket().bookedBy(buyerOrder)));
   }
 
   private void resell(EventState event, Offer offer) {
     OrderView seller = seller(event, offer);
     TicketChange resold = offer.ticket().resold(seller.corrections().count(), state.wallMillis());
-    orders.put(replace(corrections.without(resold, seller), offer, resold), TicketAction.RESELL);
+    OrderView after = replace(corrections.without(resold, seller), offer, resold);
+    if (hasClaims() && !after.state().isBooked()) {
+      after =
+          replace(
+              after,
+              offer,
+              resold.then(TicketAction.END_BY_RESALE, resold.corrections(), resold.wallMillis()));
+    }
+    orders.put(after, TicketAction.RESELL);
   }
 
   private OrderView seller(EventState event, Offer offer) {

@@ -6,6 +6,7 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventState;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardState;
+import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.version.VersionedFeature;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -185,6 +186,37 @@ final class SelectionCheck {
     return event.objects().status(object) == EventView.FREE
         ? null
         : new Refused(Rejection.OBJECT_NOT_FREE, label(event, object));
+  }
+
+  /** The places can be booked without a checkout, which would pay for an offered ticket. */
+  @Nullable Refused bookable(EventState event, int object, int quantity, PurchaseScope reach) {
+    Refused refused = takeable(event, object, quantity, reach);
+    return refused != null
+        ? refused
+        : leavesReturns(
+            event,
+            object,
+            event.objects().isArea(object)
+                ? reach.ofGeneral(event, event.area(object), quantity)
+                : 1);
+  }
+
+  /**
+   * Every offered ticket keeps its place if so many are taken; in an area, from its general
+   * allotment.
+   */
+  @Nullable Refused leavesReturns(EventState event, int object, int taken) {
+    int offered =
+        VersionedFeature.RETURN_CLAIMS.isIn(state.behaviourVersion())
+            ? event.view().returns(object, false).size()
+            : 0;
+    return offered > 0 && taken > 0 && WaitingListAllocator.room(event, object) - taken < offered
+        ? new Refused(Rejection.PLACE_OFFERED, label(event, object))
+        : null;
+  }
+
+  ShardView view() {
+    return state.view();
   }
 
   /** No order keeps a seat, table or booth for its buyer. */

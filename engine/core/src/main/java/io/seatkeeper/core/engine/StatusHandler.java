@@ -43,6 +43,10 @@ final class StatusHandler implements Handler<ChangeObjectStatus> {
         if (refused == null && !has(event, object, status)) {
           changing++;
           refused = selectionCheck.inNoOrder(event, object);
+          refused =
+              refused == null && !status.equals("free")
+                  ? selectionCheck.leavesReturns(event, object, 1)
+                  : refused;
         }
       }
     }

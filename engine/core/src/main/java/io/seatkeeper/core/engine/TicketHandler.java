@@ -9,8 +9,10 @@ import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventState;
+import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardState;
+import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.core.waitinglist.WaitingList;
 import io.seatkeeper.core.waitinglist.WaitingListEntry;
 import io.seatkeeper.core.waitinglist.WaitingListEntry.Status;
@@ -47,7 +49,7 @@ final class TicketHandler {
   }
 
   static @Nullable Refused shape(ChangeTicket command) {
-    if (command.action() == TicketAction.NONE || command.action() == TicketAction.RESELL) {
+    if (!command.action().isCommand()) {
       return new Refused(Rejection.MALFORMED_COMMAND, "action");
     }
     if (command.ordinal() < 0 || command.ordinal() > TicketHistory.HIGHEST_ORDINAL) {
@@ -77,8 +79,8 @@ final class TicketHandler {
       return new Refused(Rejection.ORDER_CORRECTED, order.reference());
     }
     EventState event = selectionCheck.event(command.event());
-    if (command.action() == TicketAction.WITHDRAW_RETURN) {
-      return offer == null ? unchanged : canWithdraw(offer, event);
+    if (withdraws(command)) {
+      return offer == null ? unchanged : canWithdraw(command, offer, event);
     }
     if (offer != null) {
       return command.action() == TicketAction.OFFER_RETURN
@@ -135,17 +137,24 @@ final class TicketHandler {
         : new Refused(Rejection.TOO_MUCH_STATE, "corrections of an order");
   }
 
-  private @Nullable Refused canWithdraw(TicketChange offer, EventState event) {
+  private static boolean withdraws(ChangeTicket command) {
+    return command.action() == TicketAction.WITHDRAW_RETURN
+        || command.action() == TicketAction.EXPIRE_RETURN;
+  }
+
+  /** An expiry overrides a claim if the area has another place. */
+  private @Nullable Refused canWithdraw(
+      ChangeTicket command, TicketChange offer, EventState event) {
     int object = offer.object();
     boolean possible =
-        offer.buyerOrder().isEmpty()
+        (offer.buyerOrder().isEmpty() || command.action() == TicketAction.EXPIRE_RETURN)
             && (WaitingListAllocator.room(event, object) > 0 || holder(event, object) != 0);
     return possible
         ? null
         : new Refused(Rejection.RETURN_RESERVED, SelectionCheck.label(event, object));
   }
 
-  /** The token from which a seller can have a place back: the list's, or else the last offer's. */
+  /** The token from which a seller can have a place back: the list's, an offer's or a basket's. */
   private long holder(EventState event, int object) {
     WaitingList list = event.waitingList();
     return LongStream.concat(
@@ -156,24 +165,47 @@ final class TicketHandler {
                 allocator.isRevocable(token)
                     && WaitingListAllocator.heldBy(event, object, token) > 0)
         .findFirst()
-        .orElse(0);
+        .orElseGet(() -> basket(event, object));
+  }
+
+  private long basket(EventState event, int object) {
+    if (!VersionedFeature.RETURN_CLAIMS.isIn(state.behaviourVersion())) {
+      return 0;
+    }
+    LongStream tokens =
+        event.objects().isArea(object)
+            ? event.view().areaShares(object).stream()
+                .filter(share -> share.channel().isEmpty())
+                .mapToLong(EventView.AreaShareView::token)
+            : LongStream.of(event.tokenOf(object));
+    return tokens.filter(allocator::isRevocable).findFirst().orElse(0);
   }
 
   Outcome carryOut(ChangeTicket command, OrderView order) {
     EventState event = selectionCheck.event(command.event());
     TicketHistory history = order.marks().tickets();
     int objects = 0;
-    if (command.action() == TicketAction.WITHDRAW_RETURN) {
+    if (withdraws(command)) {
       objects = makeRoom(event, command.object()) + 1;
       transfers.bookFree(event, command.object(), 1, GENERAL, order.reference(), order.buyer());
-      history =
-          history.without(
-              Objects.requireNonNull(
-                  history.offerOf(command.event(), command.object(), command.ordinal())));
+      TicketChange offer =
+          Objects.requireNonNull(
+              history.offerOf(command.event(), command.object(), command.ordinal()));
+      history = history.without(offer);
+      if (command.action() == TicketAction.EXPIRE_RETURN) {
+        history =
+            history.with(offer.then(command.action(), command.corrections(), state.wallMillis()));
+      }
     } else {
       if (command.action() == TicketAction.OFFER_RETURN) {
         transfers.releaseBooked(event, command.object(), 1, order.reference());
         objects = 1;
+        for (TicketChange expired : history.of(TicketAction.EXPIRE_RETURN)) {
+          history =
+              expired.isOf(command.event(), command.object(), command.ordinal())
+                  ? history.without(expired)
+                  : history;
+        }
       }
       history =
           history.with(

@@ -1,10 +1,6 @@
 package io.seatkeeper.core.engine;
 
-import io.seatkeeper.core.chart.BestAvailableSeatIndex;
 import io.seatkeeper.core.chart.Category;
-import io.seatkeeper.core.chart.ObjectKind;
-import io.seatkeeper.core.chart.Venue;
-import io.seatkeeper.core.chart.VenueObject;
 import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.command.TokenLease;
@@ -12,7 +8,7 @@ import io.seatkeeper.core.command.WaitingListCommand.Demand;
 import io.seatkeeper.core.command.WaitingListCommand.Mode;
 import io.seatkeeper.core.outcome.Change.EventFact;
 import io.seatkeeper.core.outcome.Change.Reason;
-import io.seatkeeper.core.state.EventInventoryTable;
+import io.seatkeeper.core.pricing.TierBudget;
 import io.seatkeeper.core.state.EventState;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardState;
@@ -27,16 +23,13 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
  * Offers places to a waiting list, and sets aside those that nobody can be offered yet. Both are
  * ordinary holds: an offer under a token of its own, the rest under the list's token.
- *
- * <p>The list takes seats and standing places that are for sale, not accessible and in no channel.
- * A seat offered for return may be in a channel.
  */
 final class WaitingListAllocator {
   private static final PurchaseScope GENERAL = PurchaseScope.of(ChannelAccess.GENERAL);
@@ -56,13 +49,27 @@ final class WaitingListAllocator {
   /** Whether a party could buy its tickets without the list. */
   boolean isOnPublicSale(EventState event, Demand demand) {
     List<Category> categories = event.venue().categories();
+    TierBudget budget = new TierBudget(state.view(), event.view(), 0);
+    OfferablePlaces places = new OfferablePlaces(event, Map.of(), budget);
     return IntStream.range(0, categories.size())
         .filter(
             category ->
                 demand.categories().isEmpty()
                     || demand.categories().contains(categories.get(category).key()))
         .anyMatch(
-            category -> available(event, category, event.objects().openSeats(), 0).fits(demand));
+            category -> {
+              int unsold = budget.unsold(category);
+              return places
+                  .of(category, demand.quantity() <= unsold ? TierBudget.UNLIMITED : unsold)
+                  .fits(demand);
+            });
+  }
+
+  /** Whether none of a token's places is blocked or off sale. */
+  boolean isOnSale(EventState event, long token) {
+    return heldBy(event, token).keySet().stream()
+        .allMatch(
+            object -> event.objects().isForSale(object) && !event.objects().isBlocked(object));
   }
 
   /** Stores an entry's new status, and publishes it. */
@@ -125,39 +132,68 @@ final class WaitingListAllocator {
   }
 
   private void offer(EventState event) {
-    WaitingList list = event.waitingList();
-    List<Category> categories = event.venue().categories();
-    long[] seats = seatsWithSetAside(event);
-    TreeMap<Integer, AvailablePlaces> places = new TreeMap<>();
-    for (int category = 0; category < categories.size(); category++) {
-      if (list.ticketsWanted(categories.get(category).key()) > 0) {
-        places.put(category, available(event, category, seats, list.header().holdToken()));
-      }
-    }
-    while (true) {
-      Match next = null;
-      int nextCategory = 0;
-      for (Map.Entry<Integer, AvailablePlaces> each : places.entrySet()) {
-        Match match = each.getValue().match(list.firstInLine(categories.get(each.getKey()).key()));
-        if (match != null
-            && (next == null || WaitingListEntry.compareTurns(match.entry(), next.entry()) < 0)) {
-          next = match;
-          nextCategory = each.getKey();
-        }
-      }
-      if (next == null) {
-        return;
-      }
-      for (WaitingListEntry earlier : list.firstInLine(categories.get(nextCategory).key())) {
-        if (WaitingListEntry.compareTurns(earlier, next.entry()) < 0) {
-          list.put(earlier.passedOnce());
-        }
-      }
-      hold(event, next.entry(), Objects.requireNonNull(places.get(nextCategory)).take(next));
+    TierBudget budget = new TierBudget(state.view(), event.view(), 0);
+    Map<Integer, AvailablePlaces> unlimited = new TreeMap<>();
+    boolean offered = true;
+    while (offered) {
+      offered =
+          offerNext(event, budget, unlimited, false) || offerNext(event, budget, unlimited, true);
     }
   }
 
-  private void hold(EventState event, WaitingListEntry entry, List<Group> groups) {
+  /**
+   * Serves the first party that fits, if there is one.
+   *
+   * @param unlimited the places of the categories without a tier limit, which are found only once
+   * @param anyPlaces whether tiers limit the size of parties instead of the number of places
+   */
+  private boolean offerNext(
+      EventState event,
+      TierBudget budget,
+      Map<Integer, AvailablePlaces> unlimited,
+      boolean anyPlaces) {
+    WaitingList list = event.waitingList();
+    List<Category> categories = event.venue().categories();
+    Turn next = null;
+    for (int category = 0; category < categories.size(); category++) {
+      List<WaitingListEntry> line = list.firstInLine(categories.get(category).key());
+      if (line.isEmpty()) {
+        continue;
+      }
+      int unsold = budget.unsold(category);
+      Function<Integer, AvailablePlaces> find =
+          each ->
+              new OfferablePlaces(event, heldBy(event, list.header().holdToken()), budget)
+                  .of(each, anyPlaces ? TierBudget.UNLIMITED : unsold);
+      AvailablePlaces places =
+          unsold == TierBudget.UNLIMITED
+              ? unlimited.computeIfAbsent(category, find)
+              : find.apply(category);
+      Match match =
+          places.match(
+              line.stream()
+                  .takeWhile(entry -> !anyPlaces || entry.demand().quantity() <= unsold)
+                  .toList());
+      if (match != null
+          && (next == null
+              || WaitingListEntry.compareTurns(match.entry(), next.match.entry()) < 0)) {
+        next = new Turn(match, places, line);
+      }
+    }
+    if (next != null) {
+      WaitingListEntry served = next.match.entry();
+      next.line
+          .subList(0, next.line.indexOf(served))
+          .forEach(earlier -> list.put(earlier.passedOnce()));
+      hold(event, served, next.places.take(next.match), budget);
+    }
+    return next != null;
+  }
+
+  private record Turn(Match match, AvailablePlaces places, List<WaitingListEntry> line) {}
+
+  private void hold(
+      EventState event, WaitingListEntry entry, List<Group> groups, TierBudget budget) {
     long setAside = event.waitingList().header().holdToken();
     long token = issueToken(event);
     for (Group group : groups) {
@@ -166,6 +202,7 @@ final class WaitingListAllocator {
         int object = event.venue().objectAt(spot);
         release(event, object, Math.min(quantity, heldBy(event, object, setAside)), setAside);
         transfers.hold(event, object, quantity, GENERAL, tokens.slotOf(token));
+        budget.promise(object, quantity);
       }
     }
     announce(event, entry.allocated(token));
@@ -199,7 +236,7 @@ final class WaitingListAllocator {
   }
 
   private int claim(EventState event, int object, int most, int[] wanted) {
-    if (!isEligible(event, object)) {
+    if (!OfferablePlaces.isEligible(event, object)) {
       return 0;
     }
     int category = event.venue().object(object).category();
@@ -222,69 +259,6 @@ final class WaitingListAllocator {
         TokenLease.UNNAMED + Long.toHexString(token),
         state.logMillis() + Limits.LONGEST_HOLD_MILLIS);
     return token;
-  }
-
-  private long[] seatsWithSetAside(EventState event) {
-    long[] seats = event.objects().openSeats().clone();
-    for (int object : heldBy(event, event.waitingList().header().holdToken()).keySet()) {
-      int spot = event.venue().spotOf(object);
-      seats[spot >>> 6] |= 1L << spot;
-    }
-    return seats;
-  }
-
-  /**
-   * @param seats a bit for each spot that may be taken if it is eligible
-   * @param token its standing places may be taken too; 0 for none
-   */
-  private AvailablePlaces available(EventState event, int category, long[] seats, long token) {
-    Venue venue = event.venue();
-    AvailablePlaces places = new AvailablePlaces();
-    BestAvailableSeatIndex.Stretches rows = event.chart().seatIndex().stretches(category);
-    for (int row = 0; row < rows.size(); row++) {
-      int first = 0;
-      int size = 0;
-      for (int from = rows.start(row); from < rows.end(row); from += Long.SIZE) {
-        long bits =
-            BestAvailableSeatIndex.bits(seats, from, Math.min(Long.SIZE, rows.end(row) - from));
-        for (; bits != 0; bits &= bits - 1) {
-          int spot = from + Long.numberOfTrailingZeros(bits);
-          if (isEligible(event, venue.objectAt(spot))) {
-            if (spot != first + size) {
-              places.add(new Group(first, size, false));
-              first = spot;
-              size = 0;
-            }
-            size++;
-          }
-        }
-      }
-      places.add(new Group(first, size, false));
-    }
-    for (int area = 0; area < venue.areaCount(); area++) {
-      int object = venue.objectOfArea(area);
-      if (venue.object(object).category() == category && isEligible(event, object)) {
-        places.add(
-            new Group(
-                venue.spotOf(object), room(event, object) + heldBy(event, object, token), true));
-      }
-    }
-    return places;
-  }
-
-  private boolean isEligible(EventState event, int object) {
-    EventInventoryTable objects = event.objects();
-    VenueObject drawn = event.venue().object(object);
-    if (!objects.isForSale(object)
-        || objects.isBlocked(object)
-        || drawn.accessible()
-        || drawn.companion()) {
-      return false;
-    }
-    return objects.isArea(object)
-        || (drawn.kind() == ObjectKind.SEAT
-            && (objects.channel(object) == 0
-                || state.orders().returns().of(event.number(), object) != null));
   }
 
   /** The available places of an object; of an area, those in its general allotment. */

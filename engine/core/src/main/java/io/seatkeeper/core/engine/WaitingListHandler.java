@@ -3,11 +3,13 @@ package io.seatkeeper.core.engine;
 import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.command.WaitingListCommand;
 import io.seatkeeper.core.command.WaitingListCommand.Demand;
+import io.seatkeeper.core.command.WaitingListCommand.HideTicketTypes;
 import io.seatkeeper.core.command.WaitingListCommand.JoinWaitingList;
 import io.seatkeeper.core.command.WaitingListCommand.LeaveWaitingList;
 import io.seatkeeper.core.command.WaitingListCommand.Mode;
 import io.seatkeeper.core.command.WaitingListCommand.SetWaitingList;
 import io.seatkeeper.core.command.WaitingListCommand.StartOffer;
+import io.seatkeeper.core.command.WaitingListCommand.SuspendOffer;
 import io.seatkeeper.core.outcome.Change.EventFact;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.Refused;
@@ -51,7 +53,11 @@ final class WaitingListHandler implements Handler<WaitingListCommand> {
 
   @Override
   public @Nullable Outcome check(WaitingListCommand command) {
-    Refused refused = selectionCheck.behaviour(VersionedFeature.RESALE);
+    Refused refused =
+        selectionCheck.behaviour(
+            command instanceof SuspendOffer || command instanceof HideTicketTypes
+                ? VersionedFeature.RETURN_CLAIMS
+                : VersionedFeature.RESALE);
     refused = refused == null ? selectionCheck.event(command.event(), null) : refused;
     if (refused != null) {
       return refused;
@@ -66,6 +72,17 @@ final class WaitingListHandler implements Handler<WaitingListCommand> {
         yield entry == null || !entry.status().isActive() ? UNCHANGED : noOpenOrder(entry);
       }
       case StartOffer start -> check(start, event);
+      case SuspendOffer(_, long token) -> {
+        WaitingListEntry entry = list.offerOf(token);
+        yield entry == null
+                || (entry.status() == Status.ALLOCATED && allocator.isOnSale(event, token))
+            ? UNCHANGED
+            : noOpenOrder(entry);
+      }
+      case HideTicketTypes(_, List<String> types) ->
+          types.size() > Limits.TICKET_TYPES
+              ? new Refused(Rejection.MALFORMED_COMMAND, "ticketTypes")
+              : types.equals(list.header().hiddenTypes()) ? UNCHANGED : null;
     };
   }
 
@@ -142,12 +159,29 @@ final class WaitingListHandler implements Handler<WaitingListCommand> {
         yield new Outcome.StatusChanged(
             allocator.end(event, entry, entry.status().hasOffer() ? Status.DECLINED : Status.LEFT));
       }
+      case HideTicketTypes(_, List<String> types) -> {
+        list.setHeader(list.header().hiding(types));
+        changes.event(event, EventFact.WAITING_LIST_CHANGED, list.header().mode().name());
+        yield UNCHANGED;
+      }
+      case SuspendOffer(_, long token) ->
+          suspend(event, Objects.requireNonNull(list.offerOf(token)));
       case StartOffer(_, _, long token, long deadline) -> {
         state.tokens().reschedule(state.tokens().slotOf(token), deadline);
         allocator.announce(event, Objects.requireNonNull(list.offerOf(token)).in(Status.OFFERED));
         yield new Outcome.TokenExtended(token, deadline);
       }
     };
+  }
+
+  private Outcome suspend(EventState event, WaitingListEntry entry) {
+    if (!allocator.isOnSale(event, entry.token())) {
+      return new Outcome.StatusChanged(allocator.end(event, entry, Status.WAITING));
+    }
+    long deadline = state.logMillis() + Limits.LONGEST_HOLD_MILLIS;
+    state.tokens().reschedule(state.tokens().slotOf(entry.token()), deadline);
+    allocator.announce(event, entry.in(Status.ALLOCATED));
+    return new Outcome.TokenExtended(entry.token(), deadline);
   }
 
   private void join(JoinWaitingList command, EventState event) {

@@ -2,6 +2,7 @@ package io.seatkeeper.core.order;
 
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.command.Prices.TicketType;
+import java.util.List;
 
 /**
  * Tickets of an order that have the same price.
@@ -24,6 +25,15 @@ public record OrderLine(
   /** So many of its tickets. */
   public OrderLine of(int tickets) {
     return new OrderLine(event, object, tickets, ticketType, price, fee, typeName);
+  }
+
+  /** Adds the tickets to some lines, as part of the last one if that has equal tickets. */
+  public void appendTo(List<OrderLine> lines) {
+    int before =
+        !lines.isEmpty() && lines.getLast().of(quantity).equals(this)
+            ? lines.removeLast().quantity
+            : 0;
+    lines.add(of(before + quantity));
   }
 
   /** What the line costs. */

@@ -1,5 +1,6 @@
 package io.seatkeeper.core.order;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableSet;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** The tickets offered for return, by event and object, oldest first. Derived from the orders. */
 public final class ReturnIndex {
   private final TreeMap<Integer, TreeMap<Integer, Offers>> events = new TreeMap<>();
+  private final TreeMap<String, List<TicketChange>> sellers = new TreeMap<>();
 
   /** An offered ticket, with the reference of the seller's order. */
   public record Offer(String order, TicketChange ticket) {
@@ -25,8 +27,8 @@ public final class ReturnIndex {
   /**
    * The offered tickets of one object. Callers must not modify the sets.
    *
-   * @param unbooked those whose places are available or held
-   * @param booked those whose places an unpaid order has booked
+   * @param unbooked those that no order has claimed
+   * @param booked those that an open or unpaid order has claimed
    */
   public record Offers(NavigableSet<Offer> unbooked, NavigableSet<Offer> booked) {
     private NavigableSet<Offer> of(TicketChange ticket) {
@@ -61,8 +63,14 @@ public final class ReturnIndex {
             .toList();
   }
 
-  public void add(String order, TicketHistory history) {
+  /** The tickets that a buyer offers, in no particular order. Callers must not modify the list. */
+  public List<TicketChange> ofSeller(String buyer) {
+    return sellers.getOrDefault(buyer, List.of());
+  }
+
+  public void add(String order, String buyer, TicketHistory history) {
     for (TicketChange ticket : history.offered()) {
+      sellers.computeIfAbsent(buyer, _ -> new ArrayList<>()).add(ticket);
       events
           .computeIfAbsent(ticket.event(), _ -> new TreeMap<>())
           .computeIfAbsent(
@@ -75,8 +83,9 @@ public final class ReturnIndex {
     }
   }
 
-  public void remove(String order, TicketHistory history) {
+  public void remove(String order, String buyer, TicketHistory history) {
     for (TicketChange ticket : history.offered()) {
+      sellers.computeIfPresent(buyer, (_, own) -> own.remove(ticket) && own.isEmpty() ? null : own);
       TreeMap<Integer, Offers> objects = events.get(ticket.event());
       Offers offers = objects == null ? null : objects.get(ticket.object());
       if (objects != null && offers != null) {

@@ -5,11 +5,11 @@ import io.seatkeeper.core.command.OrderCommand.TicketAction;
 /**
  * A return or transfer of one ticket.
  *
- * @param ordinal the ticket's ordinal before the change
+ * @param ordinal the ticket's ordinal before the change; for {@link TicketAction#NUMBER}, the
+ *     line's quantity
  * @param corrections the number of the order's corrections before the change
  * @param transfer identifies a transfer; otherwise 0
- * @param buyerOrder the unpaid order that has booked the place of an offered ticket; otherwise
- *     empty
+ * @param buyerOrder the open or unpaid order that has claimed an offered ticket; otherwise empty
  */
 public record TicketChange(
     TicketAction action,
@@ -48,15 +48,17 @@ public record TicketChange(
 
   /** An offered ticket once its place is paid for. */
   public TicketChange resold(int correctionsNow, long nowWallMillis) {
+    return then(TicketAction.RESELL, correctionsNow, nowWallMillis);
+  }
+
+  /** A later change of the same ticket. */
+  public TicketChange then(TicketAction next, int correctionsNow, long nowWallMillis) {
     return new TicketChange(
-        TicketAction.RESELL,
-        event,
-        object,
-        ordinal,
-        ticketType,
-        correctionsNow,
-        nowWallMillis,
-        0,
-        "");
+        next, event, object, ordinal, ticketType, correctionsNow, nowWallMillis, 0, "");
+  }
+
+  /** Whether a line has tickets like this one. */
+  public boolean isIn(OrderLine line) {
+    return line.event() == event && line.object() == object && line.ticketType().equals(ticketType);
   }
 }

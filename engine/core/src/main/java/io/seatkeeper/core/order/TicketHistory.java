@@ -63,9 +63,7 @@ public record TicketHistory(List<TicketChange> changes) {
     for (TicketChange ticket : offered()) {
       for (int at = 0; at < left.size(); at++) {
         OrderLine line = left.get(at);
-        if (line.event() == ticket.event()
-            && line.object() == ticket.object()
-            && line.ticketType().equals(ticket.ticketType())) {
+        if (ticket.isIn(line)) {
           left.remove(at);
           if (line.quantity() > 1) {
             left.add(at, line.of(line.quantity() - 1));
@@ -81,6 +79,38 @@ public record TicketHistory(List<TicketChange> changes) {
   public int offeredOf(int event, int object) {
     return (int)
         offered().stream().filter(each -> each.event() == event && each.object() == object).count();
+  }
+
+  /** The history with the lines by which tickets are numbered, unless it has them. */
+  public TicketHistory numbering(List<OrderLine> lines, int corrections) {
+    return !of(TicketAction.NUMBER).isEmpty()
+        ? this
+        : new TicketHistory(
+            Stream.concat(
+                    lines.stream()
+                        .map(
+                            line ->
+                                new TicketChange(
+                                    TicketAction.NUMBER,
+                                    line.event(),
+                                    line.object(),
+                                    line.quantity(),
+                                    line.ticketType(),
+                                    corrections,
+                                    0,
+                                    0,
+                                    "")),
+                    changes.stream())
+                .toList());
+  }
+
+  /** Those lines, without prices; none while the order's own lines number its tickets. */
+  public List<OrderLine> numberedLines() {
+    return of(TicketAction.NUMBER).stream()
+        .map(
+            line ->
+                new OrderLine(line.event(), line.object(), line.ordinal(), line.ticketType(), 0, 0))
+        .toList();
   }
 
   public TicketHistory with(TicketChange change) {

@@ -404,7 +404,12 @@ public enum Rejection {
   TICKET_TRANSFERRED(
       162,
       Kind.CONFLICT,
-      "This ticket of order %s was transferred. Only its recipient can use it.");
+      "This ticket of order %s was transferred. Only its recipient can use it."),
+  PLACE_OFFERED(
+      163,
+      Kind.CONFLICT,
+      "%s has a valid ticket that is offered for return. Sell it through an order, or choose"
+          + " another.");
 
   private final int number;
   private final Kind kind;

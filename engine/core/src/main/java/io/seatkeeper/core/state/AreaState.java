@@ -114,6 +114,13 @@ public final class AreaState {
     return holds.quantity(token);
   }
 
+  int heldInGeneral(long token) {
+    return holds.of(token).stream()
+        .filter(share -> share.channel == GENERAL)
+        .mapToInt(Share::quantity)
+        .sum();
+  }
+
   /** People the order with a number has booked here. */
   int bookedBy(int order) {
     return bookings.quantity(order);

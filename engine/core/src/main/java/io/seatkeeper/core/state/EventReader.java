@@ -6,6 +6,8 @@ import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.order.PromoCodeUsage;
 import io.seatkeeper.core.order.ReturnIndex;
 import io.seatkeeper.core.waitinglist.WaitingListView;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -82,6 +84,19 @@ final class EventReader implements EventView {
   @Override
   public List<ReturnIndex.Offer> returns() {
     return orders.returns().of(event.number());
+  }
+
+  @Override
+  public Collection<ReturnIndex.Offer> returns(int object, boolean claimed) {
+    ReturnIndex.Offers offers = orders.returns().of(event.number(), object);
+    return offers == null
+        ? List.of()
+        : Collections.unmodifiableSet(claimed ? offers.booked() : offers.unbooked());
+  }
+
+  @Override
+  public int heldInGeneral(int object, long token) {
+    return event.area(object).heldInGeneral(token);
   }
 
   @Override

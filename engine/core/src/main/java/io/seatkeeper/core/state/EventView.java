@@ -6,6 +6,7 @@ import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.order.PromoCodeUsage;
 import io.seatkeeper.core.order.ReturnIndex;
 import io.seatkeeper.core.waitinglist.WaitingListView;
+import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +57,27 @@ public interface EventView {
 
   /** The tickets that are offered for return, by object; none while it is archived. */
   List<ReturnIndex.Offer> returns();
+
+  /**
+   * The offered tickets of an object that an unpaid order has claimed, or that none has; oldest
+   * first.
+   */
+  default Collection<ReturnIndex.Offer> returns(int object, boolean claimed) {
+    return returns().stream()
+        .filter(
+            offer ->
+                offer.ticket().object() == object
+                    && offer.ticket().buyerOrder().isEmpty() != claimed)
+        .toList();
+  }
+
+  /** The places that a token holds in the general allotment of an area. */
+  default int heldInGeneral(int object, long token) {
+    return areaShares(object).stream()
+        .filter(share -> share.token() == token && share.channel().isEmpty())
+        .mapToInt(AreaShareView::quantity)
+        .sum();
+  }
 
   /** Raised by one with every change. */
   long version();

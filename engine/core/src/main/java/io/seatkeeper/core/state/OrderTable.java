@@ -7,9 +7,11 @@ import io.seatkeeper.core.log.ChangeJournal;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.order.PromoCodeUsage;
 import io.seatkeeper.core.order.ReturnIndex;
+import io.seatkeeper.core.order.TicketChange;
 import io.seatkeeper.core.order.TicketCounts;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.ShardView.OrderKey;
+import io.seatkeeper.core.version.VersionedFeature;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -42,6 +44,7 @@ public final class OrderTable {
   private final Int2ObjectHashMap<EventRevenueView> money = new Int2ObjectHashMap<>();
   private final PromoCodeUsageTable codes = new PromoCodeUsageTable();
   private final TicketCounts tickets = new TicketCounts();
+  private final TicketCounts offered = new TicketCounts();
   private final ReturnIndex returns = new ReturnIndex();
   private final Receipts receipts = new Receipts();
   private final TreeMap<String, TreeSet<OrderView>> baskets = new TreeMap<>();
@@ -157,11 +160,26 @@ public final class OrderTable {
     return tickets.of(event, ticketType);
   }
 
-  /** The lines that count towards their tiers. A ticket offered for return can be sold again. */
+  /** The same by the rules of a feature version: earlier ones leave out offered tickets. */
+  public int ticketsOrdered(int event, String ticketType, int version) {
+    return tickets.of(event, ticketType)
+        - (VersionedFeature.RETURN_CLAIMS.isIn(version) ? 0 : offered.of(event, ticketType));
+  }
+
+  private void countOffered(OrderView order, int sign) {
+    for (TicketChange ticket :
+        tieredLines(order).isEmpty()
+            ? List.<TicketChange>of()
+            : order.marks().tickets().offered()) {
+      offered.add(ticket.event(), ticket.ticketType(), sign);
+    }
+  }
+
+  /** The lines that count towards their tiers. */
   public static List<OrderLine> tieredLines(OrderView order) {
     boolean active = order.state() == OrderState.OPEN || order.state().isBooked();
     return active && !order.code().equals(OrderCode.COMPLIMENTARY.code())
-        ? order.marks().tickets().withoutOffered(order.lines())
+        ? order.lines()
         : List.of();
   }
 
@@ -295,7 +313,8 @@ public final class OrderTable {
     codes.enter(order);
     tickets.add(tieredLines(order));
     if (order.state().isBooked()) {
-      returns.add(order.reference(), order.marks().tickets());
+      countOffered(order, 1);
+      returns.add(order.reference(), order.buyer(), order.marks().tickets());
     }
     receipts.enter(order);
     if (order.refundDue() > 0) {
@@ -322,7 +341,8 @@ public final class OrderTable {
     codes.leave(order);
     tickets.subtract(tieredLines(order));
     if (order.state().isBooked()) {
-      returns.remove(order.reference(), order.marks().tickets());
+      countOffered(order, -1);
+      returns.remove(order.reference(), order.buyer(), order.marks().tickets());
     }
     refundsDue.remove(order);
     close(order);

@@ -5,8 +5,11 @@ import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.log.ChangeJournal.Changes;
 import io.seatkeeper.core.log.ChangeJournal.Cursor;
 import io.seatkeeper.core.log.StateMachineProgressView;
+import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.order.ReturnIndex;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.workspace.WorkspaceView;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -101,6 +104,21 @@ public interface ShardView extends StateMachineProgressView {
    * moves just now are not among them.
    */
   List<OrderView> openOrders(long token);
+
+  /** The offered tickets that end if an order is paid. */
+  default List<ReturnIndex.Offer> claimedBy(OrderView order) {
+    List<ReturnIndex.Offer> claimed = new ArrayList<>();
+    for (OrderLine line : order.lines()) {
+      EventView event = event(line.event());
+      for (ReturnIndex.Offer offer :
+          event == null ? List.<ReturnIndex.Offer>of() : event.returns(line.object(), true)) {
+        if (offer.ticket().buyerOrder().equals(order.reference()) && !claimed.contains(offer)) {
+          claimed.add(offer);
+        }
+      }
+    }
+    return claimed;
+  }
 
   /** The money of an event's orders. */
   EventRevenueView money(int event);

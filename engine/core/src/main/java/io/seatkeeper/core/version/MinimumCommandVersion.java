@@ -100,6 +100,7 @@ public final class MinimumCommandVersion {
   private static final int TWENTIETH = 20;
   private static final int TWENTY_FIRST = 21;
   private static final int TWENTY_SECOND = 22;
+  private static final int TWENTY_FOURTH = 24;
 
   private MinimumCommandVersion() {}
 
@@ -195,7 +196,11 @@ public final class MinimumCommandVersion {
       case OpenOrder(_, _, _, _, _, _, _, OrderCode code, boolean withoutFees, ShopNote note) ->
           withoutFees || !note.isNone() ? THIRTEENTH : code.isNone() ? THIRD : TENTH;
       case ProlongOrder(_, _, _) -> TENTH;
-      case OrderCommand.ChangeTicket(_, _, _, _, _, _, _, _) -> TWENTY_SECOND;
+      case OrderCommand.ChangeTicket(_, _, var action, _, _, _, _, _) ->
+          switch (action) {
+            case NONE, OFFER_RETURN, WITHDRAW_RETURN, RESELL, TRANSFER -> TWENTY_SECOND;
+            case EXPIRE_RETURN, END_BY_RESALE, NUMBER -> TWENTY_FOURTH;
+          };
       case ExtendReservation(_, _, _, _) -> TWENTY_FIRST;
       case RecordRefundFailure(_, _, _) -> TENTH;
       case ConfirmOrder(_, _, _) -> THIRD;
@@ -232,6 +237,8 @@ public final class MinimumCommandVersion {
           TWENTY_SECOND;
       case WaitingListCommand.LeaveWaitingList(_, _) -> TWENTY_SECOND;
       case WaitingListCommand.StartOffer(_, _, _, _) -> TWENTY_SECOND;
+      case WaitingListCommand.SuspendOffer(_, _) -> TWENTY_FOURTH;
+      case WaitingListCommand.HideTicketTypes(_, _) -> TWENTY_FOURTH;
     };
   }
 

@@ -136,7 +136,19 @@ public enum VersionedFeature {
   /** Waiting lists, returns at face value and ticket transfers. */
   RESALE(22),
   /** Shards can be added, so one that has events can give up its unused event numbers. */
-  ADDING_SHARDS(23);
+  ADDING_SHARDS(23),
+
+  /**
+   * Offered tickets count towards tiers and limits, and orders claim them. Waiting list offers
+   * respect tiers and outlast a checkout.
+   */
+  RETURN_CLAIMS(24),
+
+  /** An exchanged ticket keeps its type and price by default. */
+  EXCHANGE_TERMS(24),
+
+  /** Tickets keep their numbers, and their holders get emails that older nodes cannot compose. */
+  TICKET_HOLDERS(24);
 
   private final int since;
 

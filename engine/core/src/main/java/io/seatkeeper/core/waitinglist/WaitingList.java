@@ -64,7 +64,7 @@ public final class WaitingList implements WaitingListView {
     return entries.size();
   }
 
-  /** The entry whose offer a token holds, or null. */
+  @Override
   public @Nullable WaitingListEntry offerOf(long token) {
     return offers.get(token);
   }
@@ -196,6 +196,9 @@ public final class WaitingList implements WaitingListView {
   private long term(Header of) {
     long term = StateHash.fold(StateHash.fold(salt ^ HEADER, of.mode().number()), of.holdToken());
     term = StateHash.fold(StateHash.fold(term, of.joins()), of.tokens());
+    for (String type : of.hiddenTypes()) {
+      term = StateHash.fold(term, StateHash.of(type));
+    }
     return of.equals(Header.NEW) ? 0 : StateHash.mix(StateHash.fold(term, of.roomPeople()));
   }
 

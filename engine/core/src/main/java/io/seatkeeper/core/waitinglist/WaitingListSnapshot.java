@@ -29,25 +29,40 @@ public record WaitingListSnapshot(
    * @param tokens the number of hold tokens issued so far
    * @param roomPeople the size of the waiting room at the first join: later arrivals have no
    *     priority
+   * @param hiddenTypes the ticket types that need a promo code
    */
-  public record Header(Mode mode, long holdToken, long joins, long tokens, long roomPeople) {
-    public static final Header NEW = new Header(Mode.CLOSED, 0, 0, 0, 0);
+  public record Header(
+      Mode mode,
+      long holdToken,
+      long joins,
+      long tokens,
+      long roomPeople,
+      List<String> hiddenTypes) {
+    public static final Header NEW = new Header(Mode.CLOSED, 0, 0, 0, 0, List.of());
+
+    public Header {
+      hiddenTypes = List.copyOf(hiddenTypes);
+    }
+
+    public Header hiding(List<String> types) {
+      return new Header(mode, holdToken, joins, tokens, roomPeople, types);
+    }
 
     public Header in(Mode next) {
-      return new Header(next, holdToken, joins, tokens, roomPeople);
+      return new Header(next, holdToken, joins, tokens, roomPeople, hiddenTypes);
     }
 
     public Header holdingWith(long token) {
-      return new Header(mode, token, joins, tokens, roomPeople);
+      return new Header(mode, token, joins, tokens, roomPeople, hiddenTypes);
     }
 
     public Header joined(long roomPeopleNow) {
       return new Header(
-          mode, holdToken, joins + 1, tokens, joins == 0 ? roomPeopleNow : roomPeople);
+          mode, holdToken, joins + 1, tokens, joins == 0 ? roomPeopleNow : roomPeople, hiddenTypes);
     }
 
     public Header issuedToken() {
-      return new Header(mode, holdToken, joins, tokens + 1, roomPeople);
+      return new Header(mode, holdToken, joins, tokens + 1, roomPeople, hiddenTypes);
     }
 
     /** The latest token's number. The time keeps it unique when a restore resets the count. */

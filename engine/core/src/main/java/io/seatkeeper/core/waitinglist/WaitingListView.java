@@ -9,6 +9,9 @@ public interface WaitingListView {
 
   @Nullable WaitingListEntry entry(long id);
 
+  /** The entry whose offer a token holds, or null. */
+  @Nullable WaitingListEntry offerOf(long token);
+
   /** The position of a waiting entry among all waiting entries, from 1. */
   int position(WaitingListEntry entry);
 

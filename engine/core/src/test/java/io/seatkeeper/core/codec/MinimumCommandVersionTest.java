@@ -8,7 +8,9 @@ import com.google.protobuf.Message;
 import io.seatkeeper.core.Golden;
 import io.seatkeeper.core.codec.wire.RequestMessage;
 import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.version.MinimumCommandVersion;
+import io.seatkeeper.core.version.VersionedFeature;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -69,6 +71,10 @@ class MinimumCommandVersionTest {
       newest = Math.max(newest, SINCE.getOrDefault(nameOf(field.getKey()), 0));
       List<?> values = field.getValue() instanceof List<?> many ? many : List.of(field.getValue());
       for (Object value : values) {
+        if (nameOf(field.getKey()).equals("ChangeTicketMessage.action")
+            && (int) value >= TicketAction.EXPIRE_RETURN.number()) {
+          newest = Math.max(newest, VersionedFeature.RETURN_CLAIMS.since());
+        }
         newest = value instanceof Message inner ? Math.max(newest, since(inner)) : newest;
       }
     }

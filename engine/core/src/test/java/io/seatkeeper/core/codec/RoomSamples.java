@@ -14,6 +14,7 @@ import io.seatkeeper.core.command.WaitingListCommand;
 import io.seatkeeper.core.command.WaitingRoomSettings;
 import io.seatkeeper.core.outcome.Outcome;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.Function;
@@ -49,6 +50,14 @@ final class RoomSamples {
         random ->
             new WaitingListCommand.StartOffer(
                 number(random), random.nextLong(), random.nextLong(), random.nextLong()));
+    kinds.put(
+        WaitingListCommand.SuspendOffer.class,
+        random -> new WaitingListCommand.SuspendOffer(number(random), random.nextLong()));
+    kinds.put(
+        WaitingListCommand.HideTicketTypes.class,
+        random ->
+            new WaitingListCommand.HideTicketTypes(
+                number(random), List.of("type" + number(random))));
     kinds.put(
         RoomCommand.SetDoor.class,
         random ->

@@ -27,7 +27,11 @@ final class ResaleFixture {
   private long tokens;
 
   ResaleFixture() {
-    house.done(new SwitchBehaviour(VersionedFeature.RESALE.since()));
+    this(VersionedFeature.RESALE.since());
+  }
+
+  ResaleFixture(int version) {
+    house.done(new SwitchBehaviour(version));
     house.done(new SetWaitingList(event, Mode.OPEN));
   }
 

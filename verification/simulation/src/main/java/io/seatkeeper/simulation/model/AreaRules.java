@@ -14,7 +14,7 @@ final class AreaRules {
   private AreaRules() {}
 
   /** The allotments a caller may use, in the order in which they are used up. */
-  private static List<ChannelCapacity> usable(NaiveObject area, ChannelAccess access) {
+  static List<ChannelCapacity> usable(NaiveObject area, ChannelAccess access) {
     List<ChannelCapacity> all = area.allotments();
     NaiveSale sale = area.event.openTo(access);
     if (sale.everyChannel()) {

@@ -82,6 +82,7 @@ final class BookingRules {
       boolean sold = object.isArea() && hasBooked(command.order(), pick);
       ModelRejection.when(sold, Rejection.OBJECT_NOT_FREE, label);
       SelectionRules.checkFree(object, pick.quantity(), command.access());
+      shard.ticketRules.checkBookable(object, pick.quantity(), command.access());
     }
   }
 

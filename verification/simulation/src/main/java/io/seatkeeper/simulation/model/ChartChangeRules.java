@@ -55,7 +55,7 @@ final class ChartChangeRules {
     return new Outcome.ChartChanged(event.number, version);
   }
 
-  private static void check(NaiveEvent event, Venue next) {
+  private void check(NaiveEvent event, Venue next) {
     boolean same =
         next.objectCount() >= event.objects.size()
             && event.objects.stream().allMatch(object -> isSame(object, next));
@@ -68,6 +68,10 @@ final class ChartChangeRules {
     String more = lost.size() > 10 ? " and " + (lost.size() - 10) + " more" : "";
     String named = String.join(", ", lost.subList(0, Math.min(10, lost.size())));
     ModelRejection.when(!lost.isEmpty(), Rejection.PLACES_IN_USE, named + more);
+    event.objects.forEach(
+        object ->
+            shard.ticketRules.checkLeavesReturns(
+                object, object.drawn.capacity() - next.object(object.index).capacity()));
     if (!event.prices.equals(Prices.FREE)) {
       SaleRules.checkPrices(event.prices, next);
     }

@@ -19,6 +19,7 @@ import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.simulation.model.SelectionRules.Pick;
+import io.seatkeeper.simulation.resale.ExchangeRules;
 import io.seatkeeper.simulation.rule.ModelRejection;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,8 +82,9 @@ final class CorrectionRules {
     List<OrderLine> left = new ArrayList<>(order.lines());
     List<OrderLine> returned = new ArrayList<>();
     command.returned().forEach(item -> giveBack(item, left, returned));
-    List<OrderLine> taken = new ArrayList<>();
-    command.taken().forEach(place -> taken.add(line(place, order)));
+    List<OrderLine> taken =
+        new ExchangeRules(shard, order.currency(), place -> line(place, order))
+            .taken(command.taken(), returned);
     ModelRejection.when(left.size() + taken.size() > 100, Rejection.TOO_MANY_OBJECTS, 100);
 
     long value = 0;
@@ -166,6 +168,7 @@ final class CorrectionRules {
     if (more > 0) {
       SelectionRules.checkOnSale(object, ChannelAccess.EVERY);
       SelectionRules.checkFree(object, more, ChannelAccess.EVERY);
+      shard.ticketRules.checkBookable(object, more, ChannelAccess.EVERY);
     }
   }
 
@@ -280,7 +283,8 @@ final class CorrectionRules {
             adjustments,
             before.keptAtEnd(),
             before.payments());
-    OrderView changed = with(order, order.state(), lines, total, corrections);
+    OrderView changed =
+        with(shard.ticketRules.numbered(order), order.state(), lines, total, corrections);
     if (shard.behaviourVersion < 12 || order.saved() == 0) {
       return changed;
     }

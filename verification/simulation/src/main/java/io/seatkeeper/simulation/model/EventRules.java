@@ -178,6 +178,8 @@ final class EventRules {
         inRemovedChannel || takenElsewhere > rest,
         Rejection.CHANNEL_CAPACITY_TAKEN,
         object.drawn.label());
+    object.event.shard.ticketRules.checkLeavesReturns(
+        object, object.allotments().getFirst().capacity() - rest);
   }
 
   /** Whether an update says anything that is not so already. */

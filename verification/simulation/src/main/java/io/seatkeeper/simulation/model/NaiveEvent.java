@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /** An event in the reference model. */
 public final class NaiveEvent implements EventView {
-  private final NaiveShard shard;
+  final NaiveShard shard;
   final int number;
   final String workspace;
   final String key;
@@ -112,7 +112,7 @@ public final class NaiveEvent implements EventView {
 
   @Override
   public int ticketsOrdered(String ticketType) {
-    return new TierRules(shard).ordered(number, ticketType);
+    return new TierRules(shard).ordered(number, ticketType, true);
   }
 
   /** Whether an index is that of an object, and not of one that is gone. */

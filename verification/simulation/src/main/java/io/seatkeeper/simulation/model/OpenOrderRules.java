@@ -15,8 +15,10 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.TokenLifecycle;
 import io.seatkeeper.simulation.model.SelectionRules.Pick;
+import io.seatkeeper.simulation.resale.ClaimRules;
 import io.seatkeeper.simulation.rule.ModelRejection;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /** Model rules for opening an order: who may open it, what it may contain, and its price. */
@@ -60,19 +62,18 @@ final class OpenOrderRules {
     List<OrderItem> items = command.items().isEmpty() ? all(token, group) : command.items();
     checkItems(items, command, group);
     orderMarkRules.checkUses(command);
-    List<OrderLine> lines = new ArrayList<>();
-    String currency = price(tierRules.allocate(items, command.code().code()), lines);
-    if (command.withoutFees()) {
-      lines.replaceAll(
-          line ->
-              new OrderLine(
-                  line.event(),
-                  line.object(),
-                  line.quantity(),
-                  line.ticketType(),
-                  line.price(),
-                  0,
-                  line.typeName()));
+    ClaimRules.Priced priced =
+        new ClaimRules(shard, command, some -> listed(command, some)).price(items);
+    String currency =
+        items.stream()
+            .map(item -> selectionRules.event(item.event()).prices.currency())
+            .max(Comparator.naturalOrder())
+            .orElseThrow();
+    List<OrderLine> lines = withFees(command, priced.listed());
+    List<OrderLine> reduced = new ArrayList<>(OrderAnnotationRules.reduced(command, lines));
+    for (OrderLine returned : withFees(command, priced.returned())) {
+      returned.appendTo(lines);
+      returned.appendTo(reduced);
     }
     ModelRejection.when(
         command.payByLogMillis() <= shard.now, Rejection.MALFORMED_COMMAND, "payByLogMillis");
@@ -89,8 +90,7 @@ final class OpenOrderRules {
     }
 
     shard.aboutToChange();
-    OrderView order =
-        order(command, token, group, OrderAnnotationRules.reduced(command, lines), currency);
+    OrderView order = order(command, token, group, reduced, currency);
     if (!command.code().equals(OrderCode.NONE)) {
       long saved = order(command, token, group, lines, currency).total() - order.total();
       String code = command.code().code();
@@ -115,8 +115,36 @@ final class OpenOrderRules {
         Math.max(token.deadlineLogMillis, command.payByLogMillis() + AFTERWARDS_MILLIS);
     token.use = new TokenLifecycle(token.use.extensions(), token.use.extendedMillis(), orders);
     shard.orders.add(order);
+    priced
+        .claims()
+        .forEach(
+            offer ->
+                shard.ticketRules.assign(selectionRules.event(command.event()), offer, reference));
     shard.changed(selectionRules.event(lines.getFirst().event()).orderChanged(order));
     return answer(order);
+  }
+
+  private List<OrderLine> listed(OpenOrder command, List<OrderItem> items) {
+    List<OrderLine> lines = new ArrayList<>();
+    price(tierRules.allocate(items, command.code().code()), lines);
+    return lines;
+  }
+
+  private List<OrderLine> withFees(OpenOrder command, List<OrderLine> priced) {
+    List<OrderLine> lines = new ArrayList<>(priced);
+    lines.replaceAll(
+        line ->
+            hasFees(line.price()) && !command.withoutFees()
+                ? line
+                : new OrderLine(
+                    line.event(),
+                    line.object(),
+                    line.quantity(),
+                    line.ticketType(),
+                    line.price(),
+                    0,
+                    line.typeName()));
+    return lines;
   }
 
   private void checkShape(OpenOrder command) {
@@ -146,7 +174,8 @@ final class OpenOrderRules {
             && known.idempotencyId().equals(command.idempotencyId())
             && known.marks().code().equals(command.code().code());
     List<OrderItem> items = command.items();
-    if (!items.isEmpty()) {
+    if (!items.isEmpty()
+        && (known.state() != OrderState.OPEN || shard.claimedBy(known).isEmpty())) {
       List<OrderLine> left = new ArrayList<>(known.lines());
       for (OrderItem item : items) {
         boolean split =
@@ -236,8 +265,8 @@ final class OpenOrderRules {
     }
   }
 
-  /** Adds a line for each item and says in which currency they are. */
-  String price(List<OrderItem> items, List<OrderLine> lines) {
+  /** Adds a line for each item. */
+  void price(List<OrderItem> items, List<OrderLine> lines) {
     String currency = "";
     for (OrderItem item : items) {
       NaiveEvent event = selectionRules.event(item.event());
@@ -274,7 +303,6 @@ final class OpenOrderRules {
               fee,
               tierRules.name(item.event(), type)));
     }
-    return currency;
   }
 
   private boolean hasFees(long price) {

@@ -56,7 +56,7 @@ final class OrderRules {
     int needed =
         switch (command) {
           case ProlongOrder prolong -> 10;
-          case OrderCommand.ChangeTicket _ -> 22;
+          case OrderCommand.ChangeTicket it -> it.action() == TicketAction.EXPIRE_RETURN ? 24 : 22;
           case ExtendReservation extend -> 21;
           case RecordRefundFailure failure -> 10;
           case OpenOrder open -> OpenOrderRules.version(open);
@@ -406,7 +406,8 @@ final class OrderRules {
   private int free(OrderView order, Change.Reason reason) {
     int freed = 0;
     for (OrderLine line : order.marks().tickets().withoutOffered(order.lines())) {
-      if (shard.events.get(line.event()) != null) {
+      NaiveEvent event = shard.events.get(line.event());
+      if (event != null && !WaitingListRules.keepsPlaces(event, order)) {
         free(line, order, reason);
         freed++;
       }

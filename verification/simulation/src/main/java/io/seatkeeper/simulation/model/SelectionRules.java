@@ -136,7 +136,10 @@ final class SelectionRules {
     for (NaiveEvent event : events) {
       int most = event.settings.purchaseLimit();
       if (most > 0 && !buyer.isEmpty()) {
-        long people = (long) event.peopleOf(buyer) + peopleOf(picks, event);
+        long people =
+            (long) event.peopleOf(buyer)
+                + event.shard.ticketRules.offeredBy(event, buyer)
+                + peopleOf(picks, event);
         ModelRejection.when(people > most, Rejection.PURCHASE_LIMIT_EXCEEDED, most);
       }
     }

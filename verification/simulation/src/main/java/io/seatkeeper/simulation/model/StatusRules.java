@@ -76,6 +76,7 @@ final class StatusRules {
       ModelRejection.when(wrong, Rejection.STATUS_NOT_ALLOWED, label);
       if (!object.status.equals(status)) {
         shard.tokenRules.checkInNoOrder(object);
+        shard.ticketRules.checkLeavesReturns(object, status.equals(FREE) ? 0 : 1);
       }
     }
     for (NaiveEvent event : selectionRules.eventsOf(command.selections())) {
@@ -161,6 +162,8 @@ final class StatusRules {
       SelectionRules.checkOnSale(object, access(step));
     }
     shard.tokenRules.checkInNoOrder(object);
+    shard.ticketRules.checkLeavesReturns(
+        object, step.frees() || (step.books() && step.token() != 0) ? 0 : 1);
     statuses.put(object, step.status());
     if (!step.books() && !step.frees()) {
       Set<String> names =
@@ -181,6 +184,7 @@ final class StatusRules {
       shard.tokenRules.checkLeft(area, (int) sum, step.token());
     } else if (step.books()) {
       ModelRejection.when(AreaRules.room(area, access(step)) < sum, Rejection.AREA_FULL, label);
+      shard.ticketRules.checkBookable(area, (int) sum, access(step));
     } else {
       ModelRejection.when(step.order().isEmpty(), Rejection.AREA_OWNER_NEEDED, label);
       ModelRejection.when(area.bookedBy(step.order()) < sum, Rejection.NOT_BOOKED_BY_ORDER, label);

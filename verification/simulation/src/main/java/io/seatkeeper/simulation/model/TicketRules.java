@@ -1,5 +1,6 @@
 package io.seatkeeper.simulation.model;
 
+import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.command.OrderCommand.ChangeTicket;
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.order.OrderLine;
@@ -57,10 +58,7 @@ final class TicketRules {
 
   Outcome change(ChangeTicket command) {
     TicketAction action = command.action();
-    ModelRejection.when(
-        action == TicketAction.NONE || action == TicketAction.RESELL,
-        Rejection.MALFORMED_COMMAND,
-        "action");
+    ModelRejection.when(!action.isCommand(), Rejection.MALFORMED_COMMAND, "action");
     ModelRejection.when(command.ordinal() >>> 16 != 0, Rejection.MALFORMED_COMMAND, "ordinal");
     ModelRejection.when(
         (action == TicketAction.TRANSFER) != (command.transfer() != 0),
@@ -83,9 +81,11 @@ final class TicketRules {
         Rejection.RETURN_PENDING,
         order.reference());
     int objects = 0;
-    if (action == TicketAction.WITHDRAW_RETURN && offer != null) {
-      objects = withdraw(event, order, offer);
-    } else if (action != TicketAction.WITHDRAW_RETURN && offer == null) {
+    boolean withdraws =
+        action == TicketAction.WITHDRAW_RETURN || action == TicketAction.EXPIRE_RETURN;
+    if (withdraws && offer != null) {
+      objects = withdraw(event, order, offer, action);
+    } else if (!withdraws && offer == null) {
       objects = add(event, order, command);
     }
     return new Outcome.OrderConfirmed(order.reference(), objects);
@@ -158,19 +158,33 @@ final class TicketRules {
             shard.wallMillis,
             command.transfer(),
             "");
-    shard.replace(order, with(order, history.with(change)), command.action());
+    List<TicketChange> kept = new ArrayList<>(history.changes());
+    kept.removeIf(
+        each ->
+            returning
+                && each.action() == TicketAction.EXPIRE_RETURN
+                && each.isOf(event.number, command.object(), command.ordinal()));
+    shard.replace(order, with(order, new TicketHistory(kept).with(change)), command.action());
     return returning ? 1 : 0;
   }
 
-  private int withdraw(NaiveEvent event, OrderView order, TicketChange offer) {
+  private int withdraw(NaiveEvent event, OrderView order, TicketChange offer, TicketAction action) {
     NaiveObject object = event.objects.get(offer.object());
     List<Long> holders =
         new ArrayList<>(event.waitingList.offers().stream().map(WaitingListEntry::token).toList());
     holders.add(event.waitingList.header.holdToken());
-    holders.removeIf(token -> object.heldBy(token) == 0 || !shard.openOrders(token).isEmpty());
+    if (shard.behaviourVersion >= 24) {
+      holders.addFirst(object.token);
+      event.areaShares(object.index).stream()
+          .filter(share -> share.channel().isEmpty())
+          .forEach(share -> holders.addFirst(share.token()));
+    }
+    holders.removeIf(
+        token -> token == 0 || object.heldBy(token) == 0 || !shard.openOrders(token).isEmpty());
     boolean free = WaitingListRules.room(object) > 0;
     ModelRejection.when(
-        !offer.buyerOrder().isEmpty() || (!free && holders.isEmpty()),
+        (!offer.buyerOrder().isEmpty() && action == TicketAction.WITHDRAW_RETURN)
+            || (!free && holders.isEmpty()),
         Rejection.RETURN_RESERVED,
         object.drawn.label());
 
@@ -184,9 +198,60 @@ final class TicketRules {
       objects++;
     }
     correctionRules.book(new OrderLine(event.number, object.index, 1, "", 0, 0), order);
-    shard.replace(
-        order, with(order, order.marks().tickets().without(offer)), TicketAction.WITHDRAW_RETURN);
+    TicketHistory history = order.marks().tickets().without(offer);
+    if (action == TicketAction.EXPIRE_RETURN) {
+      history = history.with(offer.then(action, order.corrections().count(), shard.wallMillis));
+    }
+    shard.replace(order, with(order, history), action);
     return objects;
+  }
+
+  /** An order whose lines are about to change. */
+  OrderView numbered(OrderView order) {
+    return shard.behaviourVersion < 24
+        ? order
+        : with(
+            order, order.marks().tickets().numbering(order.lines(), order.corrections().count()));
+  }
+
+  void checkBookable(NaiveObject object, int quantity, ChannelAccess access) {
+    int inChannels =
+        !object.isArea()
+            ? 0
+            : AreaRules.usable(object, access).stream()
+                .takeWhile(part -> !part.channel().isEmpty())
+                .mapToInt(part -> part.capacity() - object.taken(part.channel()))
+                .sum();
+    checkLeavesReturns(object, Math.min(quantity - inChannels, WaitingListRules.room(object)));
+  }
+
+  void checkLeavesReturns(NaiveObject object, int taken) {
+    ModelRejection.when(
+        shard.behaviourVersion >= 24
+            && taken > 0
+            && offers(object, false).size() > Math.max(0, WaitingListRules.room(object) - taken),
+        Rejection.PLACE_OFFERED,
+        object.drawn.label());
+  }
+
+  /** The people whose offered tickets count towards a buyer's limit. */
+  int offeredBy(NaiveEvent event, String buyer) {
+    return event.returns().stream()
+        .filter(
+            offer ->
+                shard.behaviourVersion >= 24
+                    && Objects.requireNonNull(order(event, offer.order())).buyer().equals(buyer))
+        .map(offer -> event.objects.get(offer.ticket().object()))
+        .mapToInt(object -> object.isArea() ? 1 : object.drawn.capacity())
+        .sum();
+  }
+
+  /** The places of an object in the open order that claims an offer. */
+  private int inOpenOrder(NaiveObject object, Offer offer) {
+    OrderView buyer = order(object.event, offer.ticket().buyerOrder());
+    return shard.behaviourVersion >= 24 && buyer != null && buyer.state() == OrderState.OPEN
+        ? buyer.quantityOf(object.event.number, object.index)
+        : 0;
   }
 
   /** Looks at every offered ticket, whether its place has changed or not. */
@@ -198,7 +263,8 @@ final class TicketRules {
       for (Offer offer : offers(object, true)) {
         String buyer = offer.ticket().buyerOrder();
         buyers.add(buyer);
-        if (Collections.frequency(buyers, buyer) > object.bookedBy(buyer)) {
+        if (Collections.frequency(buyers, buyer)
+            > object.bookedBy(buyer) + inOpenOrder(object, offer)) {
           assign(event, offer, "");
         }
       }
@@ -233,10 +299,12 @@ final class TicketRules {
     }
   }
 
-  private static boolean lacksPlace(NaiveObject object) {
+  private boolean lacksPlace(NaiveObject object) {
     int held = object.isArea() ? object.heldIn("") : object.token == 0 ? 0 : 1;
+    long claimed =
+        offers(object, true).stream().filter(offer -> inOpenOrder(object, offer) > 0).count();
     return offers(object, false).size()
-        > (object.drawn.isGone() ? 0 : WaitingListRules.room(object) + held);
+        > (object.drawn.isGone() ? 0 : Math.max(0, WaitingListRules.room(object) + held - claimed));
   }
 
   private static List<Offer> offers(NaiveObject object, boolean booked) {
@@ -248,7 +316,7 @@ final class TicketRules {
         .toList();
   }
 
-  private void assign(NaiveEvent event, Offer offer, String buyer) {
+  void assign(NaiveEvent event, Offer offer, String buyer) {
     OrderView seller = Objects.requireNonNull(order(event, offer.order()));
     TicketHistory history =
         seller.marks().tickets().without(offer.ticket()).with(offer.ticket().bookedBy(buyer));
@@ -258,9 +326,15 @@ final class TicketRules {
   private void resell(NaiveEvent event, Offer offer) {
     OrderView seller = Objects.requireNonNull(order(event, offer.order()));
     TicketChange resold = offer.ticket().resold(seller.corrections().count(), shard.wallMillis);
-    TicketHistory history = seller.marks().tickets().without(offer.ticket()).with(resold);
-    shard.replace(
-        seller, with(correctionRules.without(resold, seller), history), TicketAction.RESELL);
+    OrderView after = correctionRules.without(resold, seller);
+    TicketHistory history = after.marks().tickets().without(offer.ticket()).with(resold);
+    if (shard.behaviourVersion >= 24
+        && seller.lines().stream().mapToInt(OrderLine::quantity).sum() == 1) {
+      history =
+          history.with(
+              resold.then(TicketAction.END_BY_RESALE, resold.corrections(), shard.wallMillis));
+    }
+    shard.replace(seller, with(after, history), TicketAction.RESELL);
   }
 
   private @Nullable OrderView order(NaiveEvent event, String reference) {

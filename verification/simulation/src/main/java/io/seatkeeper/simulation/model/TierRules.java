@@ -25,14 +25,22 @@ final class TierRules {
     this.selectionRules = new SelectionRules(shard);
   }
 
-  int ordered(int event, String type) {
+  private int ordered(int event, String type) {
+    return ordered(event, type, shard.behaviourVersion >= 24);
+  }
+
+  int ordered(int event, String type, boolean withOffered) {
     int tickets = 0;
     for (OrderView order : shard.orders) {
       boolean active =
           List.of(OrderState.OPEN, OrderState.CONFIRMED, OrderState.CAPTURED)
               .contains(order.state());
       if (active && !order.code().equals(COMPLIMENTARY)) {
-        tickets += inLines(order.marks().tickets().withoutOffered(order.lines()), event, type);
+        tickets +=
+            inLines(
+                withOffered ? order.lines() : order.marks().tickets().withoutOffered(order.lines()),
+                event,
+                type);
       }
     }
     return tickets;

@@ -7,27 +7,32 @@ import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.command.WaitingListCommand;
 import io.seatkeeper.core.command.WaitingListCommand.Demand;
+import io.seatkeeper.core.command.WaitingListCommand.HideTicketTypes;
 import io.seatkeeper.core.command.WaitingListCommand.JoinWaitingList;
 import io.seatkeeper.core.command.WaitingListCommand.LeaveWaitingList;
 import io.seatkeeper.core.command.WaitingListCommand.Mode;
 import io.seatkeeper.core.command.WaitingListCommand.SetWaitingList;
 import io.seatkeeper.core.command.WaitingListCommand.StartOffer;
+import io.seatkeeper.core.command.WaitingListCommand.SuspendOffer;
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.Change.EventChanged;
 import io.seatkeeper.core.outcome.Change.EventFact;
 import io.seatkeeper.core.outcome.Change.ObjectChanged;
 import io.seatkeeper.core.outcome.Change.Reason;
+import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.waitinglist.WaitingListEntry;
 import io.seatkeeper.core.waitinglist.WaitingListEntry.Status;
 import io.seatkeeper.simulation.queue.NaiveWaitingList;
+import io.seatkeeper.simulation.resale.NaiveTierBudget;
 import io.seatkeeper.simulation.rule.ModelRejection;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -48,7 +53,8 @@ final class WaitingListRules {
   }
 
   Outcome apply(WaitingListCommand command) {
-    shard.checkBehaviour(22);
+    shard.checkBehaviour(
+        command instanceof SuspendOffer || command instanceof HideTicketTypes ? 24 : 22);
     NaiveEvent event = shard.livingToChange(command.event());
     NaiveWaitingList list = event.waitingList;
     int released = 0;
@@ -68,6 +74,17 @@ final class WaitingListRules {
           shard.aboutToChange();
           released = end(event, entry, entry.token() == 0 ? Status.LEFT : Status.DECLINED);
         }
+      }
+      case HideTicketTypes(_, List<String> types) -> {
+        if (!types.equals(list.header.hiddenTypes())) {
+          shard.aboutToChange();
+          list.header = list.header.hiding(types);
+          shard.changed(
+              event.eventChanged(EventFact.WAITING_LIST_CHANGED, list.header.mode().name()));
+        }
+      }
+      case SuspendOffer(_, long token) -> {
+        return suspend(event, token);
       }
       case StartOffer start -> {
         return start(event, start);
@@ -101,7 +118,8 @@ final class WaitingListRules {
     for (String category :
         demand.categories().isEmpty() ? categories(event) : demand.categories()) {
       ModelRejection.when(
-          !choose(demand, groups(event, category, 0)).isEmpty(),
+          !choose(demand, groups(event, category, 0, demand.quantity() <= unsold(event, category)))
+              .isEmpty(),
           Rejection.PLACES_AVAILABLE,
           event.key);
     }
@@ -142,6 +160,31 @@ final class WaitingListRules {
     return new Outcome.TokenExtended(token.token, token.deadlineLogMillis);
   }
 
+  private Outcome suspend(NaiveEvent event, long token) {
+    WaitingListEntry entry = event.waitingList.offerOf(token);
+    boolean withdrawn =
+        held(event, token).stream().anyMatch(object -> !object.forSale || object.blocked());
+    if (entry == null || (entry.status() == Status.ALLOCATED && !withdrawn)) {
+      return new Outcome.StatusChanged(0);
+    }
+    checkNoOrder(entry);
+    shard.aboutToChange();
+    if (withdrawn) {
+      return new Outcome.StatusChanged(end(event, entry, Status.WAITING));
+    }
+    Objects.requireNonNull(shard.knownToken(token)).deadlineLogMillis =
+        shard.now + THIRTY_DAYS_MILLIS;
+    announce(event, entry.in(Status.ALLOCATED));
+    return new Outcome.TokenExtended(token, shard.now + THIRTY_DAYS_MILLIS);
+  }
+
+  /** Whether the places of an order that ends stay with an offer. */
+  static boolean keepsPlaces(NaiveEvent event, OrderView order) {
+    return event.shard.behaviourVersion >= 24
+        && order.state() == OrderState.OPEN
+        && event.waitingList.offerOf(order.token()) != null;
+  }
+
   private void checkNoOrder(WaitingListEntry entry) {
     for (OrderView open : shard.openOrders(entry.token())) {
       throw ModelRejection.of(Rejection.ORDER_STILL_OPEN, open.reference());
@@ -158,7 +201,14 @@ final class WaitingListRules {
         if (object.reason() != Reason.HELD && object.reason() != Reason.BOOKED) {
           returned.add(object.object());
         }
+      } else if (change instanceof Change.OrderChanged order) {
+        reallocate |=
+            shard.behaviourVersion >= 24
+                && (order.state().isBooked()
+                    ? event.prices.hasTiers()
+                    : order.state() != OrderState.OPEN);
       } else if (change instanceof EventChanged fact) {
+        reallocate |= shard.behaviourVersion >= 24 && fact.fact() == EventFact.PRICED;
         reallocate |= fact.fact().name().matches("WAITING_LIST_.*|SALE_.*|DELETED|BROUGHT_BACK");
         if (fact.fact() == EventFact.CHART_CHANGED) {
           event.objects.forEach(object -> returned.add(object.index));
@@ -200,7 +250,7 @@ final class WaitingListRules {
     boolean offering =
         !closed && list.header.mode() == Mode.OPEN && event.sale.state() == SaleState.ON_SALE;
     while (offering) {
-      offering = offerOnce(event);
+      offering = offerOnce(event, false) || (event.prices.hasTiers() && offerOnce(event, true));
     }
     Map<String, Integer> kept = new TreeMap<>();
     for (NaiveObject object : held(event, list.header.holdToken())) {
@@ -241,7 +291,7 @@ final class WaitingListRules {
   }
 
   /** Serves the first entry of the whole list for which the entries before it leave enough. */
-  private boolean offerOnce(NaiveEvent event) {
+  private boolean offerOnce(NaiveEvent event, boolean anyPlaces) {
     NaiveWaitingList list = event.waitingList;
     long setAside = list.header.holdToken();
     Map<String, List<List<NaiveObject>>> left = new TreeMap<>();
@@ -252,7 +302,10 @@ final class WaitingListRules {
           continue;
         }
         List<List<NaiveObject>> groups =
-            left.computeIfAbsent(category, _ -> groups(event, category, setAside));
+            left.computeIfAbsent(category, _ -> groups(event, category, setAside, anyPlaces));
+        if (anyPlaces && entry.demand().quantity() > unsold(event, category)) {
+          groups.clear();
+        }
         List<NaiveObject> chosen = choose(entry.demand(), groups);
         if (!chosen.isEmpty()) {
           list.firstInLine(category).stream()
@@ -292,14 +345,15 @@ final class WaitingListRules {
   }
 
   /** Adjacent seats, or an area once for each place in it; the smallest first. */
-  private List<List<NaiveObject>> groups(NaiveEvent event, String category, long token) {
+  private List<List<NaiveObject>> groups(
+      NaiveEvent event, String category, long token, boolean anyPlaces) {
+    Map<NaiveObject, Integer> offerable =
+        offerable(event, category, token, anyPlaces ? Long.MAX_VALUE : unsold(event, category));
     List<List<NaiveObject>> groups = new ArrayList<>();
     for (int spot = 0; spot < event.venue.spotCount(); spot++) {
       NaiveObject object = event.objects.get(event.venue.objectAt(spot));
-      int places = room(object) + object.heldBy(token);
-      if (places > 0
-          && isEligible(object)
-          && categories(event).get(object.drawn.category()).equals(category)) {
+      int places = offerable.getOrDefault(object, 0);
+      if (places > 0) {
         if (groups.isEmpty() || !isBeside(groups.getLast().getLast(), object)) {
           groups.add(new ArrayList<>());
         }
@@ -308,6 +362,37 @@ final class WaitingListRules {
     }
     groups.sort(Comparator.comparingInt(List::size));
     return groups;
+  }
+
+  private long unsold(NaiveEvent event, String category) {
+    return new NaiveTierBudget(shard, event, 0).unsold(categories(event).indexOf(category));
+  }
+
+  private Map<NaiveObject, Integer> offerable(
+      NaiveEvent event, String category, long token, long unsold) {
+    Map<NaiveObject, Integer> places = new HashMap<>();
+    List<NaiveObject> objects =
+        event.objects.stream()
+            .filter(
+                object ->
+                    !object.drawn.isGone()
+                        && room(object) + object.heldBy(token) > 0
+                        && categories(event).get(object.drawn.category()).equals(category)
+                        && isEligible(object))
+            .sorted(Comparator.comparingInt(object -> object.isArea() ? -1 : object.spot()))
+            .toList();
+    long left = unsold;
+    for (NaiveObject object : objects) {
+      int room = room(object) + object.heldBy(token);
+      int returned =
+          unsold == Long.MAX_VALUE
+              ? 0
+              : Math.min(room, new NaiveTierBudget(shard, event, 0).returned(object.index));
+      int more = (int) Math.min(left, room - returned);
+      left -= more;
+      places.put(object, returned + more);
+    }
+    return places;
   }
 
   private static boolean isBeside(NaiveObject left, NaiveObject right) {

@@ -26,6 +26,7 @@ public final class NaiveWaitingList implements WaitingListView {
     entries.sort(WaitingListEntry::compareTurns);
   }
 
+  @Override
   public @Nullable WaitingListEntry offerOf(long token) {
     return offers().stream().filter(each -> each.token() == token).findFirst().orElse(null);
   }

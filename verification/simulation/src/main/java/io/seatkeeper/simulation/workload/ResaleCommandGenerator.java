@@ -10,16 +10,19 @@ import io.seatkeeper.core.command.OrderCommand.OpenOrder;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.command.OrderCommand.VoidOrder;
+import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.command.RoomCommand;
 import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.command.TokenLease;
 import io.seatkeeper.core.command.WaitingListCommand.Demand;
+import io.seatkeeper.core.command.WaitingListCommand.HideTicketTypes;
 import io.seatkeeper.core.command.WaitingListCommand.JoinWaitingList;
 import io.seatkeeper.core.command.WaitingListCommand.LeaveWaitingList;
 import io.seatkeeper.core.command.WaitingListCommand.Mode;
 import io.seatkeeper.core.command.WaitingListCommand.SetWaitingList;
 import io.seatkeeper.core.command.WaitingListCommand.StartOffer;
+import io.seatkeeper.core.command.WaitingListCommand.SuspendOffer;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.order.TicketChange;
 import io.seatkeeper.core.order.TicketHistory;
@@ -62,6 +65,9 @@ final class ResaleCommandGenerator {
               event.event(), open ? random.oneOf(List.of(Mode.values())) : Mode.OPEN),
           new Command.SetSaleState(event.event(), SaleState.ON_SALE));
     }
+    if (random.chance(6) && !event.prices().isFree()) {
+      return List.of(limitTiers(event));
+    }
     List<Integer> free =
         IntStream.range(0, event.venue().objectCount())
             .filter(object -> isForSale(event, object))
@@ -83,6 +89,41 @@ final class ResaleCommandGenerator {
         random.chance(90)
             ? join(event)
             : new LeaveWaitingList(event.event(), random.between(1, 40)));
+  }
+
+  /** Leaves few tickets in any tier, or hides some types. */
+  private Command limitTiers(EventView event) {
+    Prices prices = event.prices();
+    if (random.chance(25)) {
+      return new HideTicketTypes(
+          event.event(),
+          prices.ticketTypes().stream()
+              .map(Prices.TicketType::key)
+              .filter(_ -> random.chance(40))
+              .toList());
+    }
+    List<Prices.TicketType> types =
+        prices.ticketTypes().stream()
+            .map(
+                type ->
+                    new Prices.TicketType(
+                        type.key(),
+                        type.name(),
+                        new Prices.Tier(
+                            Math.max(
+                                1, event.ticketsOrdered(type.key()) + random.oneOf(0, 0, 1, 2, 8)),
+                            0,
+                            0,
+                            type.tier().after())))
+            .toList();
+    return new Command.SetPrices(
+        event.event(),
+        new Prices(
+            prices.currency(),
+            prices.feePerTicket(),
+            prices.feePerOrder(),
+            types,
+            prices.prices()));
   }
 
   private static boolean isForSale(EventView event, int object) {
@@ -142,6 +183,9 @@ final class ResaleCommandGenerator {
             clock.logMillis() + 5000,
             order,
             Caller.ORGANISER));
+    if (random.chance(15)) {
+      return commands;
+    }
     commands.add(new ConfirmOrder(event.event(), order, free ? "" : "pay-" + order));
     if (!free && random.chance(75)) {
       commands.add(new RecordPayment(event.event(), order, "pay-" + order));
@@ -150,6 +194,9 @@ final class ResaleCommandGenerator {
   }
 
   private List<Command> answer(EventView event, WaitingListEntry entry) {
+    if (random.chance(10)) {
+      return List.of(new SuspendOffer(event.event(), entry.token()));
+    }
     if (entry.status() == Status.ALLOCATED && random.chance(80)) {
       return List.of(
           new StartOffer(
@@ -200,7 +247,7 @@ final class ResaleCommandGenerator {
       return new ChangeTicket(
           ticket.event(),
           order.reference(),
-          TicketAction.WITHDRAW_RETURN,
+          random.chance(70) ? TicketAction.WITHDRAW_RETURN : TicketAction.EXPIRE_RETURN,
           ticket.object(),
           ticket.ordinal(),
           "",

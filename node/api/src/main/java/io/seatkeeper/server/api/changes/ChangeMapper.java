@@ -129,9 +129,9 @@ final class ChangeMapper {
       case OrderChanged order ->
           switch (order.action()) {
             case OFFER_RETURN -> "order.return-offered";
-            case WITHDRAW_RETURN -> "order.return-withdrawn";
+            case WITHDRAW_RETURN, EXPIRE_RETURN -> "order.return-withdrawn";
             case TRANSFER -> "order.ticket-transferred";
-            case NONE, RESELL ->
+            case NONE, RESELL, END_BY_RESALE, NUMBER ->
                 "order." + (isRepeat(shard, order) ? "changed" : step(order.state()));
           };
       case ObjectChanged object ->

@@ -1,25 +1,26 @@
-package io.seatkeeper.core.engine;
+package io.seatkeeper.core.pricing;
 
 import io.seatkeeper.core.command.OrderCode;
 import io.seatkeeper.core.command.OrderItem;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.command.Prices.Price;
-import io.seatkeeper.core.engine.OpenOrderHandler.Quote;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.core.state.EventState;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.version.VersionedFeature;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Calculates an order's total: each ticket's price and its event's ticket fee, plus the highest
  * order fee of the events. Free tickets carry no fee.
  */
-final class OrderPricer {
-  private final SelectionCheck selectionCheck;
+public final class OrderPricer {
+  private final ShardView view;
   private final boolean feesOnFreeTickets;
   private final boolean withoutFees;
   private final OrderCode code;
@@ -31,23 +32,23 @@ final class OrderPricer {
   private long orderFeeWithoutCode;
   private long totalWithoutCode;
 
-  OrderPricer(SelectionCheck selectionCheck) {
-    this(selectionCheck, OrderCode.NONE, 0, false);
+  public OrderPricer(ShardView view) {
+    this(view, OrderCode.NONE, 0, false);
   }
 
   /** With a code, which makes the tickets of its event cheaper. */
-  OrderPricer(SelectionCheck selectionCheck, OrderCode code, int codeEvent, boolean withoutFees) {
+  OrderPricer(ShardView view, OrderCode code, int codeEvent, boolean withoutFees) {
     this.withoutFees = withoutFees;
-    this.selectionCheck = selectionCheck;
+    this.view = view;
     this.code = code;
     this.codeEvent = codeEvent;
-    this.feesOnFreeTickets = selectionCheck.behaviour(VersionedFeature.FREE_TICKETS) != null;
+    this.feesOnFreeTickets = !VersionedFeature.FREE_TICKETS.isIn(view.behaviourVersion());
   }
 
   /** Adds items whose events and objects were checked. */
-  @Nullable Refused add(List<OrderItem> items) {
+  public @Nullable Refused add(List<OrderItem> items) {
     for (OrderItem item : items) {
-      EventState event = selectionCheck.event(item.event());
+      EventView event = Objects.requireNonNull(view.event(item.event()));
       Refused refused = event.prices().isFree() ? free(event, item) : priced(event, item);
       if (refused != null) {
         return refused;
@@ -56,12 +57,38 @@ final class OrderPricer {
     return null;
   }
 
-  Quote quote() {
+  /** Adds one returned ticket with its seller's type and price, to which no code applies. */
+  @Nullable Refused addReturned(OrderLine sold, String itsCurrency) {
+    EventView event = Objects.requireNonNull(view.event(sold.event()));
+    if (!itsCurrency.equals(event.prices().currency())
+        || (!currency.isEmpty() && !currency.equals(itsCurrency))) {
+      return new Refused(Rejection.CURRENCIES_DIFFER, event.key());
+    }
+    currency = itsCurrency;
+    boolean fees = hasFees(sold.price());
+    OrderLine line =
+        new OrderLine(
+            sold.event(),
+            sold.object(),
+            1,
+            sold.ticketType(),
+            sold.price(),
+            fees ? sold.fee() : 0,
+            sold.typeName());
+    line.appendTo(lines);
+    total += line.amount();
+    totalWithoutCode += line.amount();
+    orderFee = Math.max(orderFee, fees ? event.prices().feePerOrder() : 0);
+    orderFeeWithoutCode = Math.max(orderFeeWithoutCode, orderFee);
+    return null;
+  }
+
+  public Quote quote() {
     long saved = totalWithoutCode + orderFeeWithoutCode - total - orderFee;
     return new Quote(currency, lines, orderFee, total + orderFee, saved);
   }
 
-  private @Nullable Refused free(EventState event, OrderItem item) {
+  private @Nullable Refused free(EventView event, OrderItem item) {
     if (!item.ticketType().isEmpty()) {
       return notOffered(event, item);
     }
@@ -69,7 +96,7 @@ final class OrderPricer {
     return null;
   }
 
-  private @Nullable Refused priced(EventState event, OrderItem item) {
+  private @Nullable Refused priced(EventView event, OrderItem item) {
     Prices prices = event.prices();
     if (!currency.isEmpty() && !currency.equals(prices.currency())) {
       return new Refused(Rejection.CURRENCIES_DIFFER, event.key());
@@ -105,21 +132,21 @@ final class OrderPricer {
             type,
             price,
             fee,
-            typeName(selectionCheck, item.event(), type));
+            typeName(view, item.event(), type));
     lines.add(line);
     total += line.amount();
   }
 
   /** The name that an order keeps of a ticket type. */
-  static String typeName(SelectionCheck selectionCheck, int event, String key) {
-    Prices.TicketType type = selectionCheck.event(event).prices().ticketType(key);
-    return type == null || selectionCheck.behaviour(VersionedFeature.PRICE_TIERS) != null
+  public static String typeName(ShardView view, int event, String key) {
+    Prices.TicketType type = Objects.requireNonNull(view.event(event)).prices().ticketType(key);
+    return type == null || !VersionedFeature.PRICE_TIERS.isIn(view.behaviourVersion())
         ? ""
         : type.name();
   }
 
-  private static Refused notOffered(EventState event, OrderItem item) {
+  private static Refused notOffered(EventView event, OrderItem item) {
     return new Refused(
-        Rejection.TICKET_TYPE_NOT_OFFERED, SelectionCheck.label(event, item.object()));
+        Rejection.TICKET_TYPE_NOT_OFFERED, event.venue().object(item.object()).label());
   }
 }

@@ -1,0 +1,246 @@
+package io.seatkeeper.core.pricing;
+
+import io.seatkeeper.core.command.OrderCode;
+import io.seatkeeper.core.command.OrderCommand.OpenOrder;
+import io.seatkeeper.core.command.OrderItem;
+import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.order.ReturnIndex.Offer;
+import io.seatkeeper.core.order.TicketChange;
+import io.seatkeeper.core.order.TierAllocation;
+import io.seatkeeper.core.order.TierStatus;
+import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.version.VersionedFeature;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.ToIntBiFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Prices one new order within the tiers, and chooses the offered tickets that its payment ends. A
+ * returned place costs the current price. If that is less than its seller paid, or no tier has a
+ * ticket left, it has the seller's type and price instead.
+ */
+public final class CheckoutPricer {
+
+  private final ShardView view;
+  private final ToIntBiFunction<Integer, String> ordered;
+  private final OpenOrder command;
+  private final int maxLines;
+  private Quote quote = Quote.NOTHING;
+  private List<Offer> claims = List.of();
+
+  /**
+   * @param ordered the tickets of an event and type that count towards its tier
+   */
+  public CheckoutPricer(
+      ShardView view, ToIntBiFunction<Integer, String> ordered, OpenOrder command, int maxLines) {
+    this.view = view;
+    this.ordered = ordered;
+    this.command = command;
+    this.maxLines = maxLines;
+  }
+
+  public Quote quote() {
+    return quote;
+  }
+
+  public List<Offer> claims() {
+    return claims;
+  }
+
+  /** Prices items that the command's token holds; null if they can be ordered. */
+  public @Nullable Refused price(List<OrderItem> items) {
+    Refused refused = priceWith(items, List.of());
+    if (!VersionedFeature.RETURN_CLAIMS.isIn(view.behaviourVersion())
+        || (refused != null && !isOfTiers(refused))) {
+      return refused;
+    }
+    claims = returnsFor(items, false);
+    Offer underpaid = refused == null ? underpaid() : null;
+    if (isComplimentary()) {
+      return underpaid == null
+          ? null
+          : new Refused(
+              Rejection.PLACE_OFFERED,
+              event(underpaid.ticket().event())
+                  .venue()
+                  .object(underpaid.ticket().object())
+                  .label());
+    }
+    boolean listed = refused == null && underpaid == null;
+    if ((listed && ((claims.isEmpty() && isOffer()) || takesPromised(items) == null))
+        || atSellersPrices(items) == null) {
+      return null;
+    }
+    claims = returnsFor(items, true);
+    return atSellersPrices(items);
+  }
+
+  private static boolean isOfTiers(Refused refused) {
+    return refused.rejection() == Rejection.TICKET_TYPE_SOLD_OUT
+        || refused.rejection() == Rejection.TICKET_TYPE_NOT_ON_SALE;
+  }
+
+  private boolean isComplimentary() {
+    return command.code().code().equals(OrderCode.COMPLIMENTARY.code());
+  }
+
+  private boolean isOffer() {
+    return event(command.event()).waitingList().offerOf(command.token()) != null;
+  }
+
+  private @Nullable Refused atSellersPrices(List<OrderItem> items) {
+    List<OrderItem> others = new ArrayList<>(items);
+    claims.forEach(claim -> removeLast(others, claim.ticket()));
+    Refused refused = priceWith(others, claims);
+    return refused != null || isOffer() ? refused : takesPromised(others);
+  }
+
+  private static void removeLast(List<OrderItem> items, TicketChange ticket) {
+    int at = items.size() - 1;
+    while (items.get(at).event() != ticket.event() || items.get(at).object() != ticket.object()) {
+      at--;
+    }
+    OrderItem item = items.remove(at);
+    if (item.quantity() > 1) {
+      items.add(
+          at, new OrderItem(item.event(), item.object(), item.quantity() - 1, item.ticketType()));
+    }
+  }
+
+  private @Nullable Refused priceWith(List<OrderItem> items, List<Offer> returned) {
+    List<OrderItem> typed = items;
+    if (!isComplimentary() && hasTiers(items)) {
+      TierAllocation tiers =
+          new TierAllocation(items, event -> event(event).prices(), ordered, view.wallMillis());
+      TierAllocation.Unavailable unavailable = tiers.unavailable();
+      if (unavailable != null) {
+        return new Refused(
+            unavailable.status() == TierStatus.SOLD_OUT
+                ? Rejection.TICKET_TYPE_SOLD_OUT
+                : Rejection.TICKET_TYPE_NOT_ON_SALE,
+            unavailable.ticketType());
+      }
+      typed = tiers.items();
+    }
+    if (typed.size() + returned.size() > maxLines) {
+      return new Refused(Rejection.TOO_MANY_OBJECTS, Integer.toString(maxLines));
+    }
+    OrderPricer pricer =
+        new OrderPricer(view, command.code(), command.event(), command.withoutFees());
+    Refused refused = pricer.add(typed);
+    for (Offer offer : returned) {
+      refused =
+          refused == null ? pricer.addReturned(soldLine(offer), seller(offer).currency()) : refused;
+    }
+    quote = pricer.quote();
+    return refused;
+  }
+
+  private boolean hasTiers(List<OrderItem> items) {
+    for (OrderItem item : items) {
+      if (event(item.event()).prices().hasTiers()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /**
+   * The offered tickets whose places the items take, oldest first.
+   *
+   * @param beforeUnsold whether they are taken although an area has unsold places
+   */
+  private List<Offer> returnsFor(List<OrderItem> items, boolean beforeUnsold) {
+    List<Offer> taken = new ArrayList<>();
+    for (OrderItem item : items) {
+      Collection<Offer> offers = event(item.event()).returns(item.object(), false);
+      if (!offers.isEmpty() && !taken.contains(offers.iterator().next())) {
+        int quantity =
+            items.stream()
+                .filter(each -> each.event() == item.event() && each.object() == item.object())
+                .mapToInt(OrderItem::quantity)
+                .sum();
+        offers.stream()
+            .limit(Math.min(quantity, claimable(item, offers.size(), beforeUnsold)))
+            .forEach(taken::add);
+      }
+    }
+    return taken;
+  }
+
+  private int claimable(OrderItem item, int offers, boolean beforeUnsold) {
+    EventView event = event(item.event());
+    if (event.venue().areaOf(item.object()) < 0) {
+      return 1;
+    }
+    int wanted = offers - event.freeToAll(item.object());
+    if (beforeUnsold) {
+      wanted =
+          isOffer()
+              ? offers
+              : Math.max(wanted, new TierBudget(view, event, 0).returned(item.object()));
+    }
+    return Math.clamp(wanted, 0, event.heldInGeneral(item.object(), command.token()));
+  }
+
+  /** The first claimed ticket whose seller paid more than the quote asks for its place. */
+  private @Nullable Offer underpaid() {
+    for (Offer offer : claims) {
+      OrderLine sold = soldLine(offer);
+      if (quote.lines().stream()
+          .anyMatch(
+              line ->
+                  line.event() == sold.event()
+                      && line.object() == sold.object()
+                      && line.price() < sold.price())) {
+        return offer;
+      }
+    }
+    return null;
+  }
+
+  /** Rejects items that would leave too few tickets for the waiting list's offers. */
+  private @Nullable Refused takesPromised(List<OrderItem> items) {
+    Map<Integer, TierBudget> budgets = new TreeMap<>();
+    for (OrderItem item : items) {
+      EventView event = event(item.event());
+      if (event.prices().hasTiers()
+          && event.waitingList().header().joins() > 0
+          && !budgets
+              .computeIfAbsent(item.event(), _ -> new TierBudget(view, event, command.token()))
+              .take(item)) {
+        return new Refused(
+            Rejection.TICKET_TYPE_SOLD_OUT,
+            item.ticketType().isEmpty()
+                ? event.prices().ticketTypes().getFirst().key()
+                : item.ticketType());
+      }
+    }
+    return null;
+  }
+
+  private OrderLine soldLine(Offer offer) {
+    return seller(offer).lines().stream()
+        .filter(offer.ticket()::isIn)
+        .max(Comparator.comparingLong(OrderLine::price))
+        .orElseThrow();
+  }
+
+  private OrderView seller(Offer offer) {
+    return Objects.requireNonNull(view.order(offer.ticket().event(), offer.order()));
+  }
+
+  private EventView event(int number) {
+    return Objects.requireNonNull(view.event(number));
+  }
+}

@@ -1,0 +1,289 @@
+package io.seatkeeper.core.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.core.command.Command.SetPrices;
+import io.seatkeeper.core.command.ObjectUpdate;
+import io.seatkeeper.core.command.OrderCommand.CorrectOrder;
+import io.seatkeeper.core.command.OrderCommand.NewPlace;
+import io.seatkeeper.core.command.OrderCommand.TicketAction;
+import io.seatkeeper.core.command.OrderItem;
+import io.seatkeeper.core.command.Prices;
+import io.seatkeeper.core.command.Prices.Price;
+import io.seatkeeper.core.command.Prices.TicketType;
+import io.seatkeeper.core.command.Prices.Tier;
+import io.seatkeeper.core.command.Selection;
+import io.seatkeeper.core.command.WaitingListCommand;
+import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.version.VersionedFeature;
+import io.seatkeeper.core.waitinglist.WaitingListEntry.Status;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Returned tickets and waiting list offers, where they meet tiers, staff and checkouts. */
+final class ReturnClaimTest {
+
+  private final ResaleFixture show = new ResaleFixture(VersionedFeature.RETURN_CLAIMS.since());
+  private final EngineFixture house = show.house;
+  private final int event = show.event;
+
+  private void tiers(int adult, int late) {
+    house.done(
+        new SetPrices(
+            event,
+            new Prices(
+                "EUR",
+                0,
+                0,
+                List.of(
+                    new TicketType("adult", "Early", new Tier(adult, 0, 0, "")),
+                    new TicketType("late", "Late", new Tier(late, 0, 0, "adult"))),
+                List.of(new Price("front", "adult", 800), new Price("front", "late", 1200)))));
+  }
+
+  private void offerSeat() {
+    show.sell("seller", 0);
+    house.done(show.offering("seller", 0));
+  }
+
+  private String ticket(String order) {
+    OrderLine line = show.order(order).lines().getFirst();
+    return line.ticketType() + " " + line.price();
+  }
+
+  /** Two seats are sold, and with them all tiers. A fan waits, and the second buyer cancels. */
+  private void offerLastTicketOfTier() {
+    tiers(1, 1);
+    show.sell("first", 0);
+    show.sell("second", 1);
+    show.join(1, 1);
+    house.done(OrderFixture.cancel(event, "second"));
+  }
+
+  @Test
+  void shouldCountAnOfferedTicketTowardsItsTier() {
+    tiers(1, 5);
+    offerSeat();
+
+    show.open("other", 1);
+
+    assertThat(ticket("other")).isEqualTo("late 1200");
+  }
+
+  @Test
+  void shouldSellAReturnedSeatAtItsSellersPriceOnceAllTiersAreSoldOut() {
+    tiers(1, 1);
+    offerSeat();
+    show.sell("last", 1);
+
+    show.sell("buyer", 0);
+
+    assertThat(ticket("buyer")).isEqualTo("adult 800");
+    assertThat(house.view(event).ticketsOrdered("adult")).isEqualTo(1);
+  }
+
+  @Test
+  void shouldNotSellAReturnedSeatForLessThanItsSellerPaid() {
+    offerSeat();
+    house.done(house.hold(9, event, 0));
+
+    house.done(show.orders.open(event, "buyer", 9, OrderFixture.seat(event, 0, "child")));
+
+    assertThat(ticket("buyer")).isEqualTo("adult 5000");
+  }
+
+  @Test
+  void shouldRejectABookingThatWouldVoidAnOfferedTicket() {
+    offerSeat();
+
+    house.refused(
+        EngineFixture.bookFree("press", "", Selection.of(event, 0)), Rejection.PLACE_OFFERED);
+  }
+
+  @Test
+  void shouldTakeAWithdrawnSeatOutOfABasket() {
+    offerSeat();
+    house.done(house.hold(9, event, 0));
+
+    house.done(show.withdrawing("seller", 0));
+
+    assertThat(house.view(event).order(0)).isEqualTo("seller");
+  }
+
+  @Test
+  void shouldRecordThatAResaleEndedAnOrder() {
+    offerSeat();
+
+    show.sell("buyer", 0);
+
+    assertThat(show.order("seller").marks().tickets().of(TicketAction.END_BY_RESALE)).hasSize(1);
+  }
+
+  @Test
+  void shouldKeepTheLastTicketOfATierForAnOffer() {
+    offerLastTicketOfTier();
+    house.done(house.hold(9, event, 3));
+
+    house.refused(show.orders.open(event, "stranger", 9), Rejection.TICKET_TYPE_SOLD_OUT);
+    house.done(show.orders.open(event, "fan", show.entry(1).token()));
+  }
+
+  @Test
+  void shouldOfferNoMorePlacesThanTheTiersHaveTickets() {
+    offerLastTicketOfTier();
+
+    show.join(2, 1);
+
+    assertThat(List.of(show.status(1), show.status(2)))
+        .containsExactly(Status.ALLOCATED, Status.WAITING);
+  }
+
+  @Test
+  void shouldKeepAnOfferWhenItsCheckoutExpires() {
+    offerLastTicketOfTier();
+    house.done(show.starting(1, 3_600_000));
+    house.done(show.orders.open(event, "fan", show.entry(1).token()));
+
+    house.now += OrderFixture.PAY_MILLIS;
+
+    house.done(show.orders.open(event, "again", show.entry(1).token()));
+  }
+
+  @Test
+  void shouldStopTheTimeOfASuspendedOffer() {
+    offerLastTicketOfTier();
+    house.done(show.starting(1, 60_000));
+    house.done(new WaitingListCommand.SuspendOffer(event, show.entry(1).token()));
+
+    house.now += 120_000;
+
+    house.done(show.starting(1, 60_000));
+    assertThat(show.status(1)).isEqualTo(Status.OFFERED);
+  }
+
+  @Test
+  void shouldKeepTheTypeAndPriceOfAnExchangedTicket() {
+    tiers(1, 1);
+    show.sell("first", 0);
+    show.sell("second", 1);
+    house.done(new SetPrices(event, OrderFixture.PRICES));
+
+    house.done(
+        new CorrectOrder(
+            event,
+            "second",
+            0,
+            List.of(OrderFixture.seat(event, 1, "")),
+            List.of(new NewPlace(OrderFixture.seat(event, 2, ""), NewPlace.CURRENT)),
+            0,
+            0));
+
+    assertThat(ticket("second")).isEqualTo("late 1200");
+  }
+
+  private void offerStandingOfSoldOutTier() {
+    house.done(
+        new SetPrices(
+            event,
+            new Prices(
+                "EUR",
+                0,
+                0,
+                List.of(
+                    new TicketType("adult", "Adult", new Tier(2, 0, 0, "")),
+                    new TicketType("crew", "Crew")),
+                List.of(new Price("back", "adult", 800), new Price("back", "crew", 0)))));
+    house.done(new WaitingListCommand.HideTicketTypes(event, List.of("crew")));
+    show.openStanding("seller", 2);
+    show.pay("seller");
+    house.done(show.joining(1, 1, "back"));
+    house.done(show.offering("seller", EngineFixture.AREA));
+  }
+
+  @Test
+  void shouldResellAStandingTicketBeforeUnsoldPlacesThatHaveNoTier() {
+    offerStandingOfSoldOutTier();
+
+    house.done(show.orders.open(event, "fan", show.entry(1).token()));
+    show.pay("fan");
+
+    assertThat(show.order("seller").refundDue()).isEqualTo(800);
+  }
+
+  @Test
+  void shouldKeepAReturnedStandingTicketForItsOffer() {
+    offerStandingOfSoldOutTier();
+    house.done(house.holdArea(9, event, 1));
+
+    house.refused(show.orders.open(event, "stranger", 9), Rejection.TICKET_TYPE_SOLD_OUT);
+  }
+
+  @Test
+  void shouldLeaveAPlaceForEachOfferedStandingTicket() {
+    show.openStanding("seller", 1);
+    show.pay("seller");
+    house.done(show.offering("seller", EngineFixture.AREA));
+
+    house.refused(
+        EngineFixture.bookFree("press", "", EngineFixture.area(event, 10)),
+        Rejection.PLACE_OFFERED);
+    house.refused(
+        EngineFixture.update(
+            event,
+            EngineFixture.allotments(
+                EngineFixture.AREA, new ObjectUpdate.ChannelCapacity("press", 10))),
+        Rejection.PLACE_OFFERED);
+    house.done(EngineFixture.bookFree("press", "", EngineFixture.area(event, 9)));
+  }
+
+  @Test
+  void shouldRejectACustomStatusForAnOfferedSeat() {
+    offerSeat();
+
+    house.refused(EngineFixture.status("cleaning", event, 0), Rejection.PLACE_OFFERED);
+  }
+
+  @Test
+  void shouldRememberAnExpiredOfferUntilTheNextOne() {
+    show.openStanding("seller", 10);
+    show.pay("seller");
+    house.done(show.offering("seller", EngineFixture.AREA));
+    house.done(house.holdArea(9, event, 1));
+
+    house.done(show.change(TicketAction.EXPIRE_RETURN, "seller", EngineFixture.AREA, 0, 0));
+    assertThat(show.order("seller").marks().tickets().of(TicketAction.EXPIRE_RETURN)).hasSize(1);
+
+    house.done(show.offering("seller", EngineFixture.AREA));
+    assertThat(show.order("seller").marks().tickets().of(TicketAction.EXPIRE_RETURN)).isEmpty();
+  }
+
+  @Test
+  void shouldOfferAnotherSeatForOneThatWasBlocked() {
+    offerLastTicketOfTier();
+    int blocked = show.offered(1).getFirst();
+    house.done(EngineFixture.update(event, EngineFixture.block(blocked, "camera")));
+
+    house.done(new WaitingListCommand.SuspendOffer(event, show.entry(1).token()));
+
+    assertThat(show.offered(1)).hasSize(1).doesNotContain(blocked);
+  }
+
+  @Test
+  void shouldChargeTheListPriceForAnExchangeIntoAnotherCategory() {
+    show.openStanding("mover", 2);
+    show.pay("mover");
+
+    house.done(
+        new CorrectOrder(
+            event,
+            "mover",
+            0,
+            List.of(new OrderItem(event, EngineFixture.AREA, 2, "")),
+            List.of(new NewPlace(OrderFixture.seat(event, 2, ""), NewPlace.CURRENT)),
+            0,
+            0));
+
+    assertThat(ticket("mover")).isEqualTo("adult 5000");
+  }
+}

@@ -1,0 +1,185 @@
+package io.seatkeeper.simulation.resale;
+
+import io.seatkeeper.core.command.OrderCommand.OpenOrder;
+import io.seatkeeper.core.command.OrderItem;
+import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.order.ReturnIndex.Offer;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.simulation.rule.ModelRejection;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Model rules for a new order that takes returned places, or competes with offers for a tier.
+ *
+ * @param listPrices prices items within their tiers, or throws the rejection
+ */
+public record ClaimRules(
+    ShardView view, OpenOrder command, Function<List<OrderItem>, List<OrderLine>> listPrices) {
+
+  /**
+   * @param listed the lines at list prices, before the order's code
+   * @param returned one line for each ticket at its seller's price
+   */
+  public record Priced(List<OrderLine> listed, List<OrderLine> returned, List<Offer> claims) {}
+
+  public Priced price(List<OrderItem> items) {
+    if (view.behaviourVersion() < 24) {
+      return new Priced(listPrices.apply(items), List.of(), List.of());
+    }
+    List<Offer> needed = claims(items, false);
+    boolean complimentary = command.code().code().equals("-");
+    try {
+      List<OrderLine> lines = listPrices.apply(items);
+      for (Offer offer : needed) {
+        OrderLine sold = sold(offer);
+        ModelRejection.when(
+            lines.stream()
+                .anyMatch(
+                    line ->
+                        line.event() == sold.event()
+                            && line.object() == sold.object()
+                            && reduced(line) < sold.price()),
+            Rejection.PLACE_OFFERED,
+            event(sold.event()).venue().object(sold.object()).label());
+      }
+      checkPromises(complimentary ? List.of() : items);
+      return new Priced(lines, List.of(), needed);
+    } catch (ModelRejection rejected) {
+      if (complimentary
+          || !List.of(
+                  Rejection.PLACE_OFFERED,
+                  Rejection.TICKET_TYPE_SOLD_OUT,
+                  Rejection.TICKET_TYPE_NOT_ON_SALE)
+              .contains(rejected.refused().rejection())) {
+        throw rejected;
+      }
+    }
+    try {
+      return atSellersPrices(items, needed);
+    } catch (ModelRejection _) {
+      return atSellersPrices(items, claims(items, true));
+    }
+  }
+
+  private long reduced(OrderLine line) {
+    return line.event() == command.event()
+        ? command.code().reduced(line.price(), line.ticketType())
+        : line.price();
+  }
+
+  private Priced atSellersPrices(List<OrderItem> items, List<Offer> claims) {
+    List<Offer> left = new ArrayList<>(claims);
+    List<OrderItem> others = new ArrayList<>();
+    for (OrderItem item : items.reversed()) {
+      List<Offer> its =
+          left.stream()
+              .filter(
+                  offer ->
+                      offer.ticket().event() == item.event()
+                          && offer.ticket().object() == item.object())
+              .limit(item.quantity())
+              .toList();
+      left.removeAll(its);
+      if (its.size() < item.quantity()) {
+        others.addFirst(
+            new OrderItem(
+                item.event(), item.object(), item.quantity() - its.size(), item.ticketType()));
+      }
+    }
+    List<OrderLine> lines = listPrices.apply(others);
+    ModelRejection.when(lines.size() + claims.size() > 100, Rejection.TOO_MANY_OBJECTS, 100);
+    Set<String> currencies =
+        lines.stream()
+            .map(line -> event(line.event()).prices().currency())
+            .collect(Collectors.toSet());
+    for (Offer offer : claims) {
+      EventView event = event(offer.ticket().event());
+      currencies.remove("");
+      currencies.add(event.prices().currency());
+      currencies.add(seller(offer).currency());
+      ModelRejection.when(currencies.size() > 1, Rejection.CURRENCIES_DIFFER, event.key());
+    }
+    checkPromises(isOffer() ? List.of() : others);
+    return new Priced(lines, claims.stream().map(this::sold).toList(), claims);
+  }
+
+  private void checkPromises(List<OrderItem> items) {
+    Map<List<Integer>, Integer> tickets = new HashMap<>();
+    for (OrderItem item : items) {
+      EventView event = event(item.event());
+      int category = event.venue().object(item.object()).category();
+      NaiveTierBudget budget = new NaiveTierBudget(view, event, command.token());
+      if (!event.waitingList().header().hiddenTypes().contains(item.ticketType())
+          && tickets.merge(List.of(item.event(), category), item.quantity(), Integer::sum)
+              > budget.unsold(category)
+          && budget.promised(category) > 0) {
+        throw ModelRejection.of(
+            Rejection.TICKET_TYPE_SOLD_OUT,
+            item.ticketType().isEmpty()
+                ? event.prices().ticketTypes().getFirst().key()
+                : item.ticketType());
+      }
+    }
+  }
+
+  private List<Offer> claims(List<OrderItem> items, boolean beforeUnsold) {
+    Map<List<Integer>, Integer> quantities = new LinkedHashMap<>();
+    items.forEach(
+        item ->
+            quantities.merge(List.of(item.event(), item.object()), item.quantity(), Integer::sum));
+    List<Offer> claims = new ArrayList<>();
+    quantities.forEach(
+        (place, quantity) -> {
+          EventView event = event(place.getFirst());
+          int object = place.getLast();
+          List<Offer> left = new ArrayList<>(event.returns(object, false));
+          int unpromised =
+              isOffer() ? left.size() : new NaiveTierBudget(view, event, 0).returned(object);
+          int most =
+              event.venue().areaOf(object) < 0
+                  ? 1
+                  : Math.min(quantity, event.heldInGeneral(object, command.token()));
+          for (int ticket = 0;
+              ticket < most
+                  && (left.size() > event.freeToAll(object)
+                      || (beforeUnsold && ticket < unpromised));
+              ticket++) {
+            claims.add(left.removeFirst());
+          }
+        });
+    return claims;
+  }
+
+  private boolean isOffer() {
+    return event(command.event()).waitingList().offerOf(command.token()) != null;
+  }
+
+  private OrderLine sold(Offer offer) {
+    return seller(offer).lines().stream()
+        .filter(offer.ticket()::isIn)
+        .sorted(Comparator.comparingLong(line -> -line.price()))
+        .toList()
+        .getFirst()
+        .of(1);
+  }
+
+  private OrderView seller(Offer offer) {
+    return Objects.requireNonNull(view.order(offer.ticket().event(), offer.order()));
+  }
+
+  private EventView event(int number) {
+    return Objects.requireNonNull(view.event(number));
+  }
+}

@@ -1,0 +1,87 @@
+package io.seatkeeper.simulation.resale;
+
+import io.seatkeeper.core.command.Prices;
+import io.seatkeeper.core.command.Prices.TicketType;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.ShardView;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * The tickets that tiers have left for a waiting list. Every count is taken anew.
+ *
+ * @param ownToken its offer is not counted; 0 for none
+ */
+public record NaiveTierBudget(ShardView view, EventView event, long ownToken) {
+
+  public long unsold(int category) {
+    List<TicketType> types = types(category);
+    if (view.behaviourVersion() < 24
+        || !event.prices().hasTiers()
+        || types.stream().anyMatch(type -> type.tier().quantity() == 0)) {
+      return Long.MAX_VALUE;
+    }
+    return Math.max(
+        0,
+        types.stream()
+                .mapToLong(type -> type.tier().quantity() - event.ticketsOrdered(type.key()))
+                .sum()
+            - promised(category));
+  }
+
+  public int returned(int object) {
+    return Math.max(0, event.returns(object, false).size() - inOffers(object));
+  }
+
+  int promised(int category) {
+    return IntStream.range(0, event.venue().objectCount())
+        .filter(
+            object ->
+                inOffers(object) > 0
+                    && types(event.venue().object(object).category()).stream()
+                        .anyMatch(types(category)::contains))
+        .map(object -> Math.max(0, inOffers(object) - event.returns(object, false).size()))
+        .sum();
+  }
+
+  private int inOffers(int object) {
+    if (event.venue().areaOf(object) < 0) {
+      return isOffer(event.token(object)) ? 1 : 0;
+    }
+    return event.areaShares(object).stream()
+        .filter(share -> isOffer(share.token()))
+        .mapToInt(EventView.AreaShareView::quantity)
+        .sum();
+  }
+
+  private boolean isOffer(long token) {
+    return token != 0
+        && token != ownToken
+        && event.waitingList().offerOf(token) != null
+        && view.openOrders(token).isEmpty();
+  }
+
+  private List<TicketType> types(int category) {
+    return event.prices().ticketTypes().stream()
+        .filter(type -> sells(type, event.venue().categories().get(category).key()))
+        .toList();
+  }
+
+  private boolean sells(TicketType type, String category) {
+    TicketType before = event.prices().ticketType(type.tier().after());
+    return !isOver(type)
+        && type.tier().fromWallMillis() <= view.wallMillis()
+        && event.prices().price(category, type.key()) != null
+        && !event.waitingList().header().hiddenTypes().contains(type.key())
+        && (before == null
+            || isOver(before)
+            || event.ticketsOrdered(type.key()) > 0
+            || sells(before, category));
+  }
+
+  private boolean isOver(TicketType type) {
+    Prices.Tier tier = type.tier();
+    return (tier.untilWallMillis() > 0 && tier.untilWallMillis() <= view.wallMillis())
+        || (tier.quantity() > 0 && event.ticketsOrdered(type.key()) >= tier.quantity());
+  }
+}
