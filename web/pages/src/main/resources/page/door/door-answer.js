@@ -31,7 +31,7 @@ function renderActs(page, { good, event, ticket }) {
   if (!good) {
     return html`<button id="anyway" @click=${() => page.pass(event, [ticket], true)}>${page.goingOut ? text('letOutAnyway') : text('letInAnyway')}</button>`;
   }
-  const more = event.places.ofOrder(ticket.order).filter((place) => event.scans.history(place).inside === page.goingOut);
+  const more = event.places.ofHolder(ticket).filter((place) => event.scans.history(place).inside === page.goingOut);
   return html`
     ${more.length > 0 && page.done ? html`<button id="all" @click=${() => page.pass(event, more, false)}>${page.goingOut
       ? text('moreOut', { count: more.length }) : text('moreIn', { count: more.length })}</button>` : nothing}

@@ -4,7 +4,8 @@ import { sha256 } from './sha256.js';
 
 /**
  * @typedef {{part: number, version: string, orders: number[], objects: number[], people: number[], ticketTypes: number[], names?: string[],
- *   ordinals?: number[] | null, former?: Former[] | null, barcodes?: Barcode[] | null}} Part `ordinals`: the first ticket's of each line, where some are missing in between
+ *   ordinals?: number[] | null, former?: Former[] | null, barcodes?: Barcode[] | null, holders?: number[],
+ *   resold?: {order: number, object: number, ordinal: number}[]}} Part `ordinals`: the first ticket's of each line, where some are missing in between
  * @typedef {{hash: string, order: number, object: number, ordinal: number}} Barcode a ticket under its code from another system
  * @typedef {{chartVersion: number, labels: string[], rows?: string[], section: number[], sections: {name: string, entrance: string}[]}} House
  *
@@ -12,8 +13,8 @@ import { sha256 } from './sha256.js';
  * are the other place's; 0 for none.
  * @typedef {{order: number, object: number, ordinal: number, toObject?: number, toOrdinal?: number, reusedSeconds: number, transferred?: boolean}} Former
  *
- * One person's place; `type` is what the ticket type is called, `name` who bought it, where that is known.
- * @typedef {{object: number, ordinal: number, order: number, type: string, name: string}} Place
+ * One person's place; `type` is what the ticket type is called, `name` who holds it, where that is known. The buyer is `holder` 0.
+ * @typedef {{object: number, ordinal: number, order: number, type: string, name: string, holder: number}} Place
  */
 
 /** An order's number ends with the number of its part. */
@@ -94,6 +95,20 @@ export class DoorPlaces {
     return its.find(({ reusedSeconds }) => reusedSeconds > 0 && seconds >= reusedSeconds) ?? its.find(({ reusedSeconds }) => reusedSeconds === 0);
   }
 
+  /**
+   * The places of an order that the holder of a ticket has; none for a ticket that is not on the list.
+   * @param {{object: number, ordinal: number, order: number}} ticket
+   */
+  ofHolder(ticket) {
+    const holder = this.find(ticket)?.holder;
+    return this.ofOrder(ticket.order).filter((place) => place.holder === holder);
+  }
+
+  /** @param {{object: number, ordinal: number, order: number}} ticket */
+  isResold({ object, ordinal, order }) {
+    return (this.parts[order % PARTS]?.resold ?? []).some((each) => each.order === order && each.object === object && each.ordinal === ordinal);
+  }
+
   /** Whether the buyer has transferred a place to somebody else. @param {Place} place */
   isTransferred({ object, ordinal, order }) {
     return (this.parts[order % PARTS]?.former ?? []).some((each) => each.transferred && each.order === order && each.toObject === object && each.toOrdinal === ordinal);
@@ -129,7 +144,7 @@ export class DoorPlaces {
         counted.set(name, first + part.people[row]);
         for (let person = 0; person < part.people[row]; person++) {
           const type = this.ticketTypes[part.ticketTypes[row]] ?? '';
-          places.push({ object, ordinal: first + person, order, type, name: part.names?.[row] ?? '' });
+          places.push({ object, ordinal: first + person, order, type, name: part.names?.[row] ?? '', holder: part.holders?.[row] ?? 0 });
         }
       }
     });

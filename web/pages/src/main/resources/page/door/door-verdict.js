@@ -3,7 +3,8 @@
 /**
  * What is said of a ticket: whether its owner may pass, and why not.
  *
- * @typedef {'in' | 'out' | 'notTicket' | 'notOurs' | 'otherDate' | 'otherTicket' | 'cancelled' | 'moved' | 'transferred' | 'alreadyIn' | 'otherEntrance' | 'notIn'} Reason
+ * @typedef {'in' | 'out' | 'notTicket' | 'notOurs' | 'otherDate' | 'otherTicket' | 'cancelled' | 'resold' | 'moved' | 'transferred'
+ *   | 'alreadyIn' | 'otherEntrance' | 'notIn'} Reason
  * @typedef {{
  *   good: boolean, reason: Reason, event: import('./door-event.js').DoorEvent | null, ticket: import('./door-scans.js').Ticket | null,
  *   label: string, type: string, name: string, isNew: boolean,
@@ -49,7 +50,7 @@ export function verdictOn(text, code, event, entrance, goingOut) {
     if (former) {
       return { ...named, reason: 'moved', place: former.toObject === undefined ? '' : places.labelOf(former.toObject) };
     }
-    return { ...named, reason: 'cancelled' };
+    return { ...named, reason: places.isResold(code) ? 'resold' : 'cancelled' };
   }
   return { ...passing(event, code, entrance, goingOut, named), isNew: !place };
 }

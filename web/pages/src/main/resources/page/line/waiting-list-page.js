@@ -2,7 +2,7 @@
 import { LitElement, html, nothing } from 'lit';
 import './language-choice.js';
 import './legal-links.js';
-import { number, timeAt } from './formats.js';
+import { amountOf, number, timeAt } from './formats.js';
 import { KeptBasket } from './kept-basket.js';
 import { KeptPlace } from './kept-place.js';
 import { language } from './language.js';
@@ -12,7 +12,8 @@ import { waitingListStyle } from './waiting-list-style.js';
 
 /**
  * @typedef {{eventName: string, timeZone: string, state: string, maxQuantity: number, seated: boolean, categories: {category: string, name: string}[]}} List
- * @typedef {{places: {displayedLabel: string, categoryName: string, quantity: number}[], expiresAt?: string, holdToken?: string}} Offer
+ * @typedef {{label: string, displayedLabel: string, categoryName: string, quantity: number, ticketType?: string, ticketTypeName?: string}} Line
+ * @typedef {{places: Line[], expiresAt?: string, holdToken?: string, mail?: string, price?: {lines: Line[], total: number, currency: string, currencyDigits: number}}} Offer
  * @typedef {{status: string, quantity: number, categories: string[], split: boolean, position?: number, offer?: Offer}} Entry
  */
 
@@ -24,6 +25,7 @@ const REFRESH_MILLIS = 30_000;
 const FAILURES = {
   PLACES_AVAILABLE: () => text('available'),
   WAITING_LIST_CLOSED: () => text('closed'),
+  PURCHASE_LIMIT_EXCEEDED: () => text('limit'),
   OFFER_ENDED: () => text('expired'),
   ORDER_STILL_OPEN: () => text('paying'),
   VALUE_INVALID: () => text('wrongMail'),
@@ -119,13 +121,15 @@ export class WaitingListPage extends LitElement {
   /** The event's page finds the offer as its basket. */
   async buy() {
     const { answer } = await this.send('PUT', `${this.link?.path}/claim`, { key: this.link?.key });
-    if (answer?.offer) {
-      const { holdToken, expiresAt } = answer.offer;
+    this.entry = answer ?? this.entry;
+    if (answer?.offer?.expiresAt) {
+      const { holdToken, expiresAt, mail } = answer.offer;
       const basket = new KeptBasket(location.origin, this.event);
       if (basket.read(true).token !== holdToken) {
         basket.write({ token: holdToken });
         basket.publish({ token: holdToken }, Date.parse(expiresAt) - Date.now());
       }
+      basket.noteOffer(mail ?? '');
       location.assign(`/e/${encodeURIComponent(this.event)}#guest=${holdToken}`);
     }
   }
@@ -181,12 +185,15 @@ export class WaitingListPage extends LitElement {
    * @param {List} list
    * @param {Offer} offer
    */
-  renderOffer({ timeZone }, { places, expiresAt }) {
+  renderOffer({ timeZone }, { places, expiresAt, price }) {
     const time = expiresAt && timeAt(expiresAt, timeZone, { weekday: 'long', day: 'numeric', month: 'long', hour: '2-digit', minute: '2-digit' });
     return html`<section><h2>${text('offer')}</h2>
-      <ul>${places.map(({ displayedLabel, categoryName, quantity }) => html`<li>${quantity > 1 ? `${quantity} × ` : ''}${displayedLabel} (${categoryName})</li>`)}</ul>
+      <ul>${(price?.lines ?? places).map(({ displayedLabel, categoryName, ticketTypeName, quantity }) => html`
+        <li>${quantity} × ${[...new Set([displayedLabel, categoryName, ticketTypeName])].filter(Boolean).join(' · ')}</li>`)}</ul>
+      ${price?.total ? html`<p id="total"><b>${text('total', { amount: amountOf(price.total, price.currency, price.currencyDigits) })}</b></p>` : nothing}
       ${time ? html`<p>${text('until', { time })}</p>` : nothing}
-      <button class="go" id="buy" ?disabled=${this.busy} @click=${this.buy}>${text('buy')}</button>${this.renderLeave(text('decline'))}</section>`;
+      ${price || time ? html`<button class="go" id="buy" ?disabled=${this.busy} @click=${this.buy}>${text('buy')}</button>` : html`<p>${text('onHold')}</p>`}
+      ${this.renderLeave(text('decline'))}</section>`;
   }
 
   /** @param {string} label */

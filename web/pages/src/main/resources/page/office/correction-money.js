@@ -25,7 +25,7 @@ export function priceNow(prices, category, wanted) {
  * @param {Place[]} places
  * @param {Line[]} returned
  * @param {import('./price-list.js').PriceList} prices
- * @param {boolean} asBefore
+ * @param {(old: Line, category: string, price: number) => boolean} asBefore whether a place with this current price costs as much as the old one
  * @returns {{taken: Taken[], cost: number}}
  */
 export function newPlaces(places, returned, prices, asBefore) {
@@ -36,7 +36,7 @@ export function newPlaces(places, returned, prices, asBefore) {
     const now = priceNow(prices, category, old?.ticketType ?? '');
     // Who bought without fees, as at the counter, pays none for another seat.
     const bare = old?.price > 0 && old.fee === 0 && now.price > 0 && prices.feePerTicket > 0 ? now.price - prices.feePerTicket : undefined;
-    const same = asBefore && old ? old.price + old.fee : bare;
+    const same = old && asBefore(old, category, now.price) ? old.price + old.fee : bare;
     cost += quantity * (same ?? now.price);
     return { label, quantity, ...(now.ticketType ? { ticketType: now.ticketType } : {}), ...(same === undefined ? {} : { price: same }) };
   });

@@ -27,7 +27,7 @@ export class OfficeCorrection extends OfficePart {
     returned: { state: true },
     moving: { state: true },
     where: { state: true },
-    asBefore: { state: true },
+    pricing: { state: true },
   };
 
   static styles = [office, css`
@@ -49,7 +49,7 @@ export class OfficeCorrection extends OfficePart {
     this.moving = false;
     /** The event in which the new places are. */
     this.where = '';
-    this.asBefore = false;
+    this.pricing = 'kept';
     /** @type {any} */
     this.choice = null;
   }
@@ -89,7 +89,8 @@ export class OfficeCorrection extends OfficePart {
     const places = this.moving && prices && choice.chart ? [...choice.selected].map(([object, quantity]) => ({
       label: choice.chart.labels[object], category: choice.chart.categories[choice.chart.category[object]].key, quantity,
     })) : [];
-    const { taken, cost } = prices ? newPlaces(places, returned, prices, this.asBefore || order.total === 0) : { taken: [], cost: 0 };
+    const { taken, cost } = prices ? newPlaces(places, returned, prices, (old, category, price) => this.pricing === 'before' || order.total === 0
+      || (this.pricing === 'kept' && old.event === this.where && old.category === category && old.price + old.fee !== price)) : { taken: [], cost: 0 };
     const [kept, allowance] = [this.typed('#kept'), this.typed('#allowance')];
     return { returned, taken, kept, allowance, back: balance(order, returned, cost, kept, allowance) };
   }
@@ -164,8 +165,9 @@ export class OfficeCorrection extends OfficePart {
       <p id="new-seats">${selected.size > 0 ? html`<b>${this.desk.names.evening(this.where)}</b>: ${chosenName(chart, selected)}` : text('chooseNew')}</p>
       <div class="house">${keyed(this.where, html`<seatkeeper-map event=${this.where} selectable .shop=${this.choice} @pick=${this.picked}
         @failed=${(/** @type {CustomEvent} */ { detail }) => this.say(detail.message, 'warn')}></seatkeeper-map>`)}</div>
-      <label>${text('newPrice')} <select id="new-price" @change=${(/** @type {any} */ { target }) => (this.asBefore = target.value === 'before')}>
-        ${this.order.total === 0 ? nothing : html`<option value="now">${text('priceNow')}</option>`}<option value="before">${text('priceBefore')}</option></select></label>`;
+      <label>${text('newPrice')} <select id="new-price" @change=${(/** @type {any} */ { target }) => (this.pricing = target.value)}>
+        ${this.order.total === 0 ? nothing : html`<option value="kept">${text('priceKept')}</option><option value="now">${text('priceNow')}</option>`}
+        <option value="before">${text('priceBefore')}</option></select></label>`;
   }
 }
 

@@ -6,12 +6,15 @@ import { OfficePart } from './office-part.js';
 import { office } from './office-style.js';
 import { textsOf } from './texts.js';
 
-/** @typedef {{ticket: string, number: string, event: string, label: string, resale: {status: string, returnable: boolean, transferable: boolean}}} Ticket */
+/**
+ * @typedef {{ticket: string, number: string, event: string, label: string, name: string, mail: string, invited: string,
+ *   resale: {status: string, returnable: boolean, transferable: boolean}}} Ticket
+ */
 
 const text = textsOf('resale');
 
 /** @type {Record<string, () => string>} */
-const STATES = { offered: () => text('ticket.offered'), sent: () => text('ticket.sent'), received: () => text('ticket.received') };
+const STATES = { offered: () => text('ticket.offered'), sent: () => text('ticket.sent'), received: () => text('ticket.received'), resold: () => text('ticket.resold') };
 
 /** Returns and transfers of an order's tickets, on the buyer's behalf. Fires `resale` after a change. */
 export class OfficeOrderTickets extends OfficePart {
@@ -22,7 +25,7 @@ export class OfficeOrderTickets extends OfficePart {
     li { padding: 10px 0; list-style: none; }
     li + li { border-top: 1px solid var(--line); }
     ul { margin: 0; padding: 0; }
-    .state { display: block; }
+    .state, .person { display: block; overflow-wrap: anywhere; }
     summary { padding: 10px 0; cursor: pointer; }
   `];
 
@@ -45,12 +48,13 @@ export class OfficeOrderTickets extends OfficePart {
     return this.latest(() => this.read(), (/** @type {Ticket[]} */ tickets) => (this.tickets = tickets));
   }
 
-  /** Every ticket that is read is signed, so the settings are read first. */
+  /** None if there is nothing to show or do, and for a role that sees no personal data. */
   async read() {
     const { event, order } = this.order;
-    const { returns, transfers } = await this.desk.get(eventPath(event, 'resale'));
-    const { tickets } = returns || transfers ? await this.desk.get(eventPath(event, 'orders', order, 'tickets')) : { tickets: [] };
-    return tickets.filter((/** @type {Ticket} */ ticket) => ticket.resale);
+    /** @type {{items: Ticket[]}} */
+    const { items } = await this.desk.get(eventPath(event, 'orders', order, 'holders'))
+      .catch((/** @type {{status?: number}} */ error) => (error.status === 403 ? { items: [] } : Promise.reject(error)));
+    return items.some(({ resale }) => resale.status !== 'none' || resale.returnable || resale.transferable) ? items : [];
   }
 
   /**
@@ -85,7 +89,8 @@ export class OfficeOrderTickets extends OfficePart {
   renderTicket(ticket) {
     const { status, returnable, transferable } = ticket.resale;
     const { busy } = this;
-    return html`<li><div class="line ends"><span><b>${this.desk.names.seat(ticket.label)}</b> <small>${ticket.number}</small> <span class="state">${STATES[status]?.()}</span></span>
+    return html`<li><div class="line ends"><span><b>${this.desk.names.seat(ticket.label)}</b> <small>${ticket.number}</small> <span class="state">${STATES[status]?.()}</span>${ticket.invited ? html`<small class="person">${ticket.invited}</small>` : nothing}
+      ${ticket.mail ? html`<small class="person">${text('heldBy', { name: [ticket.name, ticket.mail].filter(Boolean).join(', ') })}</small>` : nothing}</span>
       ${status === 'offered' ? html`<button class="plain low withdraw" ?disabled=${busy} @click=${() => this.change(ticket, 'return', null)}>${text('withdraw')}</button>`
       : status === 'sent' ? html`<button class="plain low cancel" ?disabled=${busy} @click=${() => this.change(ticket, 'transfer', null)}>${text('cancelTransfer')}</button>` : nothing}</div>
       ${returnable && status === 'none' ? html`<details class="return"><summary>${text('return')}</summary><p class="hint">${text('returnMeans')}</p>

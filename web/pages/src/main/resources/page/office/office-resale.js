@@ -8,7 +8,7 @@ import { textsOf } from './texts.js';
 
 /**
  * @typedef {{state: string, blockedBy?: string, waiting: number, offers: number, purchased: number, lapsed: number, returnsOffered: number,
- *   resold: number, transfers: number, categories: {name: string, wanted: number, setAside: number}[]}} Demand
+ *   resold: number, transfers: number, sendsMail?: boolean, categories: {name: string, wanted: number, setAside: number}[]}} Demand
  */
 
 const text = textsOf('resale');
@@ -59,11 +59,12 @@ export class OfficeResale extends OfficePart {
     const { settings, demand } = this;
     return html`<div class="stack">${demand && (demand.state !== 'off' || COUNTS.some((name) => demand[name] > 0)) ? renderDemand(demand) : nothing}
       ${settings === null ? nothing : html`<form class="card stack work" @submit=${this.save}><h2>${text('title')}</h2>
+        ${demand?.sendsMail === false ? html`<p class="notice" id="no-mail">${text('noMail')} <a href="#/connections">${text('setUpMail')}</a></p>` : nothing}
         ${SWITCHES.map((name) => html`<label class="check"><input type="checkbox" id=${name} name=${name} ?checked=${settings[name] === true}> ${text(`switch.${name}`)}</label>`)}
         <div class="fields">
           <label>${text('offerMinutes')} <input name="offerMinutes" type="number" required min="5" max="10080" value=${String(settings.offerMinutes)}></label>
           <label>${text('closesMinutesBefore')} <input name="closesMinutesBefore" type="number" required min="0" max="43200" value=${String(settings.closesMinutesBefore)}></label></div>
-        <p class="hint">${text('hint')}</p>
+        <p class="hint">${text('hint')}</p><p class="hint">${text('priceRule')}</p>
         <div class="line"><button class="go" id="save" ?disabled=${this.busy}>${text('save')}</button></div></form>`}</div>`;
   }
 }

@@ -83,6 +83,18 @@ export class KeptBasket {
     return lasts;
   }
 
+  /** Has this tab's next page begin the checkout of a waiting list offer. @param {string} mail the fan's address */
+  noteOffer(mail) {
+    this.tab.write(`${this.name}:offer`, JSON.stringify({ mail }));
+  }
+
+  /** That address, once; undefined without an offer. @returns {string | undefined} */
+  takeOffer() {
+    const { mail } = parsed(this.tab.read(`${this.name}:offer`));
+    this.tab.attempt((/** @type {Storage} */ storage) => storage.removeItem(`${this.name}:offer`));
+    return mail;
+  }
+
   /** What the tabs share; null for nothing, or nothing any more. @returns {Kept | null} */
   shared() {
     const { until = 0, kept = null } = parsed(this.browser.read(this.sharedName));

@@ -52,6 +52,11 @@ export class ShopReturns {
     await shop.code.begin(kept.price);
     this.begun = !desk.signal.aborted;
     shop.tell();
+    const mail = shop.memory.takeOffer();
+    if (mail !== undefined && shop.held.size > 0) {
+      shop.person ??= { name: '', mail };
+      await shop.checkOut();
+    }
   }
 
   /** Another page of this tab, or another tab, may have gone on: begins as if loaded again, unless something is under way. */

@@ -12,7 +12,8 @@ const text = textsOf('ticket');
  * @typedef {{
  *   ticket: string, number: string, event: string, eventName: string, kind: string, entrance: string, section: string, row: string,
  *   seat: string, categoryName: string, ticketTypeName: string, test: boolean, code: string | null, picture: string | null,
- *   link: string, url: string, resale?: {status: string, returnable: boolean, transferable: boolean},
+ *   link: string, url: string, resale?: {status: string, returnable: boolean, transferable: boolean, refund?: number},
+ *   price?: {currency: string, currencyDigits: number},
  *   show: { subtitle: string, startsAt: string | null, doorsAt: string | null, timeZone: string, house: string, town: string, ageLimit?: number }
  * }} Ticket
  */

@@ -9,7 +9,7 @@ import { printLinks } from './ticket-print.js';
 import { textsOf } from './texts.js';
 
 /** @typedef {import('./ticket-card.js').Ticket} Ticket */
-/** @typedef {{ state: string, house?: string, logo?: string, tickets: Ticket[], transferred?: number }} Tickets */
+/** @typedef {{ state: string, house?: string, logo?: string, tickets: Ticket[], transferred?: number, resold?: number }} Tickets */
 
 const text = textsOf('ticket');
 
@@ -107,21 +107,26 @@ export class TicketList extends LitElement {
     this.dispatchEvent(new CustomEvent('tickets', { detail: found }));
   }
 
+  renderResold() {
+    const count = this.known?.resold;
+    return count ? html`<section><p id="resold">${text('resoldCount', { count })}</p></section>` : nothing;
+  }
+
   render() {
     const { known } = this;
     if (known?.state === 'unpaid') {
       return html`<section><p id="unpaid">${text('unpaid')}</p></section>`;
     }
     if (known?.state === 'cancelled' && !this.about) {
-      return html`<section><p>${text('allCancelled')}</p></section>`;
+      return html`<section><p>${text('allCancelled')}</p></section>${this.renderResold()}`;
     }
-    const transferred = known?.transferred ? html`<section><p id="transferred">${text('transferredCount', { count: known.transferred })}</p></section>` : nothing;
+    const gone = html`${known?.transferred ? html`<section><p id="transferred">${text('transferredCount', { count: known.transferred })}</p></section>` : nothing}${this.renderResold()}`;
     return known && known.tickets.length > 0 ? html`<section aria-labelledby="title" @resale=${this.load}>
       <h2 id="title">${text('tickets', { count: known.tickets.length })}</h2>
       <p>${text('showAtTheDoor')}
         ${known.tickets.length > 1 ? printLinks(this.path, this.key, known.tickets.length, text('printAll')) : nothing}</p>
       ${forgetsSoon() ? html`<p class="soon">${text('openAgain')}</p>` : nothing}
-      ${known.tickets.map((ticket) => html`<ticket-card .ticket=${ticket} .seller=${known}></ticket-card>`)}</section>${transferred}` : transferred;
+      ${known.tickets.map((ticket) => html`<ticket-card .ticket=${ticket} .seller=${known}></ticket-card>`)}</section>${gone}` : gone;
   }
 }
 

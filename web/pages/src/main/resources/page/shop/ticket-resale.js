@@ -1,5 +1,6 @@
 // @ts-check
 import { LitElement, css, html, nothing } from 'lit';
+import { amountOf } from './formats.js';
 import { language } from './language.js';
 import { request } from './single-request.js';
 import { textsOf } from './texts.js';
@@ -69,6 +70,11 @@ export class TicketResale extends LitElement {
     return this.change('transfer', { mail: String(new FormData(/** @type {HTMLFormElement} */ (submit.target)).get('mail')).trim(), language });
   }
 
+  get returnTerms() {
+    const { price, resale: { refund = undefined } = {} } = this.ticket ?? {};
+    return price && refund !== undefined ? text('returnRefund', { amount: amountOf(refund, price.currency, price.currencyDigits) }) : text('returnMeans');
+  }
+
   render() {
     return html`<div aria-live="polite">${this.renderControls()}</div>${this.failure ? html`<p role="alert">${failureOf(this.failure)}</p>` : nothing}`;
   }
@@ -77,7 +83,7 @@ export class TicketResale extends LitElement {
     const { status, returnable, transferable } = this.ticket?.resale ?? {};
     const { busy } = this;
     if (status === 'offered') {
-      return html`<p><b>${text('offered')}</b> ${text('returnMeans')}</p>
+      return html`<p><b>${text('offered')}</b> ${this.returnTerms}</p>
         ${returnable ? html`<button id="keep" ?disabled=${busy} @click=${() => this.change('return', null)}>${text('keep')}</button>` : nothing}`;
     }
     if (status === 'sent') {
@@ -87,7 +93,7 @@ export class TicketResale extends LitElement {
     return html`${transferable ? html`<details id="transfer"><summary>${text('transfer')}</summary><p>${text('transferMeans')}</p>
         <form @submit=${this.send}><label>${text('recipient')} <input name="mail" type="email" required maxlength="254" autocomplete="off"></label>
           <button ?disabled=${busy}>${text('send')}</button></form></details>` : nothing}
-      ${returnable ? html`<details id="return"><summary>${text('return')}</summary><p>${text('returnMeans')}</p>
+      ${returnable ? html`<details id="return"><summary>${text('return')}</summary><p>${this.returnTerms}</p>
         <button ?disabled=${busy} @click=${() => this.change('return', {})}>${text('returnNow')}</button></details>` : nothing}`;
   }
 }

@@ -107,6 +107,25 @@ class LateMoneyTest {
   }
 
   @Test
+  void shouldShowASellerWhatIsLeftAfterARefundInTheDashboard() {
+    String order = paid(FakeStripeCard.GOOD);
+    String tickets = EVENT + "/orders/" + order + "/tickets";
+    house.put(EVENT + "/resale", "{'returns':true}");
+    fakeStripeServer.refund(order, 1000);
+    String ticket =
+        new JsonObject(house.get(tickets))
+            .getJsonArray("tickets")
+            .getJsonObject(0)
+            .getString("ticket");
+
+    house.put(tickets + "/" + ticket + "/return", "{}");
+
+    assertThat(house.get(tickets)).contains("\"refund\":3500");
+    house.put(EVENT + "/resale", "{}");
+    Until.holds("the offer has ended", () -> !house.get(tickets).contains("\"offered\""));
+  }
+
+  @Test
   void shouldListADisputeUntilItIsOver() {
     String order = paid(FakeStripeCard.DISPUTED);
 

@@ -47,6 +47,7 @@ class ResaleJourneyTest {
       TestResale resale = TestResale.open(server, "gala", 2);
       Opened order = resale.shop().order("A-1", "A-2");
       TestShop.sound(resale.shop().pay(order, TestCard.SUCCEEDS));
+      String soldCode = resale.tickets(order).getFirst().getString("code");
       String oldCode = resale.tickets(order).getLast().getString("code");
 
       join(fan, post);
@@ -58,12 +59,15 @@ class ResaleJourneyTest {
 
       seller.page().reload();
       transfer(seller, friend, post);
-      checkAtDoor(browser, server, oldCode);
+      checkAtDoor(browser, server, soldCode, oldCode);
       try (BoxOfficeClerk clerk =
           new BoxOfficeClerk(browser, Look.LIGHT, pages, server.secretKey())) {
         clerk.logIn().go("event/gala/resale");
         assertThat(clerk.page().locator("#count-resold b").innerText()).isEqualTo("1");
         clerk.show("resale-office");
+        clerk.go("event/gala/orders/" + order.order());
+        clerk.awaitText("Held by Ben, friend@example.org");
+        clerk.show("resale-office-holders");
       }
     }
   }
@@ -163,13 +167,11 @@ class ResaleJourneyTest {
   private void buyOffer(PageVisitor fan, TestPost post) {
     fan.page().navigate("about:blank");
     fan.page().navigate(link(post, "fan@example.org", "Tickets are held"));
-    fan.find("#buy").waitFor();
+    assertThat(fan.find("#total").innerText()).endsWith("€67.50");
     look(fan, "resale-6-offer");
     fan.click("#buy");
-    fan.find("#checkout").waitFor();
-    fan.picture("resale-7-basket");
-    fan.click("#checkout");
-    fan.find("#buyer-mail").fill("fan@example.org");
+    assertThat(fan.find("#buyer-mail").inputValue()).isEqualTo("fan@example.org");
+    fan.picture("resale-7-checkout");
     fan.click("#pay");
     fan.find("a.order").waitFor();
   }
@@ -181,7 +183,7 @@ class ResaleJourneyTest {
     sender.click("#transfer button");
     sender.find("#cancel-transfer").waitFor();
     friend.page().navigate(link(post, "friend@example.org", "Someone sent"));
-    friend.find("#accept").waitFor();
+    friend.find("input[name=name]").fill("Ben");
     look(friend, "resale-9-invitation");
     friend.click("#accept");
     friend.find("ticket-card figure").waitFor();
@@ -191,13 +193,14 @@ class ResaleJourneyTest {
     look(sender, "resale-11-sender");
   }
 
-  private void checkAtDoor(Browser browser, TestServer server, String oldCode) {
+  private void checkAtDoor(Browser browser, TestServer server, String soldCode, String oldCode) {
     Object link =
         server
             .post("/v1/door-passes", "{\"events\":[\"gala\"],\"entrance\":\"Main\"}")
             .json("link");
     try (DoorPhone door = new DoorPhone(browser, pages + link)) {
       door.awaitExpected(2);
+      door.photograph(soldCode, "Resold");
       door.photograph(oldCode, "Transferred");
       door.picture("resale-12-door");
       door.page().locator("#search").click();

@@ -84,18 +84,23 @@ public final class Api implements AutoCloseable {
     with(new WaitingRoomFeature(context, terms, shows, texts, outside.webhooks()));
     OrdersFeature orders = with(new OrdersFeature(context, terms, shows));
     ReceiptsFeature receipts = with(new ReceiptsFeature(context, shows, texts, orders));
-    CheckoutFeature checkout =
-        with(new CheckoutFeature(context, terms, shows, texts, orders, receipts));
-    money = with(new PaymentsFeature(context, terms, shows, orders, receipts, checkout));
-    with(new SettlementsFeature(context, shows, texts, receipts, money));
     TicketsFeature tickets = with(new TicketsFeature(context, shows, texts, orders));
+    CheckoutFeature checkout =
+        with(new CheckoutFeature(context, terms, shows, texts, orders, receipts, tickets.holders));
+    money =
+        with(
+            new PaymentsFeature(context, terms, shows, orders, receipts, checkout, tickets.resale));
+    with(new SettlementsFeature(context, shows, texts, receipts, money));
+
     ChangesFeature changes = with(new ChangesFeature(context, shows, tickets, outside.webhooks()));
     MailsFeature mails =
         with(
             new MailsFeature(
                 context, shows, texts, orders, receipts, money, tickets, keys, handover));
-    with(new MessagesFeature(context, mails));
-    with(new ResaleFeature(context, shows, texts, orders, money, tickets, mails));
+    with(new MessagesFeature(context, mails, shows.calledOff));
+    with(
+        new ResaleFeature(
+            context, shows, texts, orders, money, tickets, mails, checkout.guard, terms.codes));
     with(new BuyersFeature(context, orders, receipts, tickets, mails, checkout));
     with(new ListImportsFeature(context, terms, houses, shows, orders, tickets, mails));
     SeatsioConfigFeature seatsio = with(new SeatsioConfigFeature(context));

@@ -401,4 +401,9 @@ public final class PaymentProcessor implements AutoCloseable {
     listening.forEach(PaymentProvider.Listening::close);
     notices.close();
   }
+
+  /** The refunds of an order's payment at its provider; none if that cannot tell now. */
+  public List<MadeRefund> refundsMade(OrderName name) throws InterruptedException {
+    return refunds.made(name);
+  }
 }

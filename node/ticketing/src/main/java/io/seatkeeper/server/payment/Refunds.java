@@ -19,6 +19,7 @@ import io.seatkeeper.server.payment.Standing.Unknown;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -85,6 +86,23 @@ final class Refunds {
       refundWhole(Charge.of(name, ordered), provider);
     } else {
       refundParts(name, ordered, provider);
+    }
+  }
+
+  /** The refunds of an order's own payment at its provider; none if that cannot tell now. */
+  List<MadeRefund> made(OrderName name) throws InterruptedException {
+    Ordered ordered = orders.find(name);
+    PaymentProvider provider = ordered == null ? null : providers.of(ordered.mode());
+    if (ordered == null
+        || provider == null
+        || !ordered.order().isPaid()
+        || OfflinePayment.of(ordered.order()) != null) {
+      return List.of();
+    }
+    try {
+      return calls.ask(() -> provider.refunds(Charge.of(name, ordered), ordered.order().payment()));
+    } catch (NotDoneException | UnansweredException _) {
+      return List.of();
     }
   }
 

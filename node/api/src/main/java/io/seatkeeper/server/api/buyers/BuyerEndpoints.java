@@ -5,6 +5,7 @@ import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.server.api.checkout.CheckoutFeature;
 import io.seatkeeper.server.api.checkout.CheckoutForm;
+import io.seatkeeper.server.api.checkout.CheckoutGuard;
 import io.seatkeeper.server.api.checkout.MarketingConsents;
 import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.context.EventDirectory;
@@ -33,6 +34,7 @@ import io.seatkeeper.server.ticketing.personaldata.Buyer;
 import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
 import io.seatkeeper.server.ticketing.personaldata.CheckoutRecord;
 import io.seatkeeper.server.ticketing.personaldata.MailAddress;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataIndex;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.Forgotten;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.FoundBuyers;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.KeepingRule;
@@ -70,6 +72,7 @@ public final class BuyerEndpoints {
   private final BuyerRetentionPolicy policy;
   private final NotificationService service;
   private final CheckoutForm form;
+  private final CheckoutGuard limits;
   private final MarketingConsents consents;
 
   public BuyerEndpoints(
@@ -81,6 +84,7 @@ public final class BuyerEndpoints {
       MailGuard guard) {
     this.guard = guard;
     this.form = checkout.form;
+    this.limits = checkout.guard;
     this.consents = checkout.consents;
     this.orders = orders;
     this.people = people;
@@ -185,7 +189,7 @@ public final class BuyerEndpoints {
     boolean anonymous = name.isEmpty() && mail.isEmpty();
     CheckoutRecord checkout =
         form.apply(
-            event,
+            found,
             body,
             before == null || anonymous ? CheckoutRecord.NONE : before.buyer().checkoutOrNone());
     if (anonymous && checkout.equals(CheckoutRecord.NONE)) {
@@ -194,6 +198,10 @@ public final class BuyerEndpoints {
     }
     boolean bought = found.isBought();
     boolean byBuyer = !exchange.credential().secret();
+    String earlier = before == null ? "" : before.buyer().mail();
+    if (!earlier.equalsIgnoreCase(mail) && (bought || !earlier.isEmpty())) {
+      limits.readdress(found, earlier, mail, byBuyer);
+    }
     Buyer buyer =
         new Buyer(
             event.key(),
@@ -211,7 +219,7 @@ public final class BuyerEndpoints {
         event.workspace(),
         event.group(),
         before == null ? 0 : before.revision(),
-        policy.endWallMillis(event.workspace(), event.key(), bought),
+        policy.endWallMillis(found, bought),
         buyer);
     consents.update(event, buyer, body.marketingConsent(), byBuyer);
     recipients.follow(event.workspace(), event.group(), order, mail);
@@ -247,6 +255,10 @@ public final class BuyerEndpoints {
   }
 
   private void forget(Place place, String order) throws InterruptedException {
+    Kept kept = people.buyer(place.workspace, place.group, order);
+    if (kept != null) {
+      limits.forget(place.workspace, order, kept.buyer().mail());
+    }
     people.forgetBuyer(place.workspace, place.group, order);
     recipients.forget(place.workspace, place.group, order);
     consents.forget(place.workspace, place.group, order);
@@ -254,12 +266,17 @@ public final class BuyerEndpoints {
 
   private ApiResponse search(Exchange exchange) {
     String text = exchange.body(SEARCH).text();
-    List<Kept> found =
+    List<PersonalDataIndex.Match> found =
         people.index().search(exchange.credential().workspace(), text, MAX_FOUND + 1);
     List<KeptBuyer> items =
         found.stream()
             .limit(MAX_FOUND)
-            .map(kept -> document(exchange.credential().workspace(), kept, true))
+            .map(
+                match ->
+                    match.recipient()
+                        ? recipient(match.person())
+                        : document(exchange.credential().workspace(), match.person(), true))
+            .distinct()
             .toList();
     FoundBuyers buyers = new FoundBuyers(items, found.size() > MAX_FOUND ? true : null);
     return ApiResponse.json(200, Json.type(FoundBuyers.class), buyers);
@@ -288,7 +305,7 @@ public final class BuyerEndpoints {
     Kept kept = people.buyer(place.workspace, place.group, order);
     KeptBuyer document =
         kept == null
-            ? new KeptBuyer(place.event, order, "", "", "", null, null, null, null)
+            ? new KeptBuyer(place.event, order, "", "", "", null, null, null, null, null)
             : document(place.workspace, kept, shop);
     return ApiResponse.json(200, Json.type(KeptBuyer.class), document);
   }
@@ -304,7 +321,23 @@ public final class BuyerEndpoints {
         instant(kept.endsWallMillis()),
         shop ? buyer.mails() : null,
         buyer.checkout(),
-        consents.givenAt(workspace, kept.group(), buyer.order()));
+        consents.givenAt(workspace, kept.group(), buyer.order()),
+        null);
+  }
+
+  private static KeptBuyer recipient(Kept kept) {
+    Buyer person = kept.buyer();
+    return new KeptBuyer(
+        person.event(),
+        person.order(),
+        person.name(),
+        person.mail(),
+        person.language(),
+        instant(kept.endsWallMillis()),
+        null,
+        null,
+        null,
+        true);
   }
 
   /** When something is forgotten by itself; null for never. */

@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.buyers;
 
 import io.seatkeeper.core.log.ChangeJournal.Changes;
 import io.seatkeeper.core.log.ChangeJournal.Cursor;
+import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.ShardView.DocumentKey;
 import io.seatkeeper.core.workspace.WorkspaceView;
@@ -9,13 +10,15 @@ import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.checkout.CheckoutGuard;
+import io.seatkeeper.server.api.context.EventDirectory;
+import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.orders.BuyerRetentionPolicy;
 import io.seatkeeper.server.api.orders.OrderService;
+import io.seatkeeper.server.api.orders.OrderService.Found;
 import io.seatkeeper.server.api.shows.EventDetailsStore;
-import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.scheduling.PeriodicTask;
-import io.seatkeeper.server.ticketing.personaldata.Buyer;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataIndex;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.KeepingRule;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
@@ -24,9 +27,11 @@ import io.seatkeeper.server.ticketing.personaldata.ReceiptRecipientStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +50,7 @@ public final class BuyerRetentionTask {
   private final PersonalDataStore people;
   private final ReceiptRecipientStore recipients;
   private final BuyerRetentionPolicy policy;
+  private final CheckoutGuard limits;
   private final Map<String, Checked> checked = new HashMap<>();
   private @Nullable Cursor documents;
 
@@ -56,7 +62,9 @@ public final class BuyerRetentionTask {
       OrderService orders,
       PersonalDataStore people,
       BuyerRetentionPolicy policy,
+      CheckoutGuard limits,
       TimeSource time) {
+    this.limits = limits;
     this.time = time;
     this.shards = shards;
     this.orders = orders;
@@ -89,8 +97,9 @@ public final class BuyerRetentionTask {
   private void look(String workspace, List<DocumentKey> changed) throws InterruptedException {
     Checked now = new Checked(people.latestRevision(), policy.rule(workspace));
     for (Kept kept : people.index().unpaidBuyers(workspace)) {
-      if (isBought(workspace, kept.buyer())) {
-        keep(workspace, kept, policy.endWallMillis(workspace, kept.buyer().event(), true));
+      Found found = orders.findOrNull(workspace, kept.buyer().event(), kept.buyer().order());
+      if (found != null && found.isBought()) {
+        keep(workspace, kept, policy.endWallMillis(found, true));
       }
     }
     Checked before = checked.get(workspace);
@@ -116,23 +125,65 @@ public final class BuyerRetentionTask {
         people
             .index()
             .endingOutside(workspace, event, endMillis - SAME_MILLIS, endMillis + SAME_MILLIS);
-    for (Kept kept : others.buyers()) {
-      if (kept.buyer().bought() && kept.buyer().event().equals(event)) {
-        keep(workspace, kept, endMillis);
+    Set<Kept> buyers = new LinkedHashSet<>(others.buyers());
+    String group = EventDirectory.groupOf(event);
+    for (String reference : ordersWithOtherDates(workspace, event)) {
+      Optional.ofNullable(people.buyer(workspace, group, reference)).ifPresent(buyers::add);
+    }
+    for (Kept kept : buyers) {
+      Found order = orders.findOrNull(workspace, event, kept.buyer().order());
+      long end = endOf(order, endMillis, kept.endsWallMillis());
+      if (kept.buyer().bought() && Math.abs(end - kept.endsWallMillis()) > SAME_MILLIS) {
+        if (order != null) {
+          limits.renew(order);
+        }
+        keep(workspace, kept, end);
       }
     }
     for (ReceiptRecipientStore.Found found : others.recipients()) {
-      recipients.keepUntil(workspace, found, endMillis);
+      long end =
+          endOf(
+              orders.findOrNull(workspace, event, found.recipient().order()),
+              endMillis,
+              found.endsWallMillis());
+      if (end != found.endsWallMillis()) {
+        recipients.keepUntil(workspace, found, end);
+      }
     }
   }
 
-  private boolean isBought(String workspace, Buyer buyer) {
-    try {
-      return orders.find(WorkspaceScope.of(workspace), buyer.event(), buyer.order()).isBought();
-    } catch (ProblemException e) {
-      // Its event is gone: what is kept goes soon.
-      return false;
-    }
+  /** Their buyers may be stored under the other date. */
+  private List<String> ordersWithOtherDates(String workspace, String key) {
+    EventMetadata event = orders.events().findOrNull(WorkspaceScope.of(workspace), key);
+    return event == null
+        ? List.of()
+        : event
+            .shard()
+            .read(
+                view ->
+                    view.indexes().eventsWithPrefix(event.group()).size() < 2
+                        ? List.<OrderView>of()
+                        : view.orders(event.number()))
+            .stream()
+            .filter(order -> order.events().size() > 1)
+            .map(OrderView::reference)
+            .toList();
+  }
+
+  /**
+   * The end by the last of an order's events. One that has no date, or is long over, leaves the
+   * stored end.
+   */
+  private long endOf(@Nullable Found order, long eventEnd, long stored) {
+    long end =
+        order == null
+            ? eventEnd
+            : order.eventKeys().stream()
+                .map(key -> policy.end(order.event().workspace(), key))
+                .mapToLong(each -> each == null ? stored : each.toEpochMilli())
+                .max()
+                .orElse(eventEnd);
+    return end > time.millis() ? end : stored;
   }
 
   private void keep(String workspace, Kept kept, long endWallMillis) throws InterruptedException {

@@ -32,7 +32,8 @@ public final class BuyersFeature extends ApiFeature {
     OrderCheckIns ins = new OrderCheckIns(context.archive(), tickets.scans);
     addRoutes(new PersonalDataExportEndpoint(people, orders, receipts.receipts, ins).route());
     schedule(
-        new BuyerRetentionTask(context.shards(), orders, people, feature.times, context.time())
+        new BuyerRetentionTask(
+                context.shards(), orders, people, feature.times, checkout.guard, context.time())
             ::start);
   }
 }

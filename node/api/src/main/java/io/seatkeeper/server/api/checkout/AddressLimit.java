@@ -5,8 +5,9 @@ import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.replication.personaldata.PersonalDataRecord;
-import io.seatkeeper.server.api.context.WorkspaceScope;
+import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.orders.BuyerRetentionPolicy;
 import io.seatkeeper.server.api.orders.OrderOperations;
 import io.seatkeeper.server.api.orders.OrderService;
@@ -58,14 +59,12 @@ final class AddressLimit {
     this.retention = retention;
   }
 
-  /** The events of an order that have a purchase limit. */
-  static List<Limited> limited(Found order) {
-    return order
-        .event()
-        .shard()
+  /** Those of some events of a group that have a purchase limit. */
+  static List<Limited> limited(EventMetadata near, List<Integer> events) {
+    return near.shard()
         .read(
             view ->
-                order.order().events().stream()
+                events.stream()
                     .flatMap(number -> Stream.ofNullable(view.event(number)))
                     .filter(event -> event.settings().purchaseLimit() > 0)
                     .map(
@@ -78,63 +77,95 @@ final class AddressLimit {
                     .toList());
   }
 
-  /** Counts an order towards an address, or rejects it. A repeat changes nothing. */
-  void count(Found order, Limited event, String mail) throws InterruptedException {
+  /**
+   * Counts an order towards an address. A repeat only renews its record.
+   *
+   * @param enforced whether an order above the limit is rejected
+   */
+  void count(Found order, Limited event, String mail, boolean enforced)
+      throws InterruptedException {
     String workspace = order.event().workspace();
-    String prefix =
-        order.keys().addressId(event.number + "/" + event.key, MailAddress.mailbox(mail)) + "/";
-    byte[] purchase = PURCHASE.toJsonBytes(new Purchase(mail, order.order().reference()));
+    String reference = order.order().reference();
+    String prefix = prefix(order.event(), event, mail);
+    byte[] purchase = PURCHASE.toJsonBytes(new Purchase(mail, reference));
+    long ends = retention.endWallMillis(workspace, event.key, true);
     while (true) {
       List<PersonalDataRecord> records = people.records(workspace, KIND, prefix);
-      List<String> earlier =
+      PersonalDataRecord own =
           records.stream()
-              .map(record -> PURCHASE.fromJson(record.bytes().toArray()).reference)
-              .toList();
-      if (earlier.contains(order.order().reference())) {
-        return;
-      }
-      int others =
-          earlier.stream().mapToInt(reference -> peopleIn(workspace, event, reference)).sum();
-      if (others + event.peopleIn(order.order()) > event.limit) {
-        throw Problem.of(Rejection.PURCHASE_LIMIT_EXCEEDED, Integer.toString(event.limit))
-            .naming(List.of(Integer.toString(event.limit)))
-            .thrown();
+              .filter(record -> referenceIn(record).equals(reference))
+              .findFirst()
+              .orElse(null);
+      if (own == null
+          && enforced
+          && peopleIn(records, event) + event.peopleIn(order.order()) > event.limit) {
+        throw exceeded(event.limit);
       }
       int next =
           records.isEmpty()
               ? 1
               : Integer.parseInt(records.getLast().key().substring(prefix.length())) + 1;
-      if (store(workspace, prefix + "%07d".formatted(next), event, purchase)) {
+      String key = own == null ? prefix + "%07d".formatted(next) : own.key();
+      if (OrderOperations.tolerating(
+          () ->
+              people.store(workspace, KIND, key, own == null ? 0 : own.revision(), ends, purchase),
+          Rejection.PAPER_CHANGED)) {
         return;
       }
       people.catchUp(workspace);
     }
   }
 
-  private boolean store(String workspace, String key, Limited event, byte[] purchase)
-      throws InterruptedException {
-    return OrderOperations.tolerating(
-        () ->
-            people.store(
-                workspace,
-                KIND,
-                key,
-                0,
-                retention.endWallMillis(workspace, event.key, true),
-                purchase),
-        Rejection.PAPER_CHANGED);
+  private static ProblemException exceeded(int limit) {
+    return Problem.of(Rejection.PURCHASE_LIMIT_EXCEEDED, Integer.toString(limit))
+        .naming(List.of(Integer.toString(limit)))
+        .thrown();
   }
 
-  private int peopleIn(String workspace, Limited event, String reference) {
-    try {
-      return event.peopleIn(
-          orders.find(WorkspaceScope.of(workspace), event.key, reference).order());
-    } catch (ProblemException e) {
-      // A restore can remove an order.
-      if (e.problem().is(Rejection.ORDER_UNKNOWN)) {
-        return 0;
-      }
-      throw e;
+  /** The people in an address's orders. */
+  int used(EventMetadata near, Limited event, String mail) {
+    return peopleIn(people.records(near.workspace(), KIND, prefix(near, event, mail)), event);
+  }
+
+  boolean has(Found order, Limited event, String mail) {
+    return !mail.isEmpty()
+        && people
+            .records(order.event().workspace(), KIND, prefix(order.event(), event, mail))
+            .stream()
+            .anyMatch(record -> referenceIn(record).equals(order.order().reference()));
+  }
+
+  /** Searches by address, because the order or its limit may be gone. */
+  void forget(String workspace, String reference, String mail) throws InterruptedException {
+    if (!mail.isEmpty()) {
+      people.change(
+          people.index().about(workspace, mail).stream()
+              .filter(record -> record.kind().equals(KIND) && referenceIn(record).equals(reference))
+              .map(
+                  record ->
+                      PersonalDataChange.forget(
+                          workspace, KIND, record.key(), PersonalDataChange.ANY_REVISION))
+              .toList());
     }
+  }
+
+  private String prefix(EventMetadata near, Limited event, String mail) {
+    return orders.keysOf(near).addressId(event.number + "/" + event.key, MailAddress.mailbox(mail))
+        + "/";
+  }
+
+  private static String referenceIn(PersonalDataRecord record) {
+    return PURCHASE.fromJson(record.bytes().toArray()).reference;
+  }
+
+  /** A restore can remove an order. */
+  private int peopleIn(List<PersonalDataRecord> records, Limited event) {
+    return records.stream()
+        .flatMap(
+            record ->
+                Stream.ofNullable(
+                    orders.findOrNull(record.workspace(), event.key, referenceIn(record))))
+        .mapToInt(found -> event.peopleIn(found.order()))
+        .sum();
   }
 }

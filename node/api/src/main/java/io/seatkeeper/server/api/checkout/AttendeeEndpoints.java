@@ -1,6 +1,7 @@
 package io.seatkeeper.server.api.checkout;
 
 import io.seatkeeper.core.command.KeyRole;
+import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.DocumentStore;
@@ -16,6 +17,8 @@ import io.seatkeeper.server.api.salesrules.CheckoutBodies.CheckoutSettings;
 import io.seatkeeper.server.api.salesrules.PriceBodies;
 import io.seatkeeper.server.api.shows.EventDetailsStore;
 import io.seatkeeper.server.api.shows.ShowTimeParser;
+import io.seatkeeper.server.api.tickets.HeldTicket;
+import io.seatkeeper.server.api.tickets.TicketHolders;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.exchange.RouteAccess;
@@ -28,10 +31,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Exports an event's attendees: one row for each line of its paid, free and reserved orders. */
+/**
+ * Exports an event's attendees: one row for each line and holder of its paid, free and reserved
+ * orders.
+ */
 final class AttendeeEndpoints {
   private static final String PATH = "/v1/events/{event}/attendees";
 
@@ -39,13 +46,16 @@ final class AttendeeEndpoints {
   private final EventDetailsStore shows;
   private final DocumentStore<CheckoutSettings> settings;
   private final MarketingConsents consents;
+  private final TicketHolders holders;
   private final DownloadSlots downloads = new DownloadSlots();
 
   AttendeeEndpoints(
       ApiContext context,
       EventDetailsStore shows,
       DocumentStore<CheckoutSettings> settings,
-      MarketingConsents consents) {
+      MarketingConsents consents,
+      TicketHolders holders) {
+    this.holders = holders;
     this.context = context;
     this.shows = shows;
     this.settings = settings;
@@ -130,29 +140,55 @@ final class AttendeeEndpoints {
     }
 
     void write(OrderView order) {
-      Buyer buyer = buyerOf(order);
-      CheckoutRecord checkout = buyer == null ? CheckoutRecord.NONE : buyer.checkoutOrNone();
-      String status = order.awaitsPayment() ? "awaiting payment" : order.isFree() ? "free" : "paid";
-      for (Line line :
-          mapper.lines(
-              order.lines().stream().filter(each -> each.event() == event.number()).toList())) {
-        table
-            .cell(buyer == null ? "" : buyer.name())
-            .cell(buyer == null ? "" : buyer.mail())
-            .cell(order.reference())
-            .cell(status)
-            .cell(line.ticketTypeName())
-            .cell(line.displayedLabel())
-            .cell(line.quantity())
-            .amount(line.price() + line.fee(), PriceBodies.digits(order.currency()))
-            .cell(order.currency())
-            .time(order.openedWallMillis())
-            .cell(buyer == null ? "" : buyer.language());
-        time(consents.givenAt(order.workspace(), order.group(), order.reference()));
-        time(checkout.termsAcceptedAt());
-        questions.keySet().forEach(key -> table.cell(checkout.answerTo(key)));
-        table.end();
+      if (order.marks().tickets().transfers().isEmpty()) {
+        order.lines().forEach(line -> write(order, line, null));
+        return;
       }
+      holders.of(event.shard(), order).stream()
+          .collect(
+              Collectors.groupingBy(
+                  ticket -> List.of(ticket.line(), ticket.holderKey()),
+                  LinkedHashMap::new,
+                  Collectors.toList()))
+          .values()
+          .forEach(
+              same ->
+                  write(
+                      order,
+                      same.getFirst().line().of(same.size()),
+                      same.getFirst().transferred() ? same.getFirst() : null));
+    }
+
+    /**
+     * @param received one of the tickets if a recipient holds them, to whom the buyer's answers do
+     *     not apply
+     */
+    private void write(OrderView order, OrderLine tickets, @Nullable HeldTicket received) {
+      if (tickets.event() != event.number()) {
+        return;
+      }
+      Line line = mapper.lines(List.of(tickets)).getFirst();
+      Buyer buyer = received == null ? buyerOf(order) : null;
+      CheckoutRecord checkout = buyer == null ? CheckoutRecord.NONE : buyer.checkoutOrNone();
+      table
+          .cell(received != null ? received.recipientName() : buyer == null ? "" : buyer.name())
+          .cell(received != null ? received.recipientMail() : buyer == null ? "" : buyer.mail())
+          .cell(order.reference())
+          .cell(order.awaitsPayment() ? "awaiting payment" : order.isFree() ? "free" : "paid")
+          .cell(line.ticketTypeName())
+          .cell(line.displayedLabel())
+          .cell(line.quantity())
+          .amount(line.price() + line.fee(), PriceBodies.digits(order.currency()))
+          .cell(order.currency())
+          .time(order.openedWallMillis())
+          .cell(buyer == null ? "" : buyer.language());
+      time(
+          received == null && MarketingConsents.isVerified(order, buyer)
+              ? consents.givenAt(order.workspace(), order.group(), order.reference())
+              : null);
+      time(checkout.termsAcceptedAt());
+      questions.keySet().forEach(key -> table.cell(checkout.answerTo(key)));
+      table.end();
     }
 
     private void time(@Nullable String at) {

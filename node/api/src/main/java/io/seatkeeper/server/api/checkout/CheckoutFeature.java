@@ -7,6 +7,7 @@ import io.seatkeeper.server.api.receipts.ReceiptsFeature;
 import io.seatkeeper.server.api.salesrules.SalesRulesFeature;
 import io.seatkeeper.server.api.shows.EventDetailsFeature;
 import io.seatkeeper.server.api.texts.CustomTextsFeature;
+import io.seatkeeper.server.api.tickets.TicketHolders;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 
 /** The checkout's settings and rules, marketing consents, and the attendee export. */
@@ -21,7 +22,8 @@ public final class CheckoutFeature extends ApiFeature {
       EventDetailsFeature shows,
       CustomTextsFeature texts,
       OrdersFeature orders,
-      ReceiptsFeature receipts) {
+      ReceiptsFeature receipts,
+      TicketHolders holders) {
     PersonalDataStore people = context.personalData();
     form = new CheckoutForm(terms.checkout, receipts.sellers, context.time());
     guard =
@@ -33,7 +35,12 @@ public final class CheckoutFeature extends ApiFeature {
     consents = new MarketingConsents(context, orders, shows.profiles, texts.texts.pages());
     addRoutes(new CheckoutEndpoints(context, terms.checkout).routes());
     addRoutes(new ConsentEndpoints(consents).routes());
-    addRoutes(new AttendeeEndpoints(context, shows.book, terms.checkout, consents).routes());
+    addRoutes(
+        new AttendeeEndpoints(context, shows.book, terms.checkout, consents, holders).routes());
     schedule(consents::start);
+    orders
+        .orders
+        .hooks()
+        .onExchange((event, reference) -> guard.recount(orders.orders.find(event, reference)));
   }
 }

@@ -2,7 +2,7 @@ package io.seatkeeper.server.api.checkout;
 
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.context.DocumentStore;
-import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.orders.OrderService.Found;
 import io.seatkeeper.server.api.receipts.SellerEndpoints;
 import io.seatkeeper.server.api.salesrules.CheckoutBodies.CheckoutQuestion;
 import io.seatkeeper.server.api.salesrules.CheckoutBodies.CheckoutSettings;
@@ -13,9 +13,12 @@ import io.seatkeeper.server.ticketing.personaldata.CheckoutRecord;
 import io.seatkeeper.server.ticketing.personaldata.CheckoutRecord.CheckoutAnswer;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.NewBuyer;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** Validates what a buyer accepts and answers at the checkout. */
 public final class CheckoutForm {
@@ -32,10 +35,10 @@ public final class CheckoutForm {
   }
 
   /** The record after a request; what the request omits stays as it was. */
-  public CheckoutRecord apply(EventMetadata event, NewBuyer request, CheckoutRecord before) {
+  public CheckoutRecord apply(Found order, NewBuyer request, CheckoutRecord before) {
     Map<String, String> typed = request.answers();
-    List<CheckoutAnswer> answers = typed == null ? before.answers() : answers(event, typed);
-    String terms = Objects.requireNonNullElse(sellers.of(event.workspace()).terms(), "");
+    List<CheckoutAnswer> answers = typed == null ? before.answers() : answers(order, typed);
+    String terms = Objects.requireNonNullElse(sellers.of(order.event().workspace()).terms(), "");
     Boolean accepts = request.acceptsTerms();
     if (accepts == null || (accepts && terms.equals(before.terms()))) {
       return new CheckoutRecord(before.terms(), before.termsAcceptedAt(), answers);
@@ -45,9 +48,21 @@ public final class CheckoutForm {
         : new CheckoutRecord(null, null, answers);
   }
 
-  private List<CheckoutAnswer> answers(EventMetadata event, Map<String, String> typed) {
+  private List<CheckoutAnswer> answers(Found order, Map<String, String> typed) {
+    // Dates that ask under the same key share the answer.
+    Set<String> keys = new HashSet<>();
     List<CheckoutQuestion> questions =
-        settings.of(event.workspace(), event.key()).record().questionsAsked();
+        Stream.concat(Stream.of(order.event().key()), order.eventKeys().stream())
+            .distinct()
+            .flatMap(
+                event ->
+                    settings
+                        .of(order.event().workspace(), event)
+                        .record()
+                        .questionsAsked()
+                        .stream())
+            .filter(question -> keys.add(question.key()))
+            .toList();
     for (String key : typed.keySet()) {
       if (questions.stream().noneMatch(question -> question.key().equals(key))) {
         throw invalid("The event has no question " + key + ". Read its checkout settings.");

@@ -58,17 +58,19 @@ public final class CheckoutGuard {
    */
   public void admit(Found order) throws InterruptedException {
     EventMetadata event = order.event();
-    CheckoutSettings asked = settings.of(event.workspace(), event.key()).record();
-    List<AddressLimit.Limited> limited =
-        AddressLimit.limited(order).stream()
-            .filter(each -> limitsByMail(event.workspace(), each.key()))
+    List<CheckoutSettings> asked =
+        order.eventKeys().stream()
+            .map(key -> settings.of(event.workspace(), key).record())
             .toList();
+    List<AddressLimit.Limited> limited = limited(order);
     String terms = Objects.requireNonNullElse(sellers.of(event.workspace()).terms(), "");
     Required required =
         new Required(
             !limited.isEmpty(),
-            Boolean.TRUE.equals(asked.requiresTerms()) && !terms.isEmpty(),
-            asked.questionsAsked().stream()
+            asked.stream().anyMatch(each -> Boolean.TRUE.equals(each.requiresTerms()))
+                && !terms.isEmpty(),
+            asked.stream()
+                .flatMap(each -> each.questionsAsked().stream())
                 .filter(each -> Boolean.TRUE.equals(each.required()))
                 .toList());
     if (required.missing(null) == null) {
@@ -88,8 +90,65 @@ public final class CheckoutGuard {
           .thrown();
     }
     for (AddressLimit.Limited each : limited) {
-      limit.count(order, each, Objects.requireNonNull(buyer).mail());
+      limit.count(order, each, Objects.requireNonNull(buyer).mail(), true);
     }
+  }
+
+  private List<AddressLimit.Limited> limited(Found order) {
+    return AddressLimit.limited(order.event(), order.order().events()).stream()
+        .filter(each -> limitsByMail(order.event().workspace(), each.key()))
+        .toList();
+  }
+
+  /** Whether an address can still buy so many tickets for an event. */
+  public boolean allows(EventMetadata event, String mail, int tickets) {
+    return !limitsByMail(event.workspace(), event.key())
+        || AddressLimit.limited(event, List.of(event.number())).stream()
+            .allMatch(each -> limit.used(event, each, mail) + tickets <= each.limit());
+  }
+
+  /**
+   * Counts an order towards its corrected address instead of the earlier one.
+   *
+   * @param enforced whether the new address must be within the limit
+   */
+  public void readdress(Found order, String before, String mail, boolean enforced)
+      throws InterruptedException {
+    List<AddressLimit.Limited> limited = limited(order);
+    if (!order.order().state().isPastCheckout()
+        && limited.stream().noneMatch(event -> limit.has(order, event, before))) {
+      return;
+    }
+    for (AddressLimit.Limited event : mail.isEmpty() ? List.<AddressLimit.Limited>of() : limited) {
+      limit.count(order, event, mail, enforced);
+    }
+    forget(order.event().workspace(), order.order().reference(), before);
+  }
+
+  /** Counts a booked order in the events that it has now. */
+  void recount(Found order) throws InterruptedException {
+    count(order, false);
+  }
+
+  /** Keeps a counted order's records for as long as the dates of its events now require. */
+  public void renew(Found order) throws InterruptedException {
+    count(order, true);
+  }
+
+  private void count(Found order, boolean onlyIfCounted) throws InterruptedException {
+    for (AddressLimit.Limited event : limited(order)) {
+      Buyer buyer = buyerOf(order);
+      if (buyer != null
+          && !buyer.mail().isEmpty()
+          && (!onlyIfCounted || limit.has(order, event, buyer.mail()))) {
+        limit.count(order, event, buyer.mail(), false);
+      }
+    }
+  }
+
+  /** Erases that an address has placed an order. */
+  public void forget(String workspace, String reference, String mail) throws InterruptedException {
+    limit.forget(workspace, reference, mail);
   }
 
   private @Nullable Buyer buyerOf(Found order) {

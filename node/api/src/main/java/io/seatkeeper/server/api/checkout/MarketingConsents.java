@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.checkout;
 
 import io.avaje.jsonb.JsonType;
 import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
@@ -9,19 +10,19 @@ import io.seatkeeper.replication.personaldata.PersonalDataRecord;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.EventMetadata;
-import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.orders.OrderOperations;
+import io.seatkeeper.server.api.orders.OrderService.Found;
 import io.seatkeeper.server.api.orders.OrdersFeature;
 import io.seatkeeper.server.api.shows.OrganiserProfileStore;
 import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import io.seatkeeper.server.ticketing.page.EmailTexts;
 import io.seatkeeper.server.ticketing.page.PageTexts;
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
-import java.util.ArrayList;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.Kept;
 import java.util.List;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
@@ -29,7 +30,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Stores marketing consents, one for each order. A consent is pending, and expires, until its order
- * is bought. From then on it outlives the buyer's other data, until it is withdrawn or erased.
+ * is bought and its address verified. From then on it outlives the buyer's other data, until it is
+ * withdrawn or erased.
  */
 public final class MarketingConsents {
   static final String KIND = "consent";
@@ -164,41 +166,60 @@ public final class MarketingConsents {
   }
 
   private void confirmBought(String workspace) throws InterruptedException {
-    List<PersonalDataRecord> bought =
+    List<List<PersonalDataChange>> changes =
         people.records(workspace, KIND, PENDING).stream()
-            .filter(record -> isBought(workspace, parse(record)))
+            .map(this::confirming)
+            .filter(each -> !each.isEmpty())
             .toList();
-    for (List<PersonalDataRecord> batch :
-        bought.stream().gather(Gatherers.windowFixed(100)).toList()) {
-      List<PersonalDataChange> changes = new ArrayList<>();
-      for (PersonalDataRecord record : batch) {
-        changes.add(PersonalDataChange.forget(workspace, KIND, record.key(), record.revision()));
-        changes.add(
-            PersonalDataChange.store(
-                workspace,
-                KIND,
-                GIVEN + record.key().substring(PENDING.length()),
-                PersonalDataChange.ANY_REVISION,
-                Long.MAX_VALUE,
-                record.bytes().toArray()));
-      }
+    for (List<List<PersonalDataChange>> batch :
+        changes.stream().gather(Gatherers.windowFixed(100)).toList()) {
       // If one was withdrawn meanwhile, the next round confirms the others.
-      OrderOperations.tolerating(() -> people.change(changes), Rejection.PAPER_CHANGED);
+      OrderOperations.tolerating(
+          () -> people.change(batch.stream().flatMap(List::stream).toList()),
+          Rejection.PAPER_CHANGED);
     }
   }
 
-  private boolean isBought(String workspace, Consent consent) {
-    try {
-      return orders
-          .orders
-          .find(WorkspaceScope.of(workspace), consent.event, consent.order)
-          .isBought();
-    } catch (ProblemException e) {
-      if (e.problem().status() == 404) {
-        return false;
-      }
-      throw e;
+  /** An unverified consent stays pending for as long as its buyer is stored. */
+  private List<PersonalDataChange> confirming(PersonalDataRecord pending) {
+    String workspace = pending.workspace();
+    Consent consent = parse(pending);
+    Found found = orders.orders.findOrNull(workspace, consent.event, consent.order);
+    Kept kept = buyerOf(workspace, consent);
+    if (found == null || kept == null || !found.isBought()) {
+      return List.of();
     }
+    byte[] bytes = pending.bytes().toArray();
+    if (!isVerified(found.order(), kept.buyer())) {
+      return pending.endsWallMillis() == kept.endsWallMillis()
+          ? List.of()
+          : List.of(
+              PersonalDataChange.store(
+                  workspace,
+                  KIND,
+                  pending.key(),
+                  pending.revision(),
+                  kept.endsWallMillis(),
+                  bytes));
+    }
+    return List.of(
+        PersonalDataChange.forget(workspace, KIND, pending.key(), pending.revision()),
+        PersonalDataChange.store(
+            workspace,
+            KIND,
+            GIVEN + pending.key().substring(PENDING.length()),
+            PersonalDataChange.ANY_REVISION,
+            Long.MAX_VALUE,
+            bytes));
+  }
+
+  private @Nullable Kept buyerOf(String workspace, Consent consent) {
+    return people.buyer(workspace, EventDirectory.groupOf(consent.event), consent.order);
+  }
+
+  /** Anybody can enter a stranger's address for an order that costs them nothing. */
+  static boolean isVerified(OrderView order, @Nullable Buyer buyer) {
+    return order.isTaken() || buyer == null || !buyer.unconfirmed();
   }
 
   private static PersonalDataChange removal(String workspace, String key) {

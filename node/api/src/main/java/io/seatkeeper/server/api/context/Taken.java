@@ -38,7 +38,14 @@ public record Taken(boolean area, int sold, int ordered, int held) {
       notes.add("It is still not for sale.");
     }
     if (withdrawn || moved) {
-      notes.addAll(of(shard, event, object).notes(buyable));
+      Taken taken = of(shard, event, object);
+      notes.addAll(taken.notes(buyable));
+      int offered = event.returns(object, false).size() + event.returns(object, true).size();
+      if (offered > 0) {
+        notes.add(
+            taken.places(offered)
+                + " offered for return. A seller's ticket stays valid until it is resold.");
+      }
     }
     return new UpdatedObject(
         event.venue().object(object).label(),

@@ -1,19 +1,29 @@
 package io.seatkeeper.server.api.mails;
 
+import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.orders.OrderBodies;
 import io.seatkeeper.server.api.tickets.OrderEventDetails;
 import io.seatkeeper.server.mail.EmailBody;
 import io.seatkeeper.server.mail.EmailMessage;
 import io.seatkeeper.server.mail.MailSettings;
 import io.seatkeeper.server.ticketing.page.EmailTexts;
+import io.seatkeeper.server.ticketing.personaldata.Buyer;
+import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
 import io.seatkeeper.server.ticketing.personaldata.MailOutbox.Waiting;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import io.seatkeeper.server.ticketing.personaldata.QueuedEmail;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.LongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,10 +42,11 @@ public final class ContactMails {
   /**
    * An email before its branding.
    *
-   * @param unconfirmed whether anybody could have typed the address, which limits its emails
+   * @param limit the rate limit that it counts towards, if anybody could have asked for it;
+   *     otherwise null
    */
   public record Draft(
-      String to, EmailTexts words, String subject, EmailBody body, boolean unconfirmed) {}
+      String to, EmailTexts words, String subject, EmailBody body, @Nullable String limit) {}
 
   /** Words an email when it is sent. */
   @FunctionalInterface
@@ -44,11 +55,24 @@ public final class ContactMails {
     @Nullable Draft write(Waiting mail, String pages);
   }
 
-  /** People who get an event's announcements although they have no order. */
-  @FunctionalInterface
+  /**
+   * An address that holds tickets without having ordered them.
+   *
+   * @param last its latest email of a kind; null for none
+   * @param queueing gives the changes that queue one with a number
+   */
+  public record Holder(
+      String address, @Nullable BuyerMail last, LongFunction<List<PersonalDataChange>> queueing) {}
+
+  /** People who get the emails of buyers although they have no order. */
   public interface Audience {
-    /** Called repeatedly with the same announcement. */
-    void announce(EventMetadata event, String kind, long number) throws InterruptedException;
+    /**
+     * One for each address that has a ticket for an event, or lost it when the event was cancelled.
+     */
+    List<Holder> holders(EventMetadata event, String kind);
+
+    /** Emails an address the links to its tickets, unless it has none or got them lately. */
+    void sendLinks(String workspace, String address, Duration pause) throws InterruptedException;
   }
 
   public void register(String kindPrefix, Writer writer) {
@@ -59,9 +83,19 @@ public final class ContactMails {
     audiences.add(audience);
   }
 
-  void announce(EventMetadata event, String kind, long number) throws InterruptedException {
+  /** The holders whose addresses are not among those of some buyers. */
+  public List<Holder> holders(EventMetadata event, String kind, Stream<Buyer> buyers) {
+    Set<String> told =
+        buyers.map(buyer -> PersonalDataStore.normalised(buyer.mail())).collect(Collectors.toSet());
+    return audiences.stream()
+        .flatMap(audience -> audience.holders(event, kind).stream())
+        .filter(holder -> !told.contains(holder.address))
+        .toList();
+  }
+
+  void sendLinks(String workspace, String address, Duration pause) throws InterruptedException {
     for (Audience audience : audiences) {
-      audience.announce(event, kind, number);
+      audience.sendLinks(workspace, address, pause);
     }
   }
 
@@ -91,13 +125,16 @@ public final class ContactMails {
         null,
         "",
         null,
-        draft.unconfirmed && !mail.mail().byStaff()
-            ? List.of(MailRateLimiter.ofAddress(draft.to))
-            : List.of());
+        draft.limit != null && !mail.mail().byStaff() ? List.of(draft.limit) : List.of());
   }
 
   /** The name, time and venue of an event, as in emails to buyers. */
   public static String facts(OrderEventDetails.Evening event, EmailTexts words) {
     return TicketEmails.facts(event, words.ofTickets());
+  }
+
+  /** The seat or the standing places of a line, as in emails to buyers. */
+  public static String place(OrderBodies.Line line, EmailTexts words) {
+    return UnticketedEmails.place(line, words);
   }
 }

@@ -75,7 +75,7 @@ public final class EventMessages implements EventAttachedData {
     return store;
   }
 
-  static boolean isMessage(String kind) {
+  public static boolean isMessage(String kind) {
     return kind.startsWith(KIND);
   }
 
@@ -113,7 +113,7 @@ public final class EventMessages implements EventAttachedData {
                     words,
                     message.subject,
                     body(event.name(), message.text, "", link, words),
-                    false))
+                    null))
         .orElse(null);
   }
 

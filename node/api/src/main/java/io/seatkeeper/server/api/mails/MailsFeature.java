@@ -61,7 +61,7 @@ public final class MailsFeature extends ApiFeature {
             context.events(), shows.schedule, shows.calledOff, people, desk, hours, context.time());
     addRoutes(new MailEndpoints(orders, shows.book, desk, reminders).routes());
     addRoutes(new FailedMailEndpoints(people, book, desk).routes());
-    lost = new OrderLinkRecovery(context.shards(), orders, people, book, context.time());
+    lost = new OrderLinkRecovery(context.shards(), orders, people, book, contacts, context.time());
     EmailBranding branding = new EmailBranding(shows.profiles, receipts.sellers);
     messages = new EventMessages(context, branding, texts.texts.pages());
     attach(messages);

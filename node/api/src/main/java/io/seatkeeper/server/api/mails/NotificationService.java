@@ -1,6 +1,8 @@
 package io.seatkeeper.server.api.mails;
 
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.orders.BuyerRetentionPolicy;
@@ -37,6 +39,8 @@ public final class NotificationService {
   public static final String CHANGED = "changed";
   public static final String REMINDER = "reminder";
   static final String CONFIRMATION = "confirmation";
+  static final String TRANSFERRED = "transferred";
+  static final String NOT_RESOLD = "not-resold";
   static final String ORDERS = "orders";
 
   /** So many buyers are told of in one entry of the log. */
@@ -117,7 +121,12 @@ public final class NotificationService {
     Kept kept = buyerOf(found);
     OrderNotificationRule.Due due =
         kept == null ? null : OrderNotificationRule.due(found.order(), kept.buyer());
-    return kept == null || due == null
+    boolean tooOld =
+        due != null
+            && OrderNotificationRule.isNotice(due.kind())
+            && !VersionedFeature.TICKET_HOLDERS.isIn(
+                found.event().shard().read(ShardView::behaviourVersion));
+    return kept == null || due == null || tooOld
         ? Stream.empty()
         : Stream.of(addition(found, kept, due.kind(), due.number()));
   }
@@ -174,8 +183,7 @@ public final class NotificationService {
    */
   int writeToAll(EventMetadata metadata, String kind, long number, Predicate<Buyer> wanted)
       throws InterruptedException {
-    contacts.announce(metadata, kind, number);
-    int told = 0;
+    List<Buyer> told = new ArrayList<>();
     List<Found> found = new ArrayList<>();
     List<Kept> batch = new ArrayList<>();
     for (Kept kept : buyersOf(metadata)) {
@@ -185,7 +193,7 @@ public final class NotificationService {
       if (order == null || OrderNotificationRule.awaitsConfirmation(order.order(), buyer)) {
         continue;
       }
-      told++;
+      told.add(buyer);
       BuyerMail before = buyer.mail(kind);
       if (before != null && isSent(before, number)) {
         continue;
@@ -197,7 +205,13 @@ public final class NotificationService {
       }
     }
     send(found, batch, kind, number);
-    return told;
+    List<ContactMails.Holder> holders = contacts.holders(metadata, kind, told.stream());
+    queue(
+        holders.stream()
+            .filter(holder -> holder.last() == null || holder.last().number() != number)
+            .toList(),
+        number);
+    return told.size() + holders.size();
   }
 
   /**
@@ -205,8 +219,11 @@ public final class NotificationService {
    * or a reservation for the event. An order that has the message already stands for its address.
    *
    * @param untilWallMillis leaves out later orders
+   * @param cancelledWallMillis when the event was cancelled, which adds those who lost their places
+   *     since; otherwise the maximum
    */
-  public List<Kept> audience(EventMetadata event, String kind, long untilWallMillis) {
+  public List<Kept> audience(
+      EventMetadata event, String kind, long untilWallMillis, long cancelledWallMillis) {
     Map<String, Kept> byAddress = new LinkedHashMap<>();
     for (OrderView order : event.shard().read(view -> view.orders(event.number()))) {
       Kept kept =
@@ -220,7 +237,8 @@ public final class NotificationService {
       if (kept.buyer().mail(kind) != null) {
         byAddress.put(address, kept);
       } else if (order.openedWallMillis() <= untilWallMillis
-          && attends(order, event.number(), true)
+          && (attends(order, event.number(), true)
+              || (kept.buyer().bought() && order.changedWallMillis() >= cancelledWallMillis))
           && !OrderNotificationRule.awaitsConfirmation(order, kept.buyer())) {
         byAddress.putIfAbsent(address, kept);
       }
@@ -231,11 +249,20 @@ public final class NotificationService {
   /** Queues an email to buyers. A batch in which one has changed is left for the next call. */
   public void queue(EventMetadata event, List<Kept> buyers, String kind)
       throws InterruptedException {
-    contacts.announce(event, kind, 1);
+
     for (List<Kept> batch : buyers.stream().gather(Gatherers.windowFixed(BATCH)).toList()) {
       var _ =
           mail.queue(
               batch.stream().map(kept -> new Addition(event.workspace(), kept, kind, 1)).toList());
+    }
+  }
+
+  /** Queues an email to holders who are not buyers. */
+  public void queue(List<ContactMails.Holder> holders, long number) throws InterruptedException {
+    for (List<ContactMails.Holder> batch :
+        holders.stream().gather(Gatherers.windowFixed(BATCH)).toList()) {
+      people.change(
+          batch.stream().flatMap(holder -> holder.queueing().apply(number).stream()).toList());
     }
   }
 
@@ -313,7 +340,9 @@ public final class NotificationService {
             : new Kept(
                 kept.group(),
                 kept.revision(),
-                policy.endWallMillis(workspace, kept.buyer().event(), true),
+                found.order().reference().equals(kept.buyer().order())
+                    ? policy.endWallMillis(found, true)
+                    : policy.endWallMillis(workspace, kept.buyer().event(), true),
                 kept.buyer().whoBought());
     return new Addition(workspace, longer, kind, number);
   }

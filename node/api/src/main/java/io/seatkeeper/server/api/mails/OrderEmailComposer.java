@@ -3,7 +3,6 @@ package io.seatkeeper.server.api.mails;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.api.context.EventDirectory;
-import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.mailguard.MailGuard;
 import io.seatkeeper.server.api.orders.OrderBodies.Order;
 import io.seatkeeper.server.api.orders.OrderService;
@@ -16,7 +15,6 @@ import io.seatkeeper.server.mail.EmailBody;
 import io.seatkeeper.server.mail.EmailMessage;
 import io.seatkeeper.server.mail.GreetingName;
 import io.seatkeeper.server.mail.MailSettings;
-import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.ticketing.page.EmailTexts;
 import io.seatkeeper.server.ticketing.page.PageTexts;
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
@@ -118,7 +116,7 @@ public final class OrderEmailComposer {
     OrderService.Found found = find(waiting.workspace(), waiting.mail());
     return kept == null || found == null || kept.buyer().mail().isEmpty()
         ? null
-        : new Envelope(kept.buyer().mail(), counts(found, waiting.group(), kept.buyer()));
+        : new Envelope(kept.buyer().mail(), counts(found, waiting, kept.buyer()));
   }
 
   /** The mail; null when nobody needs it any more. */
@@ -173,13 +171,13 @@ public final class OrderEmailComposer {
         draft.paper(),
         queuedEmail.order() + ".pdf",
         draft.told(),
-        counts(found, waiting.group(), buyer));
+        counts(found, waiting, buyer));
   }
 
   /** Who pays, pays for the mail, too; nobody does in a test workspace. */
-  private static List<String> counts(OrderService.Found found, String group, Buyer buyer) {
-    String order = MailRateLimiter.ofOrder(group, buyer.order());
-    if (!buyer.unconfirmed()) {
+  private static List<String> counts(OrderService.Found found, Waiting waiting, Buyer buyer) {
+    String order = MailRateLimiter.ofOrder(waiting.group(), buyer.order());
+    if (!buyer.unconfirmed() || OrderNotificationRule.isNotice(waiting.mail().kind())) {
       return List.of();
     }
     return !found.order().isTaken() || found.event().mode() == Mode.TEST
@@ -189,14 +187,7 @@ public final class OrderEmailComposer {
 
   /** The order; null when its event is forgotten. */
   private OrderService.@Nullable Found find(String workspace, QueuedEmail queuedEmail) {
-    try {
-      return orders.find(WorkspaceScope.of(workspace), queuedEmail.event(), queuedEmail.order());
-    } catch (ProblemException e) {
-      if (e.problem().status() == 404) {
-        return null;
-      }
-      throw e;
-    }
+    return orders.findOrNull(workspace, queuedEmail.event(), queuedEmail.order());
   }
 
   /**

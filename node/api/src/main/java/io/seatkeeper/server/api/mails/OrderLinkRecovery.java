@@ -48,6 +48,7 @@ public final class OrderLinkRecovery {
   private final OrderService orders;
   private final PersonalDataStore people;
   private final MailOutbox mail;
+  private final ContactMails contacts;
 
   /** Addresses that somebody has asked about, and since when. */
   private final Map<String, Long> asked = new ConcurrentHashMap<>();
@@ -57,7 +58,9 @@ public final class OrderLinkRecovery {
       OrderService orders,
       PersonalDataStore people,
       MailOutbox mail,
+      ContactMails contacts,
       TimeSource time) {
+    this.contacts = contacts;
     this.time = time;
     this.shards = shards;
     this.orders = orders;
@@ -91,6 +94,7 @@ public final class OrderLinkRecovery {
     for (WorkspaceView workspace : shards.catalogue().read(ShardView::workspaces)) {
       String name = workspace.workspace();
       for (String address : addresses) {
+        contacts.sendLinks(name, address, PAUSE);
         done &= write(name, people.index().buyersWithAddress(name, address));
       }
     }

@@ -1,5 +1,8 @@
 package io.seatkeeper.server.api.mails;
 
+import io.seatkeeper.core.command.OrderCommand.TicketAction;
+import io.seatkeeper.core.order.TicketChange;
+import io.seatkeeper.core.order.TicketHistory;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.api.tickets.TicketPlaceLookup;
 import io.seatkeeper.server.payment.LostDisputes;
@@ -9,6 +12,7 @@ import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
 import io.seatkeeper.server.ticketing.personaldata.NotifiedState;
 import io.seatkeeper.server.ticketing.ticket.TicketEligibility;
 import java.time.Instant;
+import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +33,9 @@ final class OrderNotificationRule {
     }
     NotifiedState notifiedState = buyer.told();
     if (TicketEligibility.hasTickets(order)) {
-      return ofTickets(order, buyer);
+      Due due = ofTickets(order, buyer);
+      due = due == null ? notice(order, buyer, NotificationService.TRANSFERRED) : due;
+      return due == null ? notice(order, buyer, NotificationService.NOT_RESOLD) : due;
     }
     if (isReserved(order)) {
       boolean known = notifiedState != null && told(order).equals(notifiedState.withStarts(null));
@@ -73,6 +79,42 @@ final class OrderNotificationRule {
     boolean waits = before != null && before.state().equals(BuyerMail.WAITING);
     return tickets.state().equals(BuyerMail.SENT) && !waits && isNews(order, tickets, buyer.told())
         ? new Due(NotificationService.UPDATED, before == null ? 1 : before.number() + 1)
+        : null;
+  }
+
+  /** Whether a kind of email tells of single tickets. */
+  static boolean isNotice(String kind) {
+    return kind.equals(NotificationService.TRANSFERRED)
+        || kind.equals(NotificationService.NOT_RESOLD);
+  }
+
+  /** The buyer's own accepted transfers, or the offers that ended unsold. */
+  static List<TicketChange> noticed(OrderView order, String kind) {
+    TicketHistory history = order.marks().tickets();
+    return kind.equals(NotificationService.NOT_RESOLD)
+        ? history.of(TicketAction.EXPIRE_RETURN)
+        : history.transfers().stream()
+            .filter(transfer -> !history.isTransferOrdinal(transfer.ordinal()))
+            .toList();
+  }
+
+  /**
+   * A notice is numbered by the time of its latest change. It follows the tickets, which are rate
+   * limited.
+   */
+  private static @Nullable Due notice(OrderView order, Buyer buyer, String kind) {
+    List<TicketChange> changes = noticed(order, kind);
+    BuyerMail tickets = buyer.mail(NotificationService.TICKETS);
+    if (changes.isEmpty()
+        || tickets == null
+        || !(tickets.state().equals(BuyerMail.SENT)
+            || NotificationService.areTicketsHeldBack(buyer))) {
+      return null;
+    }
+    BuyerMail before = buyer.mail(kind);
+    long latest = changes.getLast().wallMillis();
+    return before == null || (before.number() < latest && !before.state().equals(BuyerMail.WAITING))
+        ? new Due(kind, latest)
         : null;
   }
 

@@ -12,12 +12,10 @@ import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.context.ApiContext;
-import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.orders.OrderSearch;
 import io.seatkeeper.server.api.orders.OrderService;
 import io.seatkeeper.server.api.orders.OrderService.Found;
 import io.seatkeeper.server.api.orders.OrdersFeature;
-import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import io.seatkeeper.server.ticketing.personaldata.MailOutbox.Waiting;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
@@ -182,14 +180,7 @@ public final class OrderNotificationTask implements AutoCloseable {
   }
 
   private Optional<Found> find(String workspace, String event, String order) {
-    try {
-      return Optional.of(orders.find(WorkspaceScope.of(workspace), event, order));
-    } catch (ProblemException e) {
-      if (e.problem().status() == 404) {
-        return Optional.empty();
-      }
-      throw e;
-    }
+    return Optional.ofNullable(orders.findOrNull(workspace, event, order));
   }
 
   private void learnSent() {

@@ -17,6 +17,7 @@ import io.seatkeeper.server.ticketing.page.TicketTexts;
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
 import io.seatkeeper.server.ticketing.personaldata.NotifiedState;
 import io.seatkeeper.server.ticketing.personaldata.QueuedEmail;
+import io.seatkeeper.server.ticketing.ticket.ResaleTexts;
 import io.seatkeeper.server.ticketing.ticket.TicketBodies.Ticket;
 import io.seatkeeper.server.ticketing.ticket.TicketBodies.TicketShow;
 import io.seatkeeper.server.ticketing.ticket.TicketBodies.Tickets;
@@ -66,6 +67,8 @@ final class TicketEmails {
       case NotificationService.TICKETS -> letter.first();
       case NotificationService.UPDATED -> letter.updated();
       case NotificationService.CHANGED -> letter.changed(email.number());
+      case NotificationService.TRANSFERRED, NotificationService.NOT_RESOLD ->
+          letter.notice(email.kind());
       default -> letter.reminder();
     };
   }
@@ -197,8 +200,12 @@ final class TicketEmails {
         return new EmailDraft(words.refundedSubject(its.eventName()), body, null, now);
       }
       tellCancelledDates(body, orderEventDetails, found, words);
-      body.paragraph(OrderService.wasResoldLast(order) ? words.resold(its.order()) : "");
-      body.paragraph(words.updated(its.order()));
+      boolean resold = OrderService.wasResoldLast(order);
+      ResaleTexts resale = new ResaleTexts(words, its.eventName());
+      body.paragraph(
+          resold
+              ? words.resold(its.order()) + " " + resale.remaining()
+              : words.updated(its.order()));
       shows.forEach(show -> body.panel(facts(show, words.ofTickets()) + "\n" + places(show)));
       body.paragraph(money)
           .paragraph(order.refundDue() > 0 ? UnticketedEmails.refundMethod(order, words) : "");
@@ -207,7 +214,10 @@ final class TicketEmails {
       body.paragraph(paper == null ? "" : words.attached());
       links(paper != null);
       return new EmailDraft(
-          words.updatedSubject(its.eventName()), body, paper, now.withStarts(starts(shows)));
+          resold ? resale.soldSubject() : words.updatedSubject(its.eventName()),
+          body,
+          paper,
+          now.withStarts(starts(shows)));
     }
 
     private String places(Evening show) {
@@ -244,6 +254,27 @@ final class TicketEmails {
           body,
           null,
           told == null ? null : told.withStarts(starts(shows)));
+    }
+
+    @Nullable EmailDraft notice(String kind) {
+      List<OrderLine> lines = new ArrayList<>();
+      OrderNotificationRule.noticed(found.order(), kind)
+          .forEach(
+              each ->
+                  new OrderLine(each.event(), each.object(), 1, each.ticketType(), 0, 0)
+                      .appendTo(lines));
+      ResaleTexts resale = new ResaleTexts(words, its.eventName());
+      boolean transferred = kind.equals(NotificationService.TRANSFERRED);
+      body.paragraph(transferred ? resale.accepted() : resale.notResold())
+          .panel(
+              found.words().lines(lines).stream()
+                  .map(line -> ContactMails.place(line, words))
+                  .collect(Collectors.joining("\n")))
+          .button(words.confirmOpen(), page);
+      return lines.isEmpty()
+          ? null
+          : new EmailDraft(
+              transferred ? resale.acceptedSubject() : resale.notResoldSubject(), body, null, null);
     }
 
     EmailDraft reminder() {

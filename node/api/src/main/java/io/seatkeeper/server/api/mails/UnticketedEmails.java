@@ -100,7 +100,7 @@ final class UnticketedEmails {
         .collect(Collectors.joining("\n"));
   }
 
-  private static String place(Line line, EmailTexts texts) {
+  static String place(Line line, EmailTexts texts) {
     String row = (line.section().isEmpty() ? "" : line.section() + "-") + line.row() + "-";
     if (!line.row().isEmpty() && line.displayedLabel().startsWith(row)) {
       return texts.place(

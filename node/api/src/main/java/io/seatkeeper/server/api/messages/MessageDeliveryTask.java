@@ -6,10 +6,12 @@ import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.DocumentStore;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.WorkspaceScope;
+import io.seatkeeper.server.api.mails.ContactMails;
 import io.seatkeeper.server.api.mails.EventMessages.Delivery;
 import io.seatkeeper.server.api.mails.EventMessages.Message;
 import io.seatkeeper.server.api.mails.EventMessages.Stored;
 import io.seatkeeper.server.api.mails.NotificationService;
+import io.seatkeeper.server.api.shows.EventCancellationStore;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.Kept;
@@ -33,10 +35,18 @@ final class MessageDeliveryTask {
   private final ApiContext context;
   private final DocumentStore<Stored> store;
   private final NotificationService service;
+  private final ContactMails contacts;
+  private final EventCancellationStore cancellations;
   private long pausedUntilNanos;
 
   MessageDeliveryTask(
-      ApiContext context, DocumentStore<Stored> store, NotificationService service) {
+      ApiContext context,
+      DocumentStore<Stored> store,
+      NotificationService service,
+      ContactMails contacts,
+      EventCancellationStore cancellations) {
+    this.contacts = contacts;
+    this.cancellations = cancellations;
     this.context = context;
     this.store = store;
     this.service = service;
@@ -53,16 +63,32 @@ final class MessageDeliveryTask {
     return result != null ? result : count(audience(event, message), message);
   }
 
-  private List<Kept> audience(EventMetadata event, Message message) {
-    return service.audience(event, message.kind(), message.createdMillis());
+  /** The addresses that get a message, each once. */
+  record Audience(List<Kept> buyers, List<ContactMails.Holder> holders) {
+    int size() {
+      return buyers.size() + holders.size();
+    }
+
+    /** The emails of a kind that were queued so far. */
+    Stream<BuyerMail> mails(String kind) {
+      return Stream.concat(
+          buyers.stream().flatMap(kept -> Stream.ofNullable(kept.buyer().mail(kind))),
+          holders.stream().flatMap(holder -> Stream.ofNullable(holder.last())));
+    }
   }
 
-  private static Delivery count(List<Kept> audience, Message message) {
-    List<String> states =
-        audience.stream()
-            .flatMap(kept -> Stream.ofNullable(kept.buyer().mail(message.kind())))
-            .map(BuyerMail::state)
-            .toList();
+  private Audience audience(EventMetadata event, Message message) {
+    return audience(event, message.kind(), message.createdMillis());
+  }
+
+  Audience audience(EventMetadata event, String kind, long untilWallMillis) {
+    List<Kept> buyers =
+        service.audience(event, kind, untilWallMillis, cancellations.wallMillis(event));
+    return new Audience(buyers, contacts.holders(event, kind, buyers.stream().map(Kept::buyer)));
+  }
+
+  private static Delivery count(Audience audience, Message message) {
+    List<String> states = audience.mails(message.kind()).map(BuyerMail::state).toList();
     int sent = Collections.frequency(states, BuyerMail.SENT);
     return new Delivery(
         audience.size(),
@@ -90,11 +116,20 @@ final class MessageDeliveryTask {
   }
 
   private int deliver(EventMetadata event, Message message) throws InterruptedException {
-    List<Kept> audience = audience(event, message);
-    List<Kept> unqueued =
-        audience.stream().filter(kept -> kept.buyer().mail(message.kind()) == null).toList();
+    Audience audience = audience(event, message);
+    long allowance = allowance(audience, message);
+    List<Kept> buyers =
+        audience.buyers.stream()
+            .filter(kept -> kept.buyer().mail(message.kind()) == null)
+            .limit(allowance)
+            .toList();
+    service.queue(event, buyers, message.kind());
     service.queue(
-        event, unqueued.stream().limit(allowance(audience, message)).toList(), message.kind());
+        audience.holders.stream()
+            .filter(holder -> holder.last() == null)
+            .limit(allowance - buyers.size())
+            .toList(),
+        context.time().millis());
     Delivery delivery = count(audience, message);
     if (delivery.sent() + delivery.failed() == delivery.recipients()) {
       store.change(
@@ -113,14 +148,14 @@ final class MessageDeliveryTask {
    * The emails that may be queued now: the hourly limit, less those waiting or sent in the last
    * hour.
    */
-  private long allowance(List<Kept> audience, Message message) {
+  private long allowance(Audience audience, Message message) {
     if (message.perHour() == 0) {
       return Long.MAX_VALUE;
     }
     long hourAgo = context.time().millis() - HOUR_MILLIS;
     long recent =
-        audience.stream()
-            .flatMap(kept -> Stream.ofNullable(kept.buyer().mail(message.kind())))
+        audience
+            .mails(message.kind())
             .filter(
                 mail ->
                     mail.state().equals(BuyerMail.WAITING)

@@ -162,7 +162,7 @@ final class MessageEndpoints {
             .thrown();
       }
     }
-    int recipients = service.audience(event, "", Long.MAX_VALUE).size();
+    int recipients = delivery.audience(event, "", Long.MAX_VALUE).size();
     return ApiResponse.json(
         200,
         Json.type(MessagePreview.class),

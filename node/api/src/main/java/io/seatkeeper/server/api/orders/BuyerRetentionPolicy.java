@@ -1,7 +1,6 @@
 package io.seatkeeper.server.api.orders;
 
 import io.avaje.jsonb.JsonType;
-import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.replication.personaldata.PersonalDataRecord;
 import io.seatkeeper.replication.time.TimeSource;
@@ -17,7 +16,6 @@ import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.Kept;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,30 +66,31 @@ public final class BuyerRetentionPolicy {
     return over == null ? null : Instant.parse(over).plus(Duration.ofDays(rule(workspace).days()));
   }
 
-  /**
-   * Keeps the buyer of an order by the date of another event, where the order has no places any
-   * more in the one through which it was bought.
-   */
+  /** Adjusts the buyer's event and retention period after an exchange. */
   void follow(Found found) throws InterruptedException {
     EventMetadata event = found.event();
     Kept kept = people.buyer(event.workspace(), event.group(), found.order().reference());
-    List<String> its =
-        event
-            .shard()
-            .read(
-                view ->
-                    found.order().lines().stream()
-                        .map(line -> view.event(line.event()))
-                        .filter(Objects::nonNull)
-                        .map(EventView::key)
-                        .distinct()
-                        .toList());
-    if (kept == null || its.isEmpty() || its.contains(kept.buyer().event())) {
+    List<String> its = found.eventKeys();
+    if (kept == null || its.isEmpty() || its.equals(List.of(kept.buyer().event()))) {
       return;
     }
-    Buyer moved = kept.buyer().movedTo(its.getFirst());
-    long ends = endWallMillis(event.workspace(), moved.event(), moved.bought());
-    people.keep(event.workspace(), event.group(), kept.revision(), ends, moved);
+    Buyer moved =
+        its.contains(kept.buyer().event()) ? kept.buyer() : kept.buyer().movedTo(its.getFirst());
+    people.keep(
+        event.workspace(),
+        event.group(),
+        kept.revision(),
+        endWallMillis(found, moved.bought()),
+        moved);
+  }
+
+  /** The end of the retention period of an order's buyer, by the last of its events. */
+  public long endWallMillis(Found order, boolean bought) {
+    String workspace = order.event().workspace();
+    return order.eventKeys().stream()
+        .mapToLong(event -> endWallMillis(workspace, event, bought))
+        .max()
+        .orElseGet(() -> endWallMillis(workspace, order.event().key(), bought));
   }
 
   /** The same of a buyer who is kept from now on. */

@@ -96,6 +96,7 @@ public final class CorrectionEndpoints {
   /** The order is changed, whatever becomes of this. */
   private void follow(Found found) throws InterruptedException {
     try {
+      orderService.hooks().afterExchange(found.event(), found.order().reference());
       buyers.follow(found);
     } catch (ProblemException e) {
       LOG.debug(

@@ -17,7 +17,7 @@ public final class ExternallyPaidOrders {
     return !order.code().isEmpty() && !is(order);
   }
 
-  static boolean is(OrderView order) {
+  public static boolean is(OrderView order) {
     return order.code().equals(CODE.code());
   }
 }

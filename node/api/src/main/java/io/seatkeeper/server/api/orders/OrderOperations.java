@@ -23,6 +23,7 @@ import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.orders.OrderService.Found;
+import io.seatkeeper.server.payment.MadeRefund;
 import io.seatkeeper.server.payment.OfflinePayment;
 import io.seatkeeper.server.payment.OrderName;
 import io.seatkeeper.server.payment.PaymentOrderAccess;
@@ -184,6 +185,28 @@ public final class OrderOperations {
                 ticket.ticketType(),
                 corrections,
                 transfer));
+  }
+
+  /**
+   * Records refunds that were made at the provider, beyond what is due, as goodwill. They then do
+   * not count towards a later refund.
+   */
+  public void recordGoodwill(Found order) throws InterruptedException {
+    for (MadeRefund made :
+        payments.refundsMade(new OrderName(order.event().key(), order.order().reference()))) {
+      OrderView seen = orderService.findLatest(order.event(), order.order().reference()).order();
+      long goodwill = made.amount() - seen.dueOf(seen.payment());
+      if (made.state() == MadeRefund.State.RETURNED
+          && seen.refunds().stream().noneMatch(known -> known.refund().equals(made.refund()))) {
+        if (goodwill > 0) {
+          correct(
+              order,
+              new Change(seen.corrections().count(), List.of(), List.of(), 0, goodwill),
+              null);
+        }
+        refund(order, made.refund(), seen.payment(), made.amount(), null);
+      }
+    }
   }
 
   /** Whether the engine has applied a command with this key. */

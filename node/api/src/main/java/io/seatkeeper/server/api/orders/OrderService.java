@@ -5,6 +5,7 @@ import io.seatkeeper.core.command.OrderCommand;
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.core.order.TicketHistory;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Rejection;
@@ -22,6 +23,7 @@ import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.orders.OrderBodies.Order;
 import io.seatkeeper.server.api.quarantine.Restores;
+import io.seatkeeper.server.api.salesrules.OrderHooks;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.auth.CurrentApiKey;
 import io.seatkeeper.server.auth.OrderKeys;
@@ -37,6 +39,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,6 +54,7 @@ public final class OrderService implements PaymentOrderAccess {
   private final EventArchive archive;
   private final CommandDispatcher dispatcher;
   private final Restores restores;
+  private final OrderHooks hooks = new OrderHooks();
   private final Map<String, OrderKeys> keys = new ConcurrentHashMap<>();
 
   public OrderService(
@@ -81,6 +85,22 @@ public final class OrderService implements PaymentOrderAccess {
       };
     }
 
+    /** The keys of the events in which it has places, or had when it ended. */
+    public List<String> eventKeys() {
+      if (order.lines().stream().allMatch(line -> line.event() == event.number())) {
+        return List.of(event.key());
+      }
+      return event
+          .shard()
+          .read(
+              view ->
+                  order.lines().stream()
+                      .flatMap(line -> Stream.ofNullable(view.event(line.event())))
+                      .map(EventView::key)
+                      .distinct()
+                      .toList());
+    }
+
     /** The order's document, for the shop or for a buyer. */
     public Order document(Exchange exchange, boolean secret) {
       return words.document(order, keys, logMillis, secret, exchange.buyersOrigin());
@@ -97,6 +117,10 @@ public final class OrderService implements PaymentOrderAccess {
     static Seen of(ShardView view, EventMetadata event, String reference) {
       return new Seen(view.group(event.group()).state(), view.order(event.number(), reference));
     }
+  }
+
+  public OrderHooks hooks() {
+    return hooks;
   }
 
   public EventDirectory events() {
@@ -304,6 +328,18 @@ public final class OrderService implements PaymentOrderAccess {
     return find(WorkspaceScope.of(event), event.key(), reference);
   }
 
+  /** The same; null if the order or its event is gone. */
+  public @Nullable Found findOrNull(String workspace, String eventKey, String reference) {
+    try {
+      return find(WorkspaceScope.of(workspace), eventKey, reference);
+    } catch (ProblemException e) {
+      if (e.problem().status() == 404) {
+        return null;
+      }
+      throw e;
+    }
+  }
+
   /** The same with everything that anybody was told of it before this call. */
   public Found findLatest(EventMetadata event, String reference) {
     catchUp(event(WorkspaceScope.of(event), event.key(), reference));
@@ -379,6 +415,11 @@ public final class OrderService implements PaymentOrderAccess {
       @Nullable RequestKey key,
       Function<EventMetadata, OrderCommand> step)
       throws InterruptedException {
+    OrderCommand command = step.apply(event);
+    if (command instanceof OrderCommand.ConfirmOrder
+        || command instanceof OrderCommand.RecordPayment) {
+      hooks.beforePayment(event, reference);
+    }
     return dispatcher.ask(
         () -> event(WorkspaceScope.of(event), event.key(), reference),
         known -> new Request(step.apply(known), key));
@@ -388,15 +429,15 @@ public final class OrderService implements PaymentOrderAccess {
    * Whether an order's latest correction is the resale of a ticket, and ended it if it has ended.
    */
   public static boolean wasResoldLast(OrderView order) {
-    return order.marks().tickets().of(TicketAction.RESELL).stream()
-        .anyMatch(
-            resale ->
-                resale.corrections() == order.corrections().count() - 1
-                    && (order.state().isBooked()
-                        || order.lines().stream()
-                            .allMatch(
-                                line ->
-                                    line.event() == resale.event()
-                                        && line.object() == resale.object())));
+    TicketHistory history = order.marks().tickets();
+    // Before feature version 24, only the time shows that a resale has ended an order.
+    return !history.of(TicketAction.END_BY_RESALE).isEmpty()
+        || history.of(TicketAction.RESELL).stream()
+            .anyMatch(
+                resale ->
+                    resale.corrections() == order.corrections().count() - 1
+                        && (order.state().isBooked()
+                            || (history.numberedLines().isEmpty()
+                                && resale.wallMillis() == order.changedWallMillis())));
   }
 }

@@ -3,10 +3,13 @@ package io.seatkeeper.server.api.payments;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.orders.OrderOperations;
 import io.seatkeeper.server.api.orders.OrderService;
+import io.seatkeeper.server.api.tickets.ResalePolicy;
 import io.seatkeeper.server.payment.OfflinePayment;
 import io.seatkeeper.server.payment.OfflinePayment.Way;
 import io.seatkeeper.server.payment.OrderName;
@@ -14,6 +17,9 @@ import io.seatkeeper.server.payment.PaymentProcessor;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Books orders that are paid later, by bank transfer or at the counter. The payment deadline is
@@ -23,8 +29,14 @@ final class PayLaterBooker {
   private final OrderOperations operations;
   private final PaymentMethods methods;
   private final PaymentProcessor payments;
+  private final ResalePolicy resale;
 
-  PayLaterBooker(OrderOperations operations, PaymentMethods methods, PaymentProcessor payments) {
+  PayLaterBooker(
+      OrderOperations operations,
+      PaymentMethods methods,
+      PaymentProcessor payments,
+      ResalePolicy resale) {
+    this.resale = resale;
     this.operations = operations;
     this.methods = methods;
     this.payments = payments;
@@ -53,11 +65,22 @@ final class PayLaterBooker {
           .at("/way")
           .thrown();
     }
+    for (String event : metadata.shard().read(view -> eventsWithReturns(view, order))) {
+      until = Collections.min(List.of(until, resale.of(order.workspace(), event).closes()));
+    }
     String payment = OfflinePayment.until(way, until.toEpochMilli(), order.reference()).reference();
     // Another request for the order may have been quicker: how it was paid then counts.
     OrderOperations.tolerating(
         () -> operations.confirm(found, payment, key), Rejection.PAYMENT_DIFFERS);
     // The buyer may have begun with a card before.
     payments.lookAfter(new OrderName(metadata.key(), order.reference()));
+  }
+
+  /** A returned place must be paid before returns close. */
+  private static List<String> eventsWithReturns(ShardView view, OrderView order) {
+    return view.claimedBy(order).stream()
+        .flatMap(offer -> Stream.ofNullable(view.event(offer.ticket().event())))
+        .map(EventView::key)
+        .toList();
   }
 }

@@ -19,6 +19,7 @@ import io.seatkeeper.server.api.orders.OrderOperations;
 import io.seatkeeper.server.api.orders.OrderService;
 import io.seatkeeper.server.api.orders.PaymentQueueStatus;
 import io.seatkeeper.server.api.salesrules.SaleRequestSupport;
+import io.seatkeeper.server.api.tickets.ResalePolicy;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
@@ -68,13 +69,14 @@ public final class PaymentEndpoints {
       PaymentProcessor payments,
       Providers providers,
       PaymentMethods methods,
-      CheckoutGuard checkout) {
+      CheckoutGuard checkout,
+      ResalePolicy resale) {
     this.checkout = checkout;
     this.orderService = orderService;
     this.payments = payments;
     this.providers = providers;
     this.methods = methods;
-    this.later = new PayLaterBooker(operations, methods, payments);
+    this.later = new PayLaterBooker(operations, methods, payments, resale);
     this.status = new PaymentQueueStatus(payments);
   }
 

@@ -85,6 +85,11 @@ public final class PaymentMethods {
     return offered;
   }
 
+  /** Whether buyers pay on the event's page, and none of its methods is possible any more. */
+  public boolean areExhausted(EventMetadata event, Instant now) {
+    return isPaidLater(event) && offered(event, now).isEmpty();
+  }
+
   /** The zone in which the venue tells times. */
   String timeZone(EventMetadata metadata) {
     return times(metadata).zone().getId();

@@ -9,6 +9,7 @@ import io.seatkeeper.server.api.payments.PaymentMethodRequests.Ways;
 import io.seatkeeper.server.api.receipts.ReceiptsFeature;
 import io.seatkeeper.server.api.salesrules.SalesRulesFeature;
 import io.seatkeeper.server.api.shows.EventDetailsFeature;
+import io.seatkeeper.server.api.tickets.ResalePolicy;
 import io.seatkeeper.server.payment.PaymentProcessor;
 import io.seatkeeper.server.payment.PaymentReconciler;
 import io.seatkeeper.server.payment.PaymentSettings;
@@ -28,7 +29,8 @@ public final class PaymentsFeature extends ApiFeature {
       EventDetailsFeature shows,
       OrdersFeature feature,
       ReceiptsFeature receipts,
-      CheckoutFeature checkout) {
+      CheckoutFeature checkout,
+      ResalePolicy resale) {
     OrderService orders = feature.orders;
     PaymentProcessor payments = feature.payments;
     PaymentSettings money = context.payments();
@@ -44,7 +46,13 @@ public final class PaymentsFeature extends ApiFeature {
         new EventCancellationEndpoints(context.events(), shows.calledOff, context.time()).routes());
     addRoutes(
         new PaymentEndpoints(
-                orders, feature.operations, payments, money.providers(), ways, checkout.guard)
+                orders,
+                feature.operations,
+                payments,
+                money.providers(),
+                ways,
+                checkout.guard,
+                resale)
             .routes());
     disputes =
         new DisputeStore(

@@ -1,10 +1,12 @@
 package io.seatkeeper.server.api.resale;
 
+import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.orders.OrderService.Found;
 import io.seatkeeper.server.api.payments.DisputeStore;
+import io.seatkeeper.server.api.tickets.HeldTicket;
 import io.seatkeeper.server.api.tickets.ScanStore;
-import io.seatkeeper.server.api.tickets.TicketPlaceLookup;
+import io.seatkeeper.server.api.tickets.TicketsFeature;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.ticketing.ticket.PhoneScans;
@@ -18,23 +20,28 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A valid ticket, with its order as it was read. */
-record OrderTicket(Found order, TicketPlace place, TicketPlaces places) {
+record OrderTicket(Found order, HeldTicket held, TicketPlaces places) {
+
   /** The first matching ticket; null if there is none, or the order has no valid tickets. */
   static @Nullable OrderTicket find(
-      Found order, TicketPlaceLookup lookup, Predicate<TicketPlace> wanted) {
-    if (!TicketEligibility.hasTickets(order.order())) {
-      return null;
-    }
-    TicketPlaces places = lookup.of(order.event().shard(), order.order());
-    return places.places().stream()
-        .filter(wanted)
-        .findFirst()
-        .map(place -> new OrderTicket(order, place, places))
-        .orElse(null);
+      Found order, TicketsFeature tickets, Predicate<HeldTicket> wanted) {
+    Shard home = order.event().shard();
+    return !TicketEligibility.hasTickets(order.order())
+        ? null
+        : tickets.holders.of(home, order.order()).stream()
+            .filter(wanted)
+            .findFirst()
+            .map(held -> new OrderTicket(order, held, tickets.places.of(home, order.order())))
+            .orElse(null);
+  }
+
+  TicketPlace place() {
+    return held.place();
   }
 
   /** Whether it was scanned under its current or an earlier code. */
   boolean isAmong(Set<PhoneScans.Ticket> scanned) {
+    TicketPlace place = place();
     long number = TicketCode.orderNumber(order.order().reference());
     return Stream.concat(
             Stream.of(place),

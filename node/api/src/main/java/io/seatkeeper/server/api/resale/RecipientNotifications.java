@@ -2,107 +2,206 @@ package io.seatkeeper.server.api.resale;
 
 import io.seatkeeper.core.order.TicketHistory;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.context.EventMetadata;
-import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.mails.ContactMails;
-import io.seatkeeper.server.api.mails.ContactMails.Draft;
 import io.seatkeeper.server.api.mails.EventMessages;
 import io.seatkeeper.server.api.mails.NotificationService;
-import io.seatkeeper.server.api.orders.OrderMapper;
-import io.seatkeeper.server.api.orders.OrderService;
+import io.seatkeeper.server.api.orders.BuyerRetentionPolicy;
 import io.seatkeeper.server.api.orders.OrderService.Found;
-import io.seatkeeper.server.api.resale.ResaleBodies.Transfer;
-import io.seatkeeper.server.api.tickets.OrderEventDetails.Evening;
-import io.seatkeeper.server.mail.EmailBody;
-import io.seatkeeper.server.problem.ProblemException;
-import io.seatkeeper.server.ticketing.page.EmailTexts;
-import io.seatkeeper.server.ticketing.page.PageTexts;
-import io.seatkeeper.server.ticketing.personaldata.MailOutbox.Waiting;
+import io.seatkeeper.server.api.shows.EventCancellationStore;
+import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore;
 import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore.Recipient;
 import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore.Stored;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Emails the recipients of transfers: the invitation, changes to their ticket, and the event's
- * announcements.
+ * Decides which emails the recipients of transfers get. An address is told once, however many
+ * tickets it has.
  */
-final class RecipientNotifications implements ContactMails.Writer, ContactMails.Audience {
-  private static final String RECEIVED = "received";
-  private static final int ID_DIGITS = 16;
+final class RecipientNotifications implements ContactMails.Audience {
+
+  static final String RECEIVED = "received";
+  static final String PASSED_ON = "passed-on";
+  static final String LINKS = "lost" + ContactMails.REQUESTED;
 
   private final PersonalDataStore people;
   private final TicketRecipientStore recipients;
-  private final OrderService orders;
   private final TransferService transfers;
-  private final EventMessages messages;
-  private final PageTexts texts;
+  private final BuyerRetentionPolicy retention;
+  private final EventCancellationStore cancellations;
+  private final TimeSource time;
 
   RecipientNotifications(
       PersonalDataStore people,
-      OrderService orders,
       TransferService transfers,
-      EventMessages messages,
-      PageTexts texts) {
+      BuyerRetentionPolicy retention,
+      EventCancellationStore cancellations,
+      TimeSource time) {
     this.people = people;
     this.recipients = new TicketRecipientStore(people);
-    this.orders = orders;
     this.transfers = transfers;
-    this.messages = messages;
-    this.texts = texts;
+    this.retention = retention;
+    this.cancellations = cancellations;
+    this.time = time;
   }
 
   @Override
-  public void announce(EventMetadata event, String kind, long number) throws InterruptedException {
+  public List<ContactMails.Holder> holders(EventMetadata event, String kind) {
+    long cancelled =
+        EventMessages.isMessage(kind) || kind.isEmpty()
+            ? cancellations.wallMillis(event)
+            : Long.MAX_VALUE;
+    Map<String, Stored> byAddress = new LinkedHashMap<>();
     for (Stored stored : recipients.ofGroup(event.workspace(), event.group())) {
-      Recipient recipient = stored.recipient();
-      Found order = recipient.notified().getOrDefault(kind, 0L) == number ? null : orderOf(stored);
-      OrderTicket ticket =
-          order == null || !TransferService.isAccepted(order, recipient)
-              ? null
-              : transfers.ticketOf(order, recipient);
-      if (ticket != null && ticket.place().event() == event.number()) {
-        people.change(transfers.notifying(stored, recipient, kind, number));
+      if (holds(stored, event, cancelled)) {
+        byAddress.merge(
+            address(stored),
+            stored,
+            BinaryOperator.maxBy(
+                Comparator.comparing(
+                    (Stored each) -> each.recipient().notified().getOrDefault(kind, 0L))));
       }
+    }
+    return byAddress.values().stream()
+        .map(
+            stored ->
+                new ContactMails.Holder(
+                    address(stored),
+                    transfers.lastMail(stored, kind),
+                    number -> transfers.notifying(stored, stored.recipient(), kind, number)))
+        .toList();
+  }
+
+  private boolean holds(Stored stored, EventMetadata event, long cancelledWallMillis) {
+    Recipient recipient = stored.recipient();
+    Found order = transfers.orderOf(stored);
+    if (order == null || !TransferService.isAccepted(order, recipient)) {
+      return false;
+    }
+    OrderTicket ticket = transfers.ticketOf(order, recipient);
+    return ticket != null
+        ? ticket.place().event() == event.number()
+        : recipient.event().equals(event.key())
+            && order.order().changedWallMillis() >= cancelledWallMillis;
+  }
+
+  private static String address(Stored stored) {
+    return PersonalDataStore.normalised(stored.recipient().mail());
+  }
+
+  @Override
+  public void sendLinks(String workspace, String address, Duration pause)
+      throws InterruptedException {
+    List<Stored> all = recipients.withAddress(workspace, address);
+    if (!all.isEmpty()
+        && all.stream()
+            .allMatch(
+                each ->
+                    time.millis() - each.recipient().notified().getOrDefault(LINKS, 0L)
+                        > pause.toMillis())) {
+      people.change(
+          transfers.notifying(all.getFirst(), all.getFirst().recipient(), LINKS, time.millis()));
     }
   }
 
   /**
    * Queues the emails that the tickets of some orders need now, and erases who has passed theirs
    * on.
+   *
+   * @return false while an erasure waits for its email
    */
-  void followTickets(ChangedOrders.Scope scope) throws InterruptedException {
+  boolean followTickets(ChangedOrders.Scope scope) throws InterruptedException {
     String reference = scope.reference();
-    List<Stored> all =
+    Set<List<Object>> told = new HashSet<>();
+    boolean done = true;
+    for (Stored stored :
         reference == null
             ? recipients.ofGroup(scope.workspace(), scope.group())
-            : recipients.ofOrder(scope.workspace(), scope.group(), reference);
-    for (Stored stored : all) {
-      Recipient recipient = stored.recipient();
-      Found order = orderOf(stored);
-      if (order == null || !TransferService.isAccepted(order, recipient)) {
-        continue;
-      }
-      TicketHistory history = order.order().marks().tickets();
-      String place = TransferService.placeOf(transfers.ticketOf(order, recipient));
-      if (history.transfers().stream()
-          .anyMatch(next -> next.ordinal() == history.ordinalAfter(recipient.transfer()))) {
-        people.change(List.of(stored.erased()));
-      } else if (!place.equals(recipient.place())) {
-        long number = recipient.notified().getOrDefault(NotificationService.UPDATED, 0L) + 1;
-        people.change(
-            transfers.notifying(
-                stored,
-                recipient.accepting(recipient.acceptedMillis(), place),
-                NotificationService.UPDATED,
-                number));
-      } else if (!place.isEmpty() && !recipient.notified().containsKey(RECEIVED)) {
-        people.change(transfers.notifying(stored, recipient, RECEIVED, 1));
+            : recipients.ofOrder(scope.workspace(), scope.group(), reference)) {
+      Found order = transfers.orderOf(stored);
+      if (order != null && hasPassedOn(order.order().marks().tickets(), stored.recipient())) {
+        done &= dismiss(stored);
+      } else if (order != null) {
+        follow(stored, order, told);
       }
     }
+    return done;
+  }
+
+  private static boolean hasPassedOn(TicketHistory history, Recipient recipient) {
+    int ordinal = history.ordinalAfter(recipient.transfer());
+    return history.transfers().stream().anyMatch(next -> next.ordinal() == ordinal);
+  }
+
+  private boolean dismiss(Stored stored) throws InterruptedException {
+    BuyerMail last = transfers.lastMail(stored, PASSED_ON);
+    boolean told = last != null && !last.state().equals(BuyerMail.WAITING);
+    if (last == null || told) {
+      people.change(
+          told
+              ? List.of(stored.erased())
+              : transfers.notifying(stored, stored.recipient(), PASSED_ON, 1));
+    }
+    return told;
+  }
+
+  private void follow(Stored stored, Found order, Set<List<Object>> told)
+      throws InterruptedException {
+    Recipient before = stored.recipient();
+    boolean accepted = TransferService.isAccepted(order, before);
+    if (!accepted && before.number() == null) {
+      return;
+    }
+    OrderTicket ticket = transfers.ticketOf(order, before);
+    Recipient now =
+        before.at(
+            ticket == null ? before.event() : ticket.order().event().key(),
+            accepted ? TransferService.placeOf(ticket) : before.place());
+    String kind = news(before, now, accepted, ticket != null);
+    long ends =
+        now.event().equals(before.event())
+            ? stored.endsWallMillis()
+            : retention.endWallMillis(stored.workspace(), now.event(), true);
+    long number = kind == null ? 0 : before.notified().getOrDefault(kind, 0L) + 1;
+    if (kind != null
+        && told.add(List.of(address(stored), now.reference(), now.event(), kind, ticket == null))) {
+      people.change(
+          transfers.notifying(
+              new Stored(stored.workspace(), stored.group(), stored.revision(), ends, before),
+              now,
+              kind,
+              number));
+    } else if (kind != null || !now.equals(before)) {
+      people.change(
+          List.of(stored.replacedBy(kind == null ? now : now.notified(kind, number), ends)));
+    }
+  }
+
+  /**
+   * The kind of email that a change needs; null for none. An invitation is told only of its end.
+   */
+  private static @Nullable String news(
+      Recipient before, Recipient now, boolean accepted, boolean valid) {
+    if (accepted && valid && !before.notified().containsKey(RECEIVED)) {
+      return RECEIVED;
+    }
+    boolean changed =
+        accepted
+            ? !now.place().equals(before.place())
+            : !valid && !before.notified().containsKey(NotificationService.UPDATED);
+    return changed ? NotificationService.UPDATED : null;
   }
 
   /** The changes that make an event's recipients last until another time. */
@@ -114,96 +213,4 @@ final class RecipientNotifications implements ContactMails.Writer, ContactMails.
                     && stored.endsWallMillis() != endsWallMillis)
         .map(stored -> stored.replacedBy(stored.recipient(), endsWallMillis));
   }
-
-  private @Nullable Found orderOf(Stored stored) {
-    try {
-      return orders.find(
-          WorkspaceScope.of(stored.workspace()),
-          stored.recipient().event(),
-          stored.recipient().reference());
-    } catch (ProblemException e) {
-      if (e.problem().status() == 404) {
-        return null;
-      }
-      throw e;
-    }
-  }
-
-  @Override
-  public @Nullable Draft write(Waiting mail, String pages) {
-    String subject = mail.mail().order();
-    for (Stored stored :
-        recipients.ofOrder(mail.workspace(), mail.group(), subject.substring(ID_DIGITS))) {
-      Found order = subject.startsWith(stored.recipient().id()) ? orderOf(stored) : null;
-      if (order != null) {
-        return write(
-            mail.mail().kind().substring(TransferService.MAIL.length()),
-            order,
-            stored.recipient(),
-            pages);
-      }
-    }
-    return null;
-  }
-
-  private @Nullable Draft write(String kind, Found order, Recipient recipient, String pages) {
-    OrderTicket ticket = transfers.ticketOf(order, recipient);
-    Evening event = transfers.eventOf(order, ticket);
-    if (event == null || (ticket == null && !kind.equals(NotificationService.UPDATED))) {
-      return null;
-    }
-    EmailTexts words = new EmailTexts(texts, recipient.language());
-    EmailTexts.Resale resale = new EmailTexts.Resale(words, event.name());
-    EmailBody body = new EmailBody().title(event.name()).paragraph(words.greeting(""));
-    if (ticket == null) {
-      var calledOff = event.calledOff();
-      body.paragraph(resale.transferCancelled())
-          .paragraph(calledOff == null ? "" : calledOff.note())
-          .panel(ContactMails.facts(event, words));
-      return new Draft(
-          recipient.mail(),
-          words,
-          calledOff == null
-              ? words.cancelledSubject(event.name())
-              : words.calledOffSubject(event.name()),
-          body,
-          false);
-    }
-    Transfer transfer = transfers.describe(order, recipient);
-    String facts = ContactMails.facts(event, words) + "\n" + transfer.displayedLabel();
-    if (kind.equals(TransferService.INVITATION)) {
-      String link =
-          pages
-              + OrderMapper.link(recipient.event(), recipient.reference())
-              + "/"
-              + recipient.ticket()
-              + "#transfer="
-              + transfers.keyOf(order, recipient);
-      body.paragraph(resale.transfer()).panel(facts).button(resale.transferOpen(), link);
-      return new Draft(recipient.mail(), words, resale.transferSubject(), body, true);
-    }
-    String link = pages + transfer.link();
-    Wording text =
-        switch (kind) {
-          case RECEIVED ->
-              new Wording(words.ticketsSubject(event.name()), resale.transferReceived());
-          case NotificationService.UPDATED ->
-              new Wording(words.updatedSubject(event.name()), resale.transferMoved());
-          case NotificationService.CHANGED ->
-              new Wording(words.changedSubject(event.name()), words.changed());
-          case NotificationService.REMINDER ->
-              new Wording(words.reminderSubject(event.name()), words.reminder());
-          default -> null;
-        };
-    return text == null
-        ? messages.draft(order.event().workspace(), event, kind, recipient.mail(), link, words)
-        : new Draft(
-            recipient.mail(),
-            words,
-            text.subject,
-            body.paragraph(text.introduction).panel(facts).button(words.open(), link),
-            false);
-  }
-
-  private record Wording(String subject, String introduction) {}
 }

@@ -2,9 +2,11 @@ package io.seatkeeper.server.api.resale;
 
 import io.avaje.jsonb.Json;
 import io.seatkeeper.core.engine.Limits;
+import io.seatkeeper.server.api.orders.OrderBodies;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.json.ResponseSchema;
+import io.seatkeeper.server.ticketing.ticket.TicketBodies;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -59,7 +61,10 @@ public final class ResaleBodies {
   public record TicketKey(
       @ApiDoc("The order's key, or the transfer's key to accept it. A shop omits the order's key.")
           @FieldLimits(least = 1, most = 64)
-          @Nullable String key) {}
+          @Nullable String key,
+      @ApiDoc("Only to accept a transfer: the recipient's name, by which staff find the ticket.")
+          @FieldLimits(most = 200)
+          @Nullable String name) {}
 
   /** A waiting list entry. */
   @Json
@@ -99,7 +104,19 @@ public final class ResaleBodies {
               format = "date-time")
           @Nullable String expiresAt,
       @ApiDoc("The hold token with which to open the order; only in the response to a claim.")
-          @Nullable String holdToken) {}
+          @Nullable String holdToken,
+      @ApiDoc("The fan's address, for the checkout; only in the response to a claim.")
+          @Nullable String mail,
+      @Nullable OfferPrice price) {}
+
+  /** The cost of an offer. */
+  @Json
+  @ResponseSchema("The offer at today's prices; absent while it cannot be bought.")
+  public record OfferPrice(
+      @ApiDoc("The tickets, with the types to order.") List<OrderBodies.Line> lines,
+      @ApiDoc("With all fees, in minor units.") long total,
+      @ApiDoc("ISO 4217; empty for a free event.") String currency,
+      @ApiDoc("The currency's number of decimal places.") int currencyDigits) {}
 
   /** A seat or standing area in an offer. */
   @Json
@@ -144,7 +161,9 @@ public final class ResaleBodies {
       @ApiDoc("An entry counts in each category that it accepts.") List<CategoryDemand> categories,
       @ApiDoc("The number of tickets offered for return.") int returnsOffered,
       @ApiDoc("The number of returned tickets that were resold.") int resold,
-      @ApiDoc("The number of transfers.") int transfers) {}
+      @ApiDoc("The number of transfers.") int transfers,
+      @ApiDoc("Whether a mail server is set up, which the waiting list and transfers need.")
+          boolean sendsMail) {}
 
   /** The demand for one category. */
   @Json
@@ -173,5 +192,9 @@ public final class ResaleBodies {
       @ApiDoc("The event's display name.") String eventName,
       @ApiDoc("The label of the seat or standing area that buyers see.") String displayedLabel,
       @ApiDoc("The path of the recipient's ticket page; absent until the transfer is accepted.")
-          @Nullable String link) {}
+          @Nullable String link,
+      @ApiDoc("The sender's name; empty if unknown, and once accepted.") String sender,
+      TicketBodies.TicketShow show,
+      @ApiDoc("The organiser's name; empty if not set.") String house,
+      @ApiDoc("The picture name of the organiser's logo; empty for none.") String logo) {}
 }

@@ -89,6 +89,7 @@ final class ResaleSettingsEndpoints {
             .flatMap(order -> order.marks().tickets().changes().stream())
             .filter(change -> change.event() == event.number())
             .toList();
+    boolean payable = service.canBePaid(event);
     ListDemand demand =
         service.read(
             event,
@@ -97,7 +98,7 @@ final class ResaleSettingsEndpoints {
               List<CategoryDemand> categories = categories(view, seen);
               return new ListDemand(
                   WaitingListEndpoints.state(current),
-                  blockedBy(seen, current, categories),
+                  blockedBy(seen, current, categories, payable),
                   list.count(Status.WAITING),
                   list.count(Status.ALLOCATED) + list.count(Status.OFFERED),
                   list.count(Status.PURCHASED),
@@ -105,7 +106,8 @@ final class ResaleSettingsEndpoints {
                   categories,
                   seen.returns().size(),
                   count(changes, TicketAction.RESELL),
-                  count(changes, TicketAction.TRANSFER));
+                  count(changes, TicketAction.TRANSFER),
+                  context.mail().sends());
             });
     return ApiResponse.json(200, Json.type(ListDemand.class), demand);
   }
@@ -135,10 +137,14 @@ final class ResaleSettingsEndpoints {
   }
 
   private static @Nullable String blockedBy(
-      EventView event, ResalePolicy.Current current, List<CategoryDemand> categories) {
+      EventView event,
+      ResalePolicy.Current current,
+      List<CategoryDemand> categories,
+      boolean payable) {
     WaitingListView list = event.waitingList();
+    boolean onSale = payable && event.sale().state() == SaleState.ON_SALE;
     if (list.count(Status.ALLOCATED) > 0) {
-      return "mail";
+      return onSale ? "mail" : "not-on-sale";
     }
     if (list.count(Status.WAITING) == 0) {
       return null;
@@ -146,7 +152,7 @@ final class ResaleSettingsEndpoints {
     if (current.mode() != Mode.OPEN) {
       return current.mode().name().toLowerCase(Locale.ROOT);
     }
-    if (event.sale().state() != SaleState.ON_SALE) {
+    if (!onSale) {
       return "not-on-sale";
     }
     return categories.stream().anyMatch(each -> each.setAside() > 0) ? "no-fit" : "no-places";

@@ -2,10 +2,7 @@ package io.seatkeeper.server.api.resale;
 
 import io.seatkeeper.core.command.WaitingListCommand.Mode;
 import io.seatkeeper.core.order.ReturnIndex;
-import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventView;
-import io.seatkeeper.core.waitinglist.WaitingListEntry;
-import io.seatkeeper.core.waitinglist.WaitingListEntry.Status;
 import io.seatkeeper.core.waitinglist.WaitingListView;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.replication.time.ScheduledTask;
@@ -14,17 +11,14 @@ import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.orders.BuyerRetentionPolicy;
-import io.seatkeeper.server.api.orders.OrderOperations;
-import io.seatkeeper.server.api.resale.WaitingContacts.Contact;
-import io.seatkeeper.server.api.resale.WaitingContacts.StoredContact;
 import io.seatkeeper.server.scheduling.PeriodicTask;
-import io.seatkeeper.server.ticketing.personaldata.MailOutbox;
-import io.seatkeeper.server.ticketing.personaldata.QueuedEmail;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
@@ -43,7 +37,7 @@ final class ResaleTask {
   private final ReturnService returns;
   private final RecipientNotifications recipients;
   private final BuyerRetentionPolicy retention;
-  private final MailOutbox outbox;
+  private final OfferNotifications offers;
   private final ChangedOrders changedOrders = new ChangedOrders();
   private Map<Integer, Instant> retainedUntil = new HashMap<>();
   private long rounds;
@@ -54,6 +48,7 @@ final class ResaleTask {
       WaitingContacts contacts,
       ReturnService returns,
       RecipientNotifications recipients,
+      OfferNotifications offers,
       BuyerRetentionPolicy retention) {
     this.context = context;
     this.lists = lists;
@@ -61,17 +56,13 @@ final class ResaleTask {
     this.returns = returns;
     this.recipients = recipients;
     this.retention = retention;
-    this.outbox = new MailOutbox(context.personalData(), context.time());
+    this.offers = offers;
   }
 
   /** The state of an event at the start of a round. */
   private record Seen(
-      int number,
-      String workspace,
-      String key,
-      boolean hasList,
-      List<WaitingListEntry> allocated,
-      List<ReturnIndex.Offer> returns) {
+      int number, String workspace, String key, boolean hasList, List<ReturnIndex.Offer> returns) {
+
     static Seen of(EventView event) {
       WaitingListView list = event.waitingList();
       return new Seen(
@@ -79,9 +70,6 @@ final class ResaleTask {
           event.workspace(),
           event.key(),
           list.header().joins() > 0 || list.header().mode() != Mode.CLOSED,
-          list.count(Status.ALLOCATED) == 0
-              ? List.of()
-              : list.offers().stream().filter(entry -> entry.status() == Status.ALLOCATED).toList(),
           event.returns());
     }
   }
@@ -92,6 +80,7 @@ final class ResaleTask {
 
   private void round() throws InterruptedException {
     if (!context.personalData().isLeader()) {
+      offers.watchOnly(Set.of());
       return;
     }
     List<Seen> events =
@@ -107,6 +96,7 @@ final class ResaleTask {
                                     .toList())
                         .stream())
             .toList();
+    offers.watchOnly(events.stream().map(Seen::number).collect(Collectors.toSet()));
     for (Seen seen : events) {
       if (seen.hasList || !seen.returns.isEmpty()) {
         PeriodicTask.attempt(
@@ -126,8 +116,9 @@ final class ResaleTask {
       PeriodicTask.attempt(
           "resale",
           () -> {
-            recipients.followTickets(scope);
-            changedOrders.done(scope);
+            if (recipients.followTickets(scope)) {
+              changedOrders.done(scope);
+            }
           });
     }
   }
@@ -137,56 +128,7 @@ final class ResaleTask {
     if (!seen.returns.isEmpty()) {
       returns.withdrawUnsellable(event, seen.returns);
     }
-    List<PersonalDataChange> emails = new ArrayList<>();
-    for (WaitingListEntry entry : seen.allocated) {
-      emails.addAll(advance(event, entry));
-    }
-    change(emails.stream());
-  }
-
-  /**
-   * Starts an offer once its email has left the outbox. Returns the changes that queue that email.
-   */
-  private List<PersonalDataChange> advance(EventMetadata event, WaitingListEntry entry)
-      throws InterruptedException {
-    StoredContact stored = contacts.find(event, entry.id());
-    String id = WaitingContacts.id(entry.id());
-    if (stored == null) {
-      // The person's data was erased, unless it has not reached this node yet.
-      context.personalData().catchUp(event.workspace());
-      if (contacts.find(event, entry.id()) == null) {
-        lists.leave(event, entry.id());
-      }
-    } else if (stored.contact().notified() == entry.token()) {
-      if (!outbox.isQueued(event.workspace(), event.group(), WaitingListService.OFFER_MAIL, id)) {
-        OrderOperations.tolerating(
-            () -> lists.start(event, entry), Rejection.OFFER_ENDED, Rejection.ORDER_STILL_OPEN);
-      }
-    } else if (context.mail().sends()) {
-      Contact contact = stored.contact();
-      QueuedEmail email =
-          new QueuedEmail(
-              event.key(),
-              id,
-              WaitingListService.OFFER_MAIL,
-              entry.sequence(),
-              context.time().millis(),
-              false);
-      return List.of(
-          WaitingContacts.storing(
-              event,
-              entry.id(),
-              stored.revision(),
-              stored.endsWallMillis(),
-              new Contact(
-                  contact.mail(),
-                  contact.event(),
-                  contact.request(),
-                  contact.confirmed(),
-                  entry.token())),
-          MailOutbox.queueing(event.workspace(), event.group(), email, stored.endsWallMillis()));
-    }
-    return List.of();
+    offers.follow(event);
   }
 
   /** Keeps addresses for as long as buyers' data, also after the event is rescheduled. */
@@ -198,6 +140,7 @@ final class ResaleTask {
         if (!end.equals(retainedUntil.get(seen.number))) {
           EventMetadata event = context.events().find(WorkspaceScope.of(seen.workspace), seen.key);
           change(
+              context.personalData(),
               Stream.concat(
                   contacts.keepingUntil(event, end.toEpochMilli()),
                   recipients.keepingUntil(event, end.toEpochMilli())));
@@ -209,9 +152,10 @@ final class ResaleTask {
   }
 
   /** The batch size is even, so an email and its note are written together. */
-  private void change(Stream<PersonalDataChange> changes) throws InterruptedException {
+  static void change(PersonalDataStore people, Stream<PersonalDataChange> changes)
+      throws InterruptedException {
     for (List<PersonalDataChange> batch : changes.gather(Gatherers.windowFixed(BATCH)).toList()) {
-      context.personalData().change(batch);
+      people.change(batch);
     }
   }
 }

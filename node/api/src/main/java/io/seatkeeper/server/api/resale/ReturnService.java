@@ -1,11 +1,20 @@
 package io.seatkeeper.server.api.resale;
 
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
+import io.seatkeeper.core.command.OrderItem;
 import io.seatkeeper.core.order.ReturnIndex;
 import io.seatkeeper.core.order.TicketChange;
+import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.context.WorkspaceScope;
+import io.seatkeeper.server.api.orders.ExternallyPaidOrders;
 import io.seatkeeper.server.api.orders.OrderOperations;
 import io.seatkeeper.server.api.orders.OrderService.Found;
 import io.seatkeeper.server.api.orders.OrdersFeature;
@@ -15,19 +24,33 @@ import io.seatkeeper.server.api.tickets.TicketsFeature;
 import io.seatkeeper.server.payment.OfflinePayment;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.ticketing.ticket.PhoneScans;
 import io.seatkeeper.server.ticketing.ticket.TicketCode;
 import io.seatkeeper.server.ticketing.ticket.TicketPlace;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Offers tickets for return and withdraws them. The engine resells them. Not for event loops. */
 final class ReturnService {
+  private static final Logger LOG = LoggerFactory.getLogger(ReturnService.class);
+  private static final Duration CATCH_UP = Duration.ofSeconds(2);
+
+  private final Shard catalogue;
   private final OrdersFeature orders;
   private final TicketsFeature tickets;
   private final DisputeStore disputes;
 
-  ReturnService(OrdersFeature orders, TicketsFeature tickets, DisputeStore disputes) {
+  ReturnService(
+      Shard catalogue, OrdersFeature orders, TicketsFeature tickets, DisputeStore disputes) {
+    this.catalogue = catalogue;
     this.orders = orders;
     this.tickets = tickets;
     this.disputes = disputes;
@@ -41,18 +64,64 @@ final class ReturnService {
               "Event " + event.key() + " does not take returns now. Ask the organiser.")
           .thrown();
     }
+    if (ExternallyPaidOrders.is(ticket.order().order())) {
+      throw Problem.of(
+              ProblemCode.RESALE_NOT_OFFERED,
+              "This ticket was not paid here, so it cannot be refunded. Ask the organiser.")
+          .thrown();
+    }
     ticket.requireUnencumbered(tickets.scans, disputes);
-    if (!tickets
-        .access
-        .invitations(ticket.order().order(), event.key(), ticket.place())
-        .isEmpty()) {
+    if (!ticket.held().invitations().isEmpty()) {
       throw Problem.of(
               ProblemCode.TRANSFER_PENDING,
               "This ticket has been sent to somebody. Cancel the transfer first.")
           .thrown();
     }
-    return orders.operations.changeTicket(
-        ticket.order(), TicketAction.OFFER_RETURN, ticket.place(), 0);
+    Reply offered =
+        orders.operations.changeTicket(
+            ticket.order(), TicketAction.OFFER_RETURN, ticket.place(), 0);
+    recordGoodwill(ticket.order());
+    return offered;
+  }
+
+  /** The seller is then shown, and gets, the right refund. */
+  private void recordGoodwill(Found seller) throws InterruptedException {
+    try {
+      orders.operations.recordGoodwill(seller);
+    } catch (ProblemException e) {
+      LOG.info(
+          "Could not record a refund that was made at the provider for order {}: {}",
+          seller.order().reference(),
+          e.getMessage());
+    }
+  }
+
+  /**
+   * Ends an order that is about to be paid, or its claim, if its returned ticket must not be sold
+   * any more.
+   */
+  void checkBeforePayment(EventMetadata near, String reference) throws InterruptedException {
+    Map<String, List<ReturnIndex.Offer>> claims =
+        near.shard().read(view -> claimsByEvent(view, view.order(near.number(), reference)));
+    for (Map.Entry<String, List<ReturnIndex.Offer>> each : claims.entrySet()) {
+      CommandDispatcher.catchUp(List.of(catalogue), CATCH_UP);
+      EventMetadata event = orders.orders.event(WorkspaceScope.of(near), each.getKey(), reference);
+      for (String seller :
+          each.getValue().stream().map(ReturnIndex.Offer::order).distinct().toList()) {
+        recordGoodwill(orders.orders.find(event, seller));
+      }
+      withdrawUnsellable(event, each.getValue());
+    }
+  }
+
+  private static Map<String, List<ReturnIndex.Offer>> claimsByEvent(
+      ShardView view, @Nullable OrderView order) {
+    return order == null
+        ? Map.of()
+        : view.claimedBy(order).stream()
+            .collect(
+                Collectors.groupingBy(
+                    offer -> Objects.requireNonNull(view.event(offer.ticket().event())).key()));
   }
 
   Reply withdraw(OrderTicket ticket) throws InterruptedException {
@@ -61,10 +130,10 @@ final class ReturnService {
   }
 
   /**
-   * Gives sellers back the tickets that must no longer be resold. Those being bought are left for
-   * the next call.
+   * Gives sellers back the tickets that must not be resold any more. One task and many payments may
+   * ask at once.
    */
-  void withdrawUnsellable(EventMetadata event, List<ReturnIndex.Offer> offers)
+  synchronized void withdrawUnsellable(EventMetadata event, List<ReturnIndex.Offer> offers)
       throws InterruptedException {
     ResalePolicy.Current current = tickets.resale.of(event);
     Set<PhoneScans.Ticket> scanned = tickets.scans.scanned(event.workspace(), event.key());
@@ -76,35 +145,61 @@ final class ReturnService {
               && scanned.contains(
                   new PhoneScans.Ticket(
                       ticket.object(), ticket.ordinal(), TicketCode.orderNumber(offer.order())));
-      if (current.returns() && !used && !disputed.contains(offer.order())) {
-        continue;
-      }
-      if (ticket.buyerOrder().isEmpty()) {
-        TicketPlace place =
-            new TicketPlace(ticket.event(), ticket.object(), ticket.ordinal(), ticket.ticketType());
+      Found seller = orders.orders.find(event, offer.order());
+      TicketChange offered =
+          seller
+              .order()
+              .marks()
+              .tickets()
+              .offerOf(ticket.event(), ticket.object(), ticket.ordinal());
+      boolean sellable =
+          current.returns()
+              && !used
+              && !disputed.contains(offer.order())
+              && !ExternallyPaidOrders.is(seller.order());
+      if (!sellable && offered != null) {
         OrderOperations.tolerating(
-            () ->
-                orders.operations.changeTicket(
-                    orders.orders.find(event, offer.order()),
-                    TicketAction.WITHDRAW_RETURN,
-                    place,
-                    0),
+            () -> end(seller, offered, used, current.cancelled()),
             Rejection.RETURN_RESERVED,
             Rejection.ORDER_CORRECTED,
-            Rejection.ORDER_STEP_NOT_POSSIBLE);
-      } else if (used || current.ended()) {
-        endReservation(orders.orders.find(event, ticket.buyerOrder()));
+            Rejection.ORDER_STEP_NOT_POSSIBLE,
+            Rejection.ORDER_ENDED);
       }
     }
   }
 
-  /** A reservation must not be paid at the door while the seller is inside. */
-  private void endReservation(Found buyer) throws InterruptedException {
-    if (buyer.order().awaitsPayment() && OfflinePayment.later(buyer.order()) != null) {
-      OrderOperations.tolerating(
-          () -> orders.operations.voidPayment(buyer, null),
-          Rejection.ORDER_STEP_NOT_POSSIBLE,
-          Rejection.ORDER_ENDED);
+  /**
+   * Returns whether the offer has ended. A buyer who has begun to pay keeps the place, unless the
+   * seller is inside.
+   *
+   * @param quietly whether the seller is not told, because the event is cancelled
+   */
+  private boolean end(Found seller, TicketChange ticket, boolean used, boolean quietly)
+      throws InterruptedException {
+    if (!ticket.buyerOrder().isEmpty()) {
+      Found buyer = orders.orders.find(seller.event(), ticket.buyerOrder());
+      if (buyer.order().state() == OrderState.OPEN) {
+        orders.operations.cancel(buyer, null);
+      } else if (!used) {
+        return false;
+      } else if (OfflinePayment.later(buyer.order()) == null) {
+        orders.operations.voidPayment(buyer, null);
+      } else {
+        String type =
+            buyer.order().lines().stream().anyMatch(ticket::isIn) ? ticket.ticketType() : "";
+        orders.operations.giveBack(
+            buyer, List.of(new OrderItem(ticket.event(), ticket.object(), 1, type)));
+      }
     }
+    boolean tells =
+        !quietly
+            && VersionedFeature.RETURN_CLAIMS.isIn(
+                seller.event().shard().read(ShardView::behaviourVersion));
+    orders.operations.changeTicket(
+        seller,
+        tells ? TicketAction.EXPIRE_RETURN : TicketAction.WITHDRAW_RETURN,
+        new TicketPlace(ticket.event(), ticket.object(), ticket.ordinal(), ticket.ticketType()),
+        0);
+    return true;
   }
 }

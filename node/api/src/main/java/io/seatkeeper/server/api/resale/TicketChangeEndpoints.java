@@ -25,6 +25,7 @@ import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.text.NormalizedText;
 import io.seatkeeper.server.ticketing.personaldata.MailAddress;
 import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore.Stored;
 import java.util.List;
@@ -89,7 +90,7 @@ final class TicketChangeEndpoints {
 
   private ApiResponse send(Exchange exchange) throws InterruptedException {
     NewTransfer body = exchange.body(TRANSFER);
-    String mail = MailAddress.checked(body.mail(), "/mail");
+    String mail = MailAddress.required(body.mail(), "/mail");
     OrderTicket ticket = ticket(exchange, body.key(), true);
     guard.admit(exchange, mail, ticket.order().event(), ticket.order().order().reference());
     transfers.send(
@@ -112,10 +113,16 @@ final class TicketChangeEndpoints {
   }
 
   private ApiResponse accept(Exchange exchange) throws InterruptedException {
-    String key = exchange.body(KEY).key();
+    TicketKey body = exchange.body(KEY);
+    String name = NormalizedText.clean(Objects.requireNonNullElse(body.name(), "").strip());
+    if (NormalizedText.hasControls(name)) {
+      throw Problem.of(ProblemCode.VALUE_INVALID, "Enter the name on one line.")
+          .at("/name")
+          .thrown();
+    }
     Found order = order(exchange);
-    Stored invitation = transfers.withKey(order, exchange.param("ticket"), key);
-    transfers.accept(order, invitation);
+    Stored invitation = transfers.withKey(order, exchange.param("ticket"), body.key());
+    transfers.accept(order, invitation, name);
     return describe(orders.orders.find(order.event(), order.order().reference()), invitation);
   }
 
@@ -147,12 +154,12 @@ final class TicketChangeEndpoints {
     OrderTicket ticket =
         OrderTicket.find(
             order,
-            tickets.places,
-            place -> TicketAccess.isNamed(order.order(), place, event.number(), name));
+            tickets,
+            held -> TicketAccess.isNamed(order.order(), held.place(), event.number(), name));
     if (ticket == null || ticket.place().event() != event.number()) {
       throw TicketService.unknown(name);
     }
-    boolean received = TicketAccess.transferOf(order.order(), ticket.place()) != null;
+    boolean received = ticket.held().transferred();
     if (received && (holder == Holder.ORDER_KEY || !byRecipient)) {
       throw Problem.of(Rejection.TICKET_TRANSFERRED, reference).thrown();
     }

@@ -3,6 +3,9 @@ package io.seatkeeper.server.api.resale;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.EventMetadata;
@@ -17,19 +20,23 @@ import io.seatkeeper.server.api.tickets.OrderEventDetails;
 import io.seatkeeper.server.api.tickets.OrderEventDetails.Evening;
 import io.seatkeeper.server.api.tickets.TicketsFeature;
 import io.seatkeeper.server.charts.SeatLabelRowSplitter;
+import io.seatkeeper.server.mail.GreetingName;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.text.Letterhead;
+import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
 import io.seatkeeper.server.ticketing.personaldata.MailOutbox;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import io.seatkeeper.server.ticketing.personaldata.QueuedEmail;
 import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore;
 import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore.Recipient;
 import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore.Stored;
 import io.seatkeeper.server.ticketing.personaldata.UndeliveredMails;
-import io.seatkeeper.server.ticketing.ticket.TicketPlace;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -48,6 +55,9 @@ final class TransferService {
 
   /** An acceptance that has not reached the order after this long has failed. */
   private static final long ACCEPTING_MILLIS = 60_000;
+
+  /** A request for the same invitation within this time is a retry. */
+  private static final long RESEND_MILLIS = 60_000;
 
   private final ApiContext context;
   private final OrdersFeature orders;
@@ -79,11 +89,22 @@ final class TransferService {
       throws InterruptedException {
     requireTransferable(ticket);
     mails.requireServer();
-    List<Stored> earlier = invitations(ticket);
-    if (earlier.stream().anyMatch(each -> each.recipient().mail().equalsIgnoreCase(mail))) {
-      return;
+    List<Stored> earlier = ticket.held().invitations();
+    long now = context.time().millis();
+    for (Stored same : earlier) {
+      if (same.recipient().mail().equalsIgnoreCase(mail)) {
+        BuyerMail last = lastMail(same, INVITATION);
+        if (last == null || last.isMissed() || now - last.number() > RESEND_MILLIS) {
+          context
+              .personalData()
+              .change(notifying(same, same.recipient(), INVITATION, now, byStaff));
+        }
+        return;
+      }
     }
     EventMetadata event = ticket.order().event();
+    boolean numbered =
+        VersionedFeature.TICKET_HOLDERS.isIn(event.shard().read(ShardView::behaviourVersion));
     Recipient recipient =
         new Recipient(
             mail,
@@ -94,7 +115,9 @@ final class TransferService {
             ticket.place().name(),
             0,
             "",
-            Map.of());
+            Map.of(),
+            numbered ? ticket.held().number() : null,
+            null);
     Stored stored =
         new Stored(
             event.workspace(),
@@ -107,7 +130,7 @@ final class TransferService {
         .change(
             Stream.concat(
                     cancelling(earlier).stream(),
-                    notifying(stored, recipient, INVITATION, 1, byStaff).stream())
+                    notifying(stored, recipient, INVITATION, now, byStaff).stream())
                 .toList());
   }
 
@@ -116,12 +139,24 @@ final class TransferService {
   }
 
   void cancel(OrderTicket ticket) throws InterruptedException {
-    context.personalData().change(cancelling(invitations(ticket)));
+    context.personalData().change(cancelling(ticket.held().invitations()));
   }
 
-  private List<Stored> invitations(OrderTicket ticket) {
-    return tickets.access.invitations(
-        ticket.order().order(), ticket.order().event().key(), ticket.place());
+  /** A recipient's latest email of a kind, dated by its number; null for none. */
+  @Nullable BuyerMail lastMail(Stored stored, String kind) {
+    Long number = stored.recipient().notified().get(kind);
+    if (number == null) {
+      return null;
+    }
+    MailOutbox outbox = new MailOutbox(context.personalData(), context.time());
+    String subject = stored.recipient().subject();
+    String state =
+        outbox.isQueued(stored.workspace(), stored.group(), MAIL + kind, subject)
+            ? BuyerMail.WAITING
+            : outbox.undelivered().has(stored.workspace(), stored.group(), MAIL + kind, subject)
+                ? BuyerMail.REFUSED
+                : BuyerMail.SENT;
+    return new BuyerMail(kind, number, state, Instant.ofEpochMilli(number).toString(), "");
   }
 
   private List<PersonalDataChange> cancelling(List<Stored> invitations) {
@@ -138,11 +173,7 @@ final class TransferService {
     List<PersonalDataChange> changes = new ArrayList<>();
     for (Stored each : invitations) {
       changes.add(each.erased());
-      changes.addAll(
-          failures.erasure(
-              each.workspace(),
-              each.group(),
-              each.recipient().id() + each.recipient().reference()));
+      changes.addAll(failures.erasure(each.workspace(), each.group(), each.recipient().subject()));
     }
     return changes;
   }
@@ -155,14 +186,7 @@ final class TransferService {
               "Event " + event.key() + " does not allow transfers. Ask the organiser.")
           .thrown();
     }
-    TicketPlace place = ticket.place();
-    if (ticket
-            .order()
-            .order()
-            .marks()
-            .tickets()
-            .offerOf(place.event(), place.object(), place.ordinal())
-        != null) {
+    if (ticket.held().offered()) {
       throw Problem.of(Rejection.RETURN_PENDING, ticket.order().order().reference()).thrown();
     }
     ticket.requireUnencumbered(tickets.scans, disputes);
@@ -177,12 +201,7 @@ final class TransferService {
       Stored stored, Recipient next, String kind, long number, boolean byStaff) {
     QueuedEmail email =
         new QueuedEmail(
-            next.event(),
-            next.id() + next.reference(),
-            MAIL + kind,
-            number,
-            context.time().millis(),
-            byStaff);
+            next.event(), next.subject(), MAIL + kind, number, context.time().millis(), byStaff);
     return List.of(
         stored.replacedBy(next.notified(kind, number), stored.endsWallMillis()),
         MailOutbox.queueing(stored.workspace(), stored.group(), email, stored.endsWallMillis()));
@@ -209,7 +228,7 @@ final class TransferService {
   }
 
   /** The record is updated first, so that the sender's cancellation either wins or fails. */
-  void accept(Found order, Stored invitation) throws InterruptedException {
+  void accept(Found order, Stored invitation, String name) throws InterruptedException {
     Recipient recipient = invitation.recipient();
     if (isAccepted(order, recipient)) {
       return;
@@ -224,7 +243,9 @@ final class TransferService {
         .change(
             List.of(
                 invitation.replacedBy(
-                    recipient.accepting(context.time().millis(), placeOf(ticket)),
+                    recipient
+                        .accepting(context.time().millis(), name)
+                        .at(recipient.event(), placeOf(ticket)),
                     invitation.endsWallMillis())));
     orders.operations.changeTicket(
         order, TicketAction.TRANSFER, ticket.place(), recipient.transfer());
@@ -234,16 +255,29 @@ final class TransferService {
     return order.order().marks().tickets().ordinalAfter(recipient.transfer()) >= 0;
   }
 
-  /** The valid ticket that a recipient has or is invited to; null for none. */
+  /** The order of a recipient's ticket; null if it is gone. */
+  @Nullable Found orderOf(Stored stored) {
+    return orders.orders.findOrNull(
+        stored.workspace(), stored.recipient().event(), stored.recipient().reference());
+  }
+
+  /** The valid ticket that a recipient has or is invited to, under its own event; null for none. */
   @Nullable OrderTicket ticketOf(Found order, Recipient recipient) {
-    int ordinal = order.order().marks().tickets().ordinalAfter(recipient.transfer());
-    return OrderTicket.find(
-        order,
-        tickets.places,
-        place ->
-            ordinal < 0
-                ? place.event() == order.event().number() && place.name().equals(recipient.ticket())
-                : place.ordinal() == ordinal);
+    OrderTicket ticket =
+        OrderTicket.find(order, tickets, held -> held.isOfTransfer(recipient.id()));
+    Evening other =
+        ticket == null || ticket.place().event() == order.event().number()
+            ? null
+            : eventOf(order, ticket);
+    if (ticket == null || other == null) {
+      return ticket;
+    }
+    EventMetadata event =
+        orders.orders.event(WorkspaceScope.of(order.event()), other.event(), recipient.reference());
+    return new OrderTicket(
+        new Found(event, order.order(), order.keys(), order.words(), order.logMillis()),
+        ticket.held(),
+        ticket.places());
   }
 
   /** Changes whenever the recipient needs to be told. */
@@ -269,14 +303,30 @@ final class TransferService {
       throw unknown();
     }
     int object = ticket.place().object();
-    Venue venue =
-        context.events().find(WorkspaceScope.of(order.event()), event.event()).venueWith(object);
+    Venue venue = ticket.order().event().venueWith(object);
     String link =
         isAccepted(order, recipient)
             ? tickets.access.link(
                 order.event(), recipient.reference(), order.order(), event.event(), ticket.place())
             : null;
-    return new Transfer(event.name(), SeatLabelRowSplitter.label(venue.object(object)), link);
+    Letterhead house = tickets.tickets.letterhead(order.event());
+    return new Transfer(
+        event.name(),
+        SeatLabelRowSplitter.label(venue.object(object)),
+        link,
+        link == null ? holderName(ticket) : "",
+        event.show(),
+        house.name(),
+        house.logo());
+  }
+
+  private String holderName(OrderTicket ticket) {
+    OrderView order = ticket.order().order();
+    PersonalDataStore.Kept buyer =
+        ticket.held().transferred()
+            ? null
+            : context.personalData().buyer(order.workspace(), order.group(), order.reference());
+    return GreetingName.of(buyer == null ? ticket.held().recipientName() : buyer.buyer().name());
   }
 
   private static ProblemException unknown() {

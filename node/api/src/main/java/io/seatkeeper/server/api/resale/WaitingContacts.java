@@ -11,6 +11,7 @@ import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +32,8 @@ public final class WaitingContacts {
    *
    * @param request the latest request to join
    * @param confirmed whether that request was confirmed
-   * @param notified identifies the latest offer whose email was queued; 0 for none
+   * @param notified the token of the offer that the fan was told of, {@link
+   *     OfferNotifications#CANCELLATION}, or 0
    */
   @io.avaje.jsonb.Json
   public record Contact(
@@ -72,6 +74,16 @@ public final class WaitingContacts {
 
   void forget(EventMetadata event, long entry) throws InterruptedException {
     people.forget(event.workspace(), KIND, key(event, entry));
+  }
+
+  /** The ids of an event's contacts that match. */
+  List<Long> ids(EventMetadata event, Predicate<Contact> wanted) {
+    return people.records(event.workspace(), KIND, event.key() + "/").stream()
+        .filter(record -> wanted.test(READ.fromJson(record.bytes().toArray())))
+        .map(
+            record ->
+                HexFormat.fromHexDigitsToLong(record.key().substring(event.key().length() + 1)))
+        .toList();
   }
 
   /** The changes that make an event's confirmed contacts last until another time. */

@@ -6,6 +6,7 @@ import io.seatkeeper.core.command.WaitingListCommand.Mode;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.waitinglist.WaitingListEntry;
 import io.seatkeeper.core.waitinglist.WaitingListEntry.Status;
+import io.seatkeeper.server.api.checkout.CheckoutGuard;
 import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.mailguard.MailGuard;
@@ -51,6 +52,7 @@ final class WaitingListEndpoints {
   private static final Pattern ID = Pattern.compile("[0-9a-f]{16}");
 
   private final MailGuard guard;
+  private final CheckoutGuard limits;
   private final EventDirectory events;
   private final WaitingListService service;
   private final WaitingContacts contacts;
@@ -63,7 +65,9 @@ final class WaitingListEndpoints {
       WaitingContacts contacts,
       ResalePolicy policy,
       NotificationService mails,
-      MailGuard guard) {
+      MailGuard guard,
+      CheckoutGuard limits) {
+    this.limits = limits;
     this.guard = guard;
     this.events = events;
     this.service = service;
@@ -129,8 +133,18 @@ final class WaitingListEndpoints {
     EventMetadata event = events.find(exchange);
     Contact wanted = checked(event, body);
     long id = service.idOf(event, wanted.mail());
-    service.join(event, id, wanted);
+    join(event, id, wanted);
     return describe(exchange, event, id, false);
+  }
+
+  private void join(EventMetadata event, long id, Contact wanted) throws InterruptedException {
+    if (!limits.allows(event, wanted.mail(), wanted.demand().quantity())) {
+      throw Problem.of(
+              Rejection.PURCHASE_LIMIT_EXCEEDED, Integer.toString(service.maxQuantity(event)))
+          .at("/quantity")
+          .thrown();
+    }
+    service.join(event, id, wanted);
   }
 
   private Contact checked(EventMetadata event, NewEntry body) {
@@ -138,7 +152,7 @@ final class WaitingListEndpoints {
       throw Problem.of(Rejection.WAITING_LIST_CLOSED, event.key()).thrown();
     }
     Contact wanted =
-        new Contact(MailAddress.checked(body.mail(), "/mail"), event.key(), body, false, 0);
+        new Contact(MailAddress.required(body.mail(), "/mail"), event.key(), body, false, 0);
     int most = service.maxQuantity(event);
     if (body.quantity() > most) {
       throw Problem.of(Rejection.PURCHASE_LIMIT_EXCEEDED, Integer.toString(most))
@@ -178,7 +192,7 @@ final class WaitingListEndpoints {
     service.catchUp(event);
     StoredContact stored = contacts.find(event, id);
     if (stored != null && isUnconfirmed(stored, service.entry(event, id))) {
-      service.join(event, id, stored.contact());
+      join(event, id, stored.contact());
       guard.confirmed(guard.networkOf(exchange), stored.contact().mail(), event);
     }
     return describe(exchange, event, id, false);
@@ -198,7 +212,9 @@ final class WaitingListEndpoints {
     if (entry == null || !entry.status().hasOffer()) {
       throw Problem.of(Rejection.OFFER_ENDED, event.key()).thrown();
     }
-    service.start(event, entry);
+    if (service.quote(event, entry) != null) {
+      service.start(event, entry);
+    }
     return describe(exchange, event, id, true);
   }
 

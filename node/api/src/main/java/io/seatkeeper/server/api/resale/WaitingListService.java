@@ -3,19 +3,22 @@ package io.seatkeeper.server.api.resale;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.chart.VenueObject;
 import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.OrderItem;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RoomCommand.MerkleProof;
-import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.command.WaitingListCommand;
 import io.seatkeeper.core.command.WaitingListCommand.JoinWaitingList;
 import io.seatkeeper.core.command.WaitingListCommand.LeaveWaitingList;
+import io.seatkeeper.core.command.WaitingListCommand.Mode;
 import io.seatkeeper.core.command.WaitingListCommand.SetWaitingList;
 import io.seatkeeper.core.command.WaitingListCommand.StartOffer;
 import io.seatkeeper.core.engine.Limits;
 import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.pricing.Quote;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.TokenView;
+import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.core.waitinglist.WaitingListEntry;
 import io.seatkeeper.core.waitinglist.WaitingListEntry.Status;
 import io.seatkeeper.core.waitingroom.QueueDrawHasher;
@@ -26,11 +29,16 @@ import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.mails.ContactMails;
+import io.seatkeeper.server.api.orders.OrderMapper;
 import io.seatkeeper.server.api.orders.OrdersFeature;
+import io.seatkeeper.server.api.payments.PaymentMethods;
 import io.seatkeeper.server.api.resale.ResaleBodies.EntryOffer;
+import io.seatkeeper.server.api.resale.ResaleBodies.OfferPrice;
 import io.seatkeeper.server.api.resale.ResaleBodies.OfferedPlace;
 import io.seatkeeper.server.api.resale.ResaleBodies.QueuePlace;
 import io.seatkeeper.server.api.resale.WaitingContacts.Contact;
+import io.seatkeeper.server.api.salesrules.PriceBodies;
+import io.seatkeeper.server.api.salesrules.PromoCodeStore;
 import io.seatkeeper.server.api.tickets.OrderEventDetails;
 import io.seatkeeper.server.api.tickets.OrderEventDetails.Evening;
 import io.seatkeeper.server.api.tickets.ResalePolicy;
@@ -64,6 +72,8 @@ final class WaitingListService {
   static final String CONFIRMATION_MAIL = MAIL + ContactMails.REQUESTED;
   static final String OFFER_MAIL = MAIL + "-offer";
 
+  static final String ENDED_MAIL = MAIL + "-ended";
+
   private static final Duration CATCH_UP = Duration.ofSeconds(5);
 
   private final ApiContext context;
@@ -71,13 +81,19 @@ final class WaitingListService {
   private final ResalePolicy policy;
   private final OrderEventDetails details;
   private final WaitingContacts contacts;
+  private final PaymentMethods methods;
+  private final PromoCodeStore codes;
 
   WaitingListService(
       ApiContext context,
       OrdersFeature orders,
       ResalePolicy policy,
       OrderEventDetails details,
-      WaitingContacts contacts) {
+      WaitingContacts contacts,
+      PaymentMethods methods,
+      PromoCodeStore codes) {
+    this.methods = methods;
+    this.codes = codes;
     this.context = context;
     this.orders = orders;
     this.policy = policy;
@@ -118,11 +134,37 @@ final class WaitingListService {
 
   /** Gives the engine the mode that the settings and the time call for. */
   void applySettings(EventMetadata event) throws InterruptedException {
-    if (read(event, (_, seen) -> seen.waitingList().header().mode()) != policy.of(event).mode()) {
+    List<String> hidden = codes.of(event).hidden();
+    if (read(
+        event,
+        (view, seen) ->
+            VersionedFeature.RETURN_CLAIMS.isIn(view.behaviourVersion())
+                && !seen.waitingList().header().hiddenTypes().equals(hidden))) {
+      send(event, new WaitingListCommand.HideTicketTypes(event.number(), hidden));
+    }
+    if (read(event, (_, seen) -> seen.waitingList().header().mode()) != mode(event)) {
       // A node that lags behind must not undo a pause.
       CommandDispatcher.catchUp(List.of(context.catalogue()), CATCH_UP);
-      send(event, new SetWaitingList(event.number(), policy.of(event).mode()));
+      send(event, new SetWaitingList(event.number(), mode(event)));
     }
+  }
+
+  private Mode mode(EventMetadata event) {
+    Mode mode = policy.of(event).mode();
+    return mode == Mode.OPEN && !canBePaid(event) ? Mode.PAUSED : mode;
+  }
+
+  boolean canBePaid(EventMetadata event) {
+    return !methods.areExhausted(event, context.time().instant())
+        || PromoCodeStore.pricesOf(event).prices().stream().allMatch(price -> price.amount() == 0);
+  }
+
+  /** The price of an entry's offer; null while it cannot be bought. */
+  @Nullable Quote quote(EventMetadata event, WaitingListEntry entry) {
+    return canBePaid(event)
+        ? this.<@Nullable Quote>read(
+            event, (view, seen) -> new OfferQuotes(view, seen, entry.token()).quote())
+        : null;
   }
 
   /** Waits until this node has the latest state of the event's entries. */
@@ -264,18 +306,19 @@ final class WaitingListService {
       return null;
     }
     List<OfferedPlace> places = new ArrayList<>();
-    for (Selection held : token.selections()) {
-      for (int at = 0; held.event() == event.number() && at < held.size(); at++) {
-        Venue venue = event.venueWith(held.object(at));
-        VenueObject object = venue.object(held.object(at));
-        places.add(
-            new OfferedPlace(
-                object.label(),
-                SeatLabelRowSplitter.label(object),
-                venue.categories().get(object.category()).label(),
-                held.quantity(at)));
-      }
+    for (OrderItem held :
+        read(event, (view, seen) -> new OfferQuotes(view, seen, entry.token()).places())) {
+      Venue venue = event.venueWith(held.object());
+      VenueObject object = venue.object(held.object());
+      places.add(
+          new OfferedPlace(
+              object.label(),
+              SeatLabelRowSplitter.label(object),
+              venue.categories().get(object.category()).label(),
+              held.quantity()));
     }
+    Quote quote = quote(event, entry);
+    WaitingContacts.StoredContact fan = withToken ? contacts.find(event, entry.id()) : null;
     long left = token.deadlineLogMillis() - event.shard().logMillis();
     return new EntryOffer(
         places,
@@ -286,11 +329,19 @@ final class WaitingListService {
             ? TicketService.signerOf(event.shard(), event.workspace())
                 .again(token.token(), context.leases().nowMillis(), left, "")
                 .text()
-            : null);
+            : null,
+        fan == null ? null : fan.contact().mail(),
+        quote == null
+            ? null
+            : new OfferPrice(
+                new OrderMapper(context.archive(), event.shard()).lines(quote.lines()),
+                quote.total(),
+                quote.currency(),
+                PriceBodies.digits(quote.currency())));
   }
 
-  private void send(EventMetadata event, WaitingListCommand command) throws InterruptedException {
-    ask(event, _ -> command);
+  Reply send(EventMetadata event, WaitingListCommand command) throws InterruptedException {
+    return ask(event, _ -> command);
   }
 
   private Reply ask(EventMetadata event, Function<EventMetadata, WaitingListCommand> command)

@@ -8,6 +8,7 @@ import io.seatkeeper.server.api.context.EventAttachedData;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.shows.EventCancellationBodies.CalledOff;
 import io.seatkeeper.server.problem.ProblemException;
+import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,12 @@ public final class EventCancellationStore implements EventAttachedData {
   public @Nullable CalledOff of(String workspace, String event) {
     Kept<CalledOff> kept = documents.of(workspace, event);
     return kept.revision() == 0 ? null : kept.record();
+  }
+
+  /** When an event was cancelled; {@link Long#MAX_VALUE} if it was not. */
+  public long wallMillis(EventMetadata event) {
+    CalledOff said = of(event.workspace(), event.key());
+    return said == null ? Long.MAX_VALUE : Instant.parse(said.at()).toEpochMilli();
   }
 
   /** The cancellations of all workspaces, each named by its event's key. */

@@ -137,7 +137,7 @@ public final class CheckInBodies {
       @ApiDoc("The number of people that each order line admits.") List<Integer> people,
       @ApiDoc("Indexes into ticketTypes; 255 for none.") List<Integer> ticketTypes,
       @ApiDoc(
-              "The buyers' names, empty where unknown or the ticket was transferred; absent if"
+              "The holders' names, empty where unknown; absent if"
                   + " there are none. Provided from a day before the event until the end of that"
                   + " night.")
           @Nullable List<String> names,
@@ -148,7 +148,21 @@ public final class CheckInBodies {
       @ApiDoc("Tickets whose holders have since moved to another place; absent if there are none.")
           @Nullable List<FormerTicket> former,
       @ApiDoc("Barcodes from another system; absent if there are none.")
-          @Nullable List<ImportedBarcode> barcodes) {}
+          @Nullable List<ImportedBarcode> barcodes,
+      @ApiDoc(
+              "Who holds each line: 0 for the buyer, and from 1 for an order's recipients. Absent"
+                  + " if buyers hold all.")
+          @Nullable List<Integer> holders,
+      @ApiDoc("Tickets that are void because they were resold; absent if there are none.")
+          @Nullable List<ResoldTicket> resold) {}
+
+  /** A ticket whose place somebody else has bought. */
+  @Json
+  @ResponseSchema
+  record ResoldTicket(
+      @ApiDoc("The order number as it appears in tickets.") long order,
+      @ApiDoc("The ticket's place, as an index into house.labels.") int object,
+      @ApiDoc("The ticket's ordinal.") int ordinal) {}
 
   /** A barcode that stands for a ticket. */
   @Json

@@ -75,21 +75,19 @@ public final class CheckInEndpoints {
   private final ScannerKeys keys;
   private final CheckInListCache cache;
 
-  public CheckInEndpoints(
+  CheckInEndpoints(
       ScannerKeys keys,
       EventDirectory events,
       EventDetailsStore shows,
       ScanStore store,
-      CheckInNames names,
-      TicketPlaceLookup places,
-      ImportedBarcodeStore barcodes,
+      CheckInListCache lists,
       TimeSource time) {
     this.time = time;
     this.events = events;
     this.shows = shows;
     this.store = store;
     this.keys = keys;
-    this.cache = new CheckInListCache(events, names, places, barcodes, time);
+    this.cache = lists;
   }
 
   public List<Route> routes() {

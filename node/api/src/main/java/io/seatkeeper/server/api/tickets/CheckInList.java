@@ -2,8 +2,10 @@ package io.seatkeeper.server.api.tickets;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.command.Prices.TicketType;
 import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.order.TicketChange;
 import io.seatkeeper.core.order.TicketHistory;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.EventView.AreaShareView;
@@ -12,6 +14,7 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.server.api.tickets.CheckInBodies.FormerTicket;
 import io.seatkeeper.server.api.tickets.CheckInBodies.ImportedBarcode;
 import io.seatkeeper.server.api.tickets.CheckInBodies.PlacePart;
+import io.seatkeeper.server.api.tickets.CheckInBodies.ResoldTicket;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.ticketing.ticket.PhoneScans;
 import io.seatkeeper.server.ticketing.ticket.TicketCode;
@@ -29,6 +32,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -61,12 +65,19 @@ record CheckInList(
    *
    * @param ordinal the first ticket's, the others follow it; {@link #COUNTED} where all tickets of
    *     the order in the object are counted
-   * @param transferred whether somebody other than the buyer holds the ticket
+   * @param holder 0 for the buyer; an order's recipients are counted from 1
+   * @param name the recipient's
    */
   private record Booked(
-      String reference, int object, int ordinal, int people, int ticketType, boolean transferred) {
+      String reference,
+      int object,
+      int ordinal,
+      int people,
+      int ticketType,
+      int holder,
+      String name) {
     static Booked counted(String reference, int object, int people, int ticketType) {
-      return new Booked(reference, object, COUNTED, people, ticketType, false);
+      return new Booked(reference, object, COUNTED, people, ticketType, 0, "");
     }
   }
 
@@ -82,7 +93,8 @@ record CheckInList(
       List<String> ticketTypes,
       Map<String, Integer> types,
       List<Booked> places,
-      List<OrderView> changed) {
+      List<OrderView> changed,
+      List<ResoldTicket> resold) {
     /** Null when the event is not there. */
     static @Nullable Seen of(ShardView view, int number) {
       EventView event = view.event(number);
@@ -91,12 +103,20 @@ record CheckInList(
       }
       List<Booked> places = new ArrayList<>();
       List<OrderView> changed = new ArrayList<>();
+      List<ResoldTicket> resold = new ArrayList<>();
       Set<String> orders = new HashSet<>();
       Map<String, Integer> types = new HashMap<>();
       List<TicketType> known = new ArrayList<>(event.prices().ticketTypes());
       known.forEach(type -> types.putIfAbsent(type.key(), types.size()));
       for (OrderView order : view.orders(number)) {
         orders.add(order.reference());
+        for (TicketChange resale : order.marks().tickets().of(TicketAction.RESELL)) {
+          if (resale.event() == number) {
+            resold.add(
+                new ResoldTicket(
+                    TicketCode.orderNumber(order.reference()), resale.object(), resale.ordinal()));
+          }
+        }
         if (TicketEligibility.hasTickets(order)) {
           addRemovedTypes(order, number, known, types);
           if (TicketPlaceLookup.isChanged(order)) {
@@ -118,7 +138,8 @@ record CheckInList(
           known.stream().map(TicketType::name).toList(),
           types,
           places,
-          changed);
+          changed,
+          resold);
     }
 
     /** Tickets keep their type after the organiser has removed it from the prices. */
@@ -142,18 +163,23 @@ record CheckInList(
     }
 
     /** The tickets of a changed order, one by one. */
-    private List<Booked> booked(OrderView order, TicketPlaces its) {
-      return its.places().stream()
-          .filter(place -> place.event() == event)
+    private List<Booked> booked(OrderView order, List<HeldTicket> tickets) {
+      List<String> holders =
+          Stream.concat(Stream.of(""), tickets.stream().map(HeldTicket::holderKey))
+              .distinct()
+              .toList();
+      return tickets.stream()
+          .filter(ticket -> ticket.place().event() == event)
           .map(
-              place ->
+              ticket ->
                   new Booked(
                       order.reference(),
-                      place.object(),
-                      place.ordinal(),
+                      ticket.place().object(),
+                      ticket.place().ordinal(),
                       1,
-                      types.getOrDefault(place.ticketType(), TicketCode.NO_TICKET_TYPE),
-                      TicketAccess.transferOf(order, place) != null))
+                      types.getOrDefault(ticket.place().ticketType(), TicketCode.NO_TICKET_TYPE),
+                      holders.indexOf(ticket.holderKey()),
+                      ticket.recipientName()))
           .toList();
     }
 
@@ -196,6 +222,7 @@ record CheckInList(
   static CheckInList of(
       Seen seen,
       Map<String, TicketPlaces> changed,
+      Function<OrderView, List<HeldTicket>> tickets,
       Names names,
       Map<String, List<ImportedBarcodeStore.Entry>> barcodes) {
     List<Columns> parts = new ArrayList<>();
@@ -206,7 +233,7 @@ record CheckInList(
     Map<PhoneScans.Ticket, PhoneScans.Ticket> moved = new HashMap<>();
     for (OrderView order : seen.changed) {
       TicketPlaces its = changed.getOrDefault(order.reference(), TicketPlaces.of(order.lines()));
-      places.addAll(seen.booked(order, its));
+      places.addAll(seen.booked(order, tickets.apply(order)));
       long number = TicketCode.orderNumber(order.reference());
       for (TicketPlaces.Former former : its.former()) {
         if (former.ticket().event() == seen.event) {
@@ -227,8 +254,10 @@ record CheckInList(
         reference = place.reference;
         order = TicketCode.orderNumber(reference);
       }
-      // Otherwise the buyer could be checked in by name, and the recipient turned away.
-      String name = place.transferred ? "" : names.byOrder.getOrDefault(reference, "");
+      String name =
+          names.until == null
+              ? ""
+              : place.holder == 0 ? names.byOrder.getOrDefault(reference, "") : place.name;
       parts.get((int) (order % PARTS)).add(order, place, name);
       people += place.people;
     }
@@ -243,6 +272,7 @@ record CheckInList(
                           new ImportedBarcode(
                               entry.hash(), number, entry.object(), entry.ordinal())));
         });
+    seen.resold.forEach(ticket -> parts.get((int) (ticket.order() % PARTS)).add(ticket));
     List<PlacePart> described = new ArrayList<>();
     for (int part = 0; part < PARTS; part++) {
       described.add(parts.get(part).described(part));
@@ -272,12 +302,14 @@ record CheckInList(
     private final List<Integer> types = new ArrayList<>();
     private final List<String> names = new ArrayList<>();
     private final List<Integer> ordinals = new ArrayList<>();
+    private final List<Integer> holders = new ArrayList<>();
+    private final List<ResoldTicket> resold = new ArrayList<>();
     private final List<FormerTicket> former = new ArrayList<>();
     private final List<ImportedBarcode> barcodes = new ArrayList<>();
     private final Map<List<Long>, Integer> counted = new HashMap<>();
     private boolean inTurn = true;
     private final MessageDigest digest = WorkspaceKeys.sha256();
-    private final ByteBuffer row = ByteBuffer.allocate(24);
+    private final ByteBuffer row = ByteBuffer.allocate(28);
 
     void add(long order, Booked place, String name) {
       orders.add(order);
@@ -285,6 +317,7 @@ record CheckInList(
       people.add(place.people);
       types.add(place.ticketType);
       names.add(name);
+      holders.add(place.holder);
       int after = counted.merge(List.of(order, (long) place.object), place.people, Integer::sum);
       int next = after - place.people;
       int ordinal = place.ordinal == COUNTED ? next : place.ordinal;
@@ -293,7 +326,7 @@ record CheckInList(
       inTurn &= ordinal == next;
       row.clear();
       row.putLong(order).putInt(place.object).putInt(ordinal);
-      row.putInt(place.people).putInt(place.ticketType);
+      row.putInt(place.people).putInt(place.ticketType).putInt(place.holder);
       digest.update(row.array());
       digest.update(name.getBytes(UTF_8));
     }
@@ -311,6 +344,11 @@ record CheckInList(
               ticket.isTransferred(history) ? true : null);
       former.add(added);
       digest.update(added.toString().getBytes(UTF_8));
+    }
+
+    void add(ResoldTicket ticket) {
+      resold.add(ticket);
+      digest.update(ticket.toString().getBytes(UTF_8));
     }
 
     void add(ImportedBarcode barcode) {
@@ -331,7 +369,9 @@ record CheckInList(
           named ? names : null,
           inTurn ? null : ordinals,
           former.isEmpty() ? null : former,
-          barcodes.isEmpty() ? null : barcodes);
+          barcodes.isEmpty() ? null : barcodes,
+          holders.stream().allMatch(holder -> holder == 0) ? null : holders,
+          resold.isEmpty() ? null : resold);
     }
   }
 }

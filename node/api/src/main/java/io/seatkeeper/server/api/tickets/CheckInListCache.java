@@ -19,6 +19,7 @@ final class CheckInListCache {
   private final EventDirectory events;
   private final CheckInNames names;
   private final TicketPlaceLookup places;
+  private final TicketHolders holders;
   private final ImportedBarcodeStore barcodes;
   private final Map<String, Made> made = new ConcurrentHashMap<>();
 
@@ -32,6 +33,7 @@ final class CheckInListCache {
       EventDirectory events,
       CheckInNames names,
       TicketPlaceLookup places,
+      TicketHolders holders,
       ImportedBarcodeStore barcodes,
       TimeSource time) {
     this.barcodes = barcodes;
@@ -39,6 +41,7 @@ final class CheckInListCache {
     this.events = events;
     this.names = names;
     this.places = places;
+    this.holders = holders;
   }
 
   /**
@@ -70,6 +73,7 @@ final class CheckInListCache {
         CheckInList.of(
             seen,
             places.of(event.shard(), seen.changed()),
+            order -> holders.asKnown(event.shard(), order),
             names.of(event, seen.orders()),
             barcodes.of(event));
     return new Made(event.number(), nanos, list);

@@ -1,6 +1,8 @@
 package io.seatkeeper.server.api.tickets;
 
 import io.avaje.jsonb.Json;
+import io.seatkeeper.core.command.OrderCommand.TicketAction;
+import io.seatkeeper.core.order.TicketHistory;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.DeletedEventDocuments;
@@ -17,12 +19,12 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Stores which tickets the barcodes of another system stand for. Only hashes are stored and sent to
@@ -141,11 +143,29 @@ public final class ImportedBarcodeStore implements EventAttachedData {
     if (order == null) {
       return;
     }
+    TicketPlaces all = places.of(event.shard(), order);
+    TicketHistory history = order.marks().tickets();
+    // A transferred or resold ticket keeps its barcode, which is void with it.
     List<TicketPlace> tickets =
-        (TicketPlaceLookup.isChanged(order)
-                ? Objects.requireNonNull(places.of(event.shard(), List.of(order)).get(reference))
-                : TicketPlaces.of(order.lines()))
-            .places().stream().filter(ticket -> ticket.event() == event.number()).toList();
+        Stream.concat(
+                all.places().stream(),
+                history.changes().stream()
+                    .filter(
+                        change ->
+                            change.action() == TicketAction.TRANSFER
+                                || change.action() == TicketAction.RESELL)
+                    .map(
+                        change ->
+                            new TicketPlace(
+                                change.event(),
+                                change.object(),
+                                change.ordinal(),
+                                change.ticketType())))
+            .filter(
+                ticket ->
+                    ticket.event() == event.number()
+                        && !history.isTransferOrdinal(ticket.ordinal()))
+            .toList();
     List<Entry> unclaimed =
         entries.stream()
             .filter(entry -> tickets.stream().anyMatch(entry::isFor))

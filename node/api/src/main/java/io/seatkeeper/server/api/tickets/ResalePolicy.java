@@ -61,7 +61,6 @@ public final class ResalePolicy {
    * The settings as they apply now.
    *
    * @param closes {@link Instant#MAX} if the event has no date
-   * @param ended whether that time has passed
    */
   public record Current(
       boolean hasWaitingList,
@@ -70,7 +69,7 @@ public final class ResalePolicy {
       boolean transfers,
       Duration offerTime,
       Instant closes,
-      boolean ended) {}
+      boolean cancelled) {}
 
   public DocumentStore<ResaleSettings> store() {
     return store;
@@ -90,7 +89,7 @@ public final class ResalePolicy {
         isOn(settings.transfers) && takesPlace,
         Duration.ofMinutes(Objects.requireNonNullElse(settings.offerMinutes, OFFER_MINUTES)),
         closes,
-        ended);
+        !takesPlace);
   }
 
   public Current of(EventMetadata event) {

@@ -5,15 +5,13 @@ import io.seatkeeper.core.order.TicketChange;
 import io.seatkeeper.core.order.TicketHistory;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.orders.ExternallyPaidOrders;
 import io.seatkeeper.server.api.orders.OrderMapper;
 import io.seatkeeper.server.api.orders.OrderService;
 import io.seatkeeper.server.auth.Secret;
 import io.seatkeeper.server.exchange.Exchange;
-import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
-import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore;
 import io.seatkeeper.server.ticketing.ticket.TicketBodies.TicketResale;
 import io.seatkeeper.server.ticketing.ticket.TicketPlace;
-import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,14 +22,10 @@ import org.jspecify.annotations.Nullable;
 public final class TicketAccess {
   private final OrderService orders;
   private final ResalePolicy policy;
-  private final PersonalDataStore people;
-  private final TicketRecipientStore recipients;
 
-  TicketAccess(OrderService orders, ResalePolicy policy, PersonalDataStore people) {
+  TicketAccess(OrderService orders, ResalePolicy policy) {
     this.orders = orders;
     this.policy = policy;
-    this.people = people;
-    this.recipients = new TicketRecipientStore(people);
   }
 
   /** The credential that a request has shown. */
@@ -107,33 +101,42 @@ public final class TicketAccess {
         : name.endsWith("-" + place.ordinal());
   }
 
-  /** The invitations to take over a ticket that have not been accepted. */
-  public List<TicketRecipientStore.Stored> invitations(
-      OrderView order, String event, TicketPlace place) {
-    return recipients.ofOrder(order.workspace(), order.group(), order.reference()).stream()
-        .filter(
-            stored ->
-                stored.recipient().event().equals(event)
-                    && stored.recipient().ticket().equals(place.name()))
-        .filter(stored -> order.marks().tickets().ordinalAfter(stored.recipient().transfer()) < 0)
-        .toList();
+  /** The state of a valid ticket; null if there is nothing to say or do. */
+  @Nullable TicketResale describe(OrderView order, String event, HeldTicket ticket, Holder holder) {
+    ResalePolicy.Current current = policy.of(order.workspace(), event);
+    boolean buyer = holder != Holder.TICKET_KEY;
+    Long refund = buyer ? refundFor(order, ticket.place()) : null;
+    if (ticket.offered()) {
+      return new TicketResale(ticket.state(), buyer, false, refund);
+    }
+    boolean own = buyer || ticket.transferred();
+    boolean returnable =
+        current.returns()
+            && buyer
+            && ticket.state().equals("none")
+            && !ExternallyPaidOrders.is(order);
+    return own && (returnable || current.transfers() || !ticket.state().equals("none"))
+        ? new TicketResale(
+            ticket.state(), returnable, current.transfers(), returnable ? refund : null)
+        : null;
   }
 
-  /** The state of a valid ticket; null if there is nothing to say or do. */
-  @Nullable TicketResale describe(OrderView order, String event, TicketPlace place, Holder holder) {
-    ResalePolicy.Current current = policy.of(order.workspace(), event);
-    boolean received = transferOf(order, place) != null;
-    if (order.marks().tickets().offerOf(place.event(), place.object(), place.ordinal()) != null) {
-      return new TicketResale("offered", holder != Holder.TICKET_KEY, false);
+  /** The refund that becomes due if a ticket is resold now. */
+  private static long refundFor(OrderView order, TicketPlace ticket) {
+    if (order.lines().size() == 1 && order.lines().getFirst().quantity() == 1) {
+      return order.givenBack(0, 0).refundDue() - order.refundDue();
     }
-    boolean transferable = current.transfers() && (received || holder != Holder.TICKET_KEY);
-    if (transferable && people.isOpen() && !invitations(order, event, place).isEmpty()) {
-      return new TicketResale("sent", false, true);
-    }
-    boolean returnable = current.returns() && !received && holder != Holder.TICKET_KEY;
-    return received || returnable || transferable
-        ? new TicketResale(received ? "received" : "none", returnable, transferable)
-        : null;
+    long price =
+        order.lines().stream()
+            .filter(
+                line ->
+                    line.event() == ticket.event()
+                        && line.object() == ticket.object()
+                        && line.ticketType().equals(ticket.ticketType()))
+            .mapToLong(line -> line.price() + line.fee())
+            .findFirst()
+            .orElse(0);
+    return Math.max(0, Math.min(price, order.amountIn(ticket.event())) - order.owed());
   }
 
   /** The reason why a ticket is void; null if it was simply cancelled. */
@@ -142,7 +145,7 @@ public final class TicketAccess {
         .flatMap(each -> each.marks().tickets().changes().reversed().stream())
         .filter(
             change ->
-                change.action() != TicketAction.OFFER_RETURN
+                (change.action() == TicketAction.RESELL || change.action() == TicketAction.TRANSFER)
                     && change.isOf(place.event(), place.object(), place.ordinal()))
         .findFirst()
         .map(
@@ -150,7 +153,8 @@ public final class TicketAccess {
                 new TicketResale(
                     change.action() == TicketAction.RESELL ? "resold" : "transferred",
                     false,
-                    false))
+                    false,
+                    null))
         .orElse(null);
   }
 }

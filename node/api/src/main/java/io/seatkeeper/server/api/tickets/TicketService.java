@@ -1,6 +1,7 @@
 package io.seatkeeper.server.api.tickets;
 
 import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.order.TicketChange;
 import io.seatkeeper.core.outcome.Rejection;
@@ -62,7 +63,7 @@ public final class TicketService {
   private final EventDetailsStore shows;
   private final OrganiserProfileStore profiles;
   private final DirectBookings booked;
-  private final TicketPlaceLookup places;
+  private final TicketHolders holders;
   private final PersonalDataStore people;
   private final TicketAccess access;
   private final Map<String, SigningKey> keys = new ConcurrentHashMap<>();
@@ -73,7 +74,7 @@ public final class TicketService {
       EventArchive archive,
       EventDetailsFeature shows,
       EventAuditLog auditLog,
-      TicketPlaceLookup places,
+      TicketHolders holders,
       TicketAccess access,
       PersonalDataStore people,
       TimeSource time) {
@@ -85,7 +86,7 @@ public final class TicketService {
     this.shows = shows.book;
     this.profiles = shows.profiles;
     this.booked = new DirectBookings(auditLog);
-    this.places = places;
+    this.holders = holders;
   }
 
   /** Whether there are tickets. */
@@ -99,13 +100,15 @@ public final class TicketService {
    * What was booked under a reference.
    *
    * @param order null for places that were booked without an order
+   * @param held the same places with their holders; none without an order
    */
   private record Booking(
       EventMetadata event,
       String reference,
       State state,
       @Nullable OrderView order,
-      List<TicketPlace> places) {
+      List<TicketPlace> places,
+      List<HeldTicket> held) {
     boolean isNamed(TicketPlace place, String ticket) {
       return TicketAccess.isNamed(order, place, event.number(), ticket);
     }
@@ -198,6 +201,10 @@ public final class TicketService {
             ? Secret.ORDER_KEY.shown(orders.keysOf(event).key(event.group(), booking.reference))
             : null;
     String link = key == null ? null : OrderMapper.link(event.key(), booking.reference, key);
+    int resold =
+        key == null || booking.order == null
+            ? 0
+            : booking.order.marks().tickets().of(TicketAction.RESELL).size();
     Letterhead house = letterhead(event);
     return new Tickets(
         booking.reference,
@@ -211,7 +218,8 @@ public final class TicketService {
         more ? Integer.toString(after + MOST) : null,
         house.name().isEmpty() ? null : house.name(),
         house.logo().isEmpty() ? null : house.logo(),
-        transferred == 0 ? null : transferred);
+        transferred == 0 ? null : transferred,
+        resold == 0 ? null : resold);
   }
 
   /** Whose an event's tickets are. */
@@ -253,8 +261,14 @@ public final class TicketService {
         // Whoever has its key now opens the doors to others.
         state = State.CANCELLED;
       }
+      List<HeldTicket> held = holders.asKnown(found.event().shard(), order);
       return new Booking(
-          found.event(), reference, state, order, places.of(found.event().shard(), order).places());
+          found.event(),
+          reference,
+          state,
+          order,
+          held.stream().map(HeldTicket::place).toList(),
+          held);
     } catch (ProblemException e) {
       if (!e.problem().is(Rejection.ORDER_UNKNOWN)) {
         throw e;
@@ -265,7 +279,7 @@ public final class TicketService {
       }
       // A key is given out with tickets only.
       State state = there.isEmpty() ? State.CANCELLED : State.VALID;
-      return new Booking(event, reference, state, null, there);
+      return new Booking(event, reference, state, null, there, List.of());
     }
   }
 
@@ -346,13 +360,16 @@ public final class TicketService {
       String code =
           valid && Secret.TICKET.isShown() ? signer.sign(code(event, place), signingKey) : null;
       Named named = event.named(place.object());
-      OrderLine line = lineOf(place);
+      HeldTicket held = valid && booking.order != null ? booking.held.get(count - 1) : null;
+      OrderLine line = held == null ? null : held.line();
       EventMetadata about = booking.event;
       OrderView order = booking.order;
       String link = access.link(about, booking.reference, order, event.key(), place);
       return new Ticket(
           place.name(),
-          count == 0 ? booking.reference : booking.reference + "-" + count,
+          count == 0
+              ? booking.reference
+              : booking.reference + "-" + (held == null ? count : held.number()),
           event.key(),
           event.name(),
           told.computeIfAbsent(
@@ -372,25 +389,9 @@ public final class TicketService {
           link,
           origin + link,
           price(line),
-          valid && order != null
-              ? access.describe(order, event.key(), place, holder)
+          held != null && order != null
+              ? access.describe(order, event.key(), held, holder)
               : TicketAccess.describeVoid(order, place));
-    }
-
-    /** The line that has a ticket; null for a ticket without one. Places follow the lines. */
-    private @Nullable OrderLine lineOf(TicketPlace place) {
-      OrderView order = booking.order;
-      int before = order == null ? -1 : booking.places.indexOf(place);
-      if (order == null || before < 0) {
-        return null;
-      }
-      for (OrderLine line : order.lines()) {
-        before -= line.quantity();
-        if (before < 0) {
-          return line;
-        }
-      }
-      return null;
     }
 
     private @Nullable TicketPrice price(@Nullable OrderLine line) {

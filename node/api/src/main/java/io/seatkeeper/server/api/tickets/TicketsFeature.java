@@ -15,6 +15,7 @@ public final class TicketsFeature extends ApiFeature {
   public final TicketService tickets;
   public final ResalePolicy resale;
   public final TicketAccess access;
+  public final TicketHolders holders;
 
   public TicketsFeature(
       ApiContext context,
@@ -26,14 +27,18 @@ public final class TicketsFeature extends ApiFeature {
     scans = new ScanStore(context.shards(), context.dispatcher());
     resale = new ResalePolicy(context, shows);
     attach(resale.store());
-    access = new TicketAccess(orders.orders, resale, context.personalData());
+    access = new TicketAccess(orders.orders, resale);
+    holders = new TicketHolders(places, context.archive(), context.personalData());
+    addRoutes(
+        new TicketHolderEndpoint(orders.orders, context.archive(), places, holders, access)
+            .route());
     tickets =
         new TicketService(
             orders.orders,
             context.archive(),
             shows,
             auditLog,
-            places,
+            holders,
             access,
             context.personalData(),
             context.time());
@@ -47,9 +52,13 @@ public final class TicketsFeature extends ApiFeature {
                 context.events(),
                 shows.book,
                 scans,
-                new CheckInNames(context.personalData(), shows.book, context.time()),
-                places,
-                barcodes,
+                new CheckInListCache(
+                    context.events(),
+                    new CheckInNames(context.personalData(), shows.book, context.time()),
+                    places,
+                    holders,
+                    barcodes,
+                    context.time()),
                 context.time())
             .routes());
     addRoutes(new TicketEndpoints(tickets, context.shards(), texts.texts.pages()).routes());

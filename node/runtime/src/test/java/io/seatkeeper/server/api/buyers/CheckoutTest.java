@@ -231,4 +231,19 @@ class CheckoutTest {
     assertThat(server.get(shop.path("/orders/" + order.order() + "/receipt")).body())
         .containsPattern("\"E\\d+/0001\"");
   }
+
+  @Test
+  void shouldNotExportTheConsentOfAnUnconfirmedAddress() {
+    TestShop shop = open("stranger", "{'asksMarketingConsent':true}");
+    sound(
+        put(shop.path("/prices"), TestShop.PRICES.replaceAll("\"amount\": ?\\d+", "\"amount\":0")));
+
+    sound(
+        pay(
+            shop,
+            shop.order("Stalls-A-1"),
+            "{'mail':'stranger@example.org','marketingConsent':true}"));
+
+    assertThat(server.get(CONSENTS).body()).doesNotContain("stranger@");
+  }
 }

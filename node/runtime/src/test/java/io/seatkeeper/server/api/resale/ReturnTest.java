@@ -15,6 +15,9 @@ import io.seatkeeper.server.ticketing.ticket.TicketCode;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -204,5 +207,65 @@ class ReturnTest {
 
     node.await("it is withdrawn", () -> resale.shop().orderOf("A-1").equals(seller.order()));
     assertThat(resale.offerReturn(seller).code()).isEqualTo("RESALE_NOT_OFFERED");
+  }
+
+  @Test
+  void shouldKeepTheNumbersOfTheOtherTickets() {
+    TestResale resale = node.open("numbers", 3);
+    Opened seller = resale.sell("seller@example.org", "A-1", "A-2", "A-3");
+    sound(resale.offerReturn(seller));
+
+    resale.sell("buyer@example.org", "A-1");
+
+    assertThat(resale.tickets(seller))
+        .extracting(each -> each.getString("number"))
+        .containsExactly(seller.order() + "-2", seller.order() + "-3");
+  }
+
+  @Test
+  void shouldRejectThePaymentForASeatWhoseSellerIsInside() {
+    TestResale resale = node.open("admitted", 1);
+    Opened seller = resale.sell("seller@example.org", "A-1");
+    sound(resale.offerReturn(seller));
+    Opened buyer = resale.shop().order("A-1");
+
+    node.scan(resale, seller);
+
+    assertThat(resale.shop().step(buyer, "confirmation", "{\"payment\":\"auth\"}").code())
+        .isEqualTo("ORDER_ENDED");
+    assertThat(resale.shop().known(seller).number("refundDue")).isZero();
+  }
+
+  @Test
+  void shouldWarnStaffWhoBlockAnOfferedSeat() {
+    TestResale resale = node.open("camera", 1);
+    sound(resale.offerReturn(resale.sell("seller@example.org", "A-1")));
+
+    assertThat(
+            node.server()
+                .patch(
+                    "/v1/events/camera/objects",
+                    "{\"updates\":[{\"label\":\"A-1\",\"blockReason\":\"camera\"}]}")
+                .body())
+        .contains("It is offered for return.");
+  }
+
+  @Test
+  void shouldReserveAReturnedSeatOnlyUntilReturnsClose() {
+    TestResale resale = node.open("reserved", 1);
+    Instant starts =
+        node.server().time().instant().plus(Duration.ofDays(2)).truncatedTo(ChronoUnit.HOURS);
+    sound(
+        node.server()
+            .put(
+                "/v1/events/reserved/show", JsonObject.of("startsAt", starts.toString()).encode()));
+    sound(node.server().put("/v1/events/reserved/payment-ways", "{\"counter\":{\"days\":7}}"));
+    sound(resale.offerReturn(resale.sell("seller@example.org", "A-1")));
+    Opened buyer = resale.shop().order("A-1");
+
+    sound(resale.shop().step(buyer, "payment", "{\"way\":\"counter\"}"));
+
+    assertThat(node.server().get(resale.path(buyer, "/payment")).json("until"))
+        .isEqualTo(starts.minus(Duration.ofHours(2)).toString());
   }
 }

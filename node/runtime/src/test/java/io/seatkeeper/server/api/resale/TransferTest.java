@@ -11,6 +11,7 @@ import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -34,7 +35,7 @@ class TransferTest {
 
   private static Link invite(TestResale resale, Opened order, String mail) {
     sound(resale.transfer(order, mail));
-    return resale.transferIn(node.mail(mail, "Someone sent you"));
+    return resale.transferIn(node.mail(mail, "Buyer sent you"));
   }
 
   /** The ticket behind the link that an acceptance returns. */
@@ -252,5 +253,69 @@ class TransferTest {
 
     assertThat(node.server().post("/v1/people/copy", person).body()).doesNotContain("transfer");
     assertThat(read(resale, ticket).getString("state")).isEqualTo("valid");
+  }
+
+  @Test
+  void shouldFindARecipientByTheNameGivenAtAcceptance() {
+    TestResale resale = node.open("found", 2);
+    startIn(resale, Duration.ofHours(3));
+    Link transfer =
+        invite(resale, resale.sell("sender@example.org", "A-1", "A-2"), "found@example.org");
+
+    sound(
+        resale.anonymous(
+            "PUT",
+            transfer.path() + "/acceptance",
+            JsonObject.of("key", transfer.key(), "name", "Benedikt").encode()));
+
+    assertThat(node.server().post("/v1/people/search", "{\"text\":\"benedikt\"}").body())
+        .contains("found@example.org", "\"recipient\":true");
+    assertThat(node.doorList("found"))
+        .contains("\"names\":[\"Benedikt\",\"Buyer\"]", "\"holders\":[1,0]");
+  }
+
+  @Test
+  void shouldKeepAnInvitationThroughAChangeOfSeats() {
+    TestResale resale = node.open("invited", 2);
+    Opened sender = resale.sell("sender@example.org", "A-1");
+    Link transfer = invite(resale, sender, "invited@example.org");
+
+    sound(
+        resale
+            .shop()
+            .step(
+                sender,
+                "corrections",
+                "{\"returned\":[{\"label\":\"A-1\"}],\"taken\":[{\"label\":\"A-2\"}]}"));
+
+    assertThat(sound(resale.accept(transfer)).json("displayedLabel")).isEqualTo("A-2");
+  }
+
+  @Test
+  void shouldInviteOneAddressToTwelveTickets() {
+    TestResale resale = node.open("twelve", 12);
+    Opened sender =
+        resale.sell(
+            "sender@example.org",
+            IntStream.rangeClosed(1, 12).mapToObj(seat -> "A-" + seat).toArray(String[]::new));
+
+    for (JsonObject ticket : resale.tickets(sender)) {
+      sound(
+          resale.anonymous(
+              "PUT",
+              resale.path(sender, "/tickets/" + ticket.getString("ticket") + "/transfer"),
+              JsonObject.of("key", sender.key(), "mail", "leader@example.org").encode()));
+    }
+
+    node.await(
+        "all invitations arrive", () -> node.post().lettersTo("leader@example.org").size() == 12);
+  }
+
+  @Test
+  void shouldRejectABlankAddress() {
+    TestResale resale = node.open("blank", 1);
+
+    assertThat(resale.transfer(resale.sell("sender@example.org", "A-1"), "    ").code())
+        .isEqualTo("VALUE_INVALID");
   }
 }

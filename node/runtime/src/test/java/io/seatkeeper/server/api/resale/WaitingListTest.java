@@ -104,7 +104,7 @@ class WaitingListTest {
 
     assertThat(resale.shop().hold(node.server().token(), "A-1").status()).isEqualTo(409);
     String mail = node.mail("pair@example.org", "Tickets are held");
-    assertThat(mail).contains("A-1 (Stalls)", "A-2 (Stalls)");
+    assertThat(mail).contains("Row A, Seat 1 (Adult)", "Row A, Seat 2 (Adult)", "€134.00");
     Link entry = resale.entryIn(mail);
     assertThat(resale.tickets(resale.pay(resale.claim(entry), "pair@example.org"))).hasSize(2);
     assertThat(status(resale, entry)).isEqualTo("purchased");

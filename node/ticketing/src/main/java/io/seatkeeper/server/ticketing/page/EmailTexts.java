@@ -17,7 +17,7 @@ public final class EmailTexts {
     this.language = PageTexts.LANGUAGES.contains(language) ? language : "en";
   }
 
-  private String text(String name) {
+  public String text(String name) {
     return texts.text(language, name);
   }
 
@@ -326,68 +326,5 @@ public final class EmailTexts {
           default -> text("mail.staffSetPassword");
         };
     return text.replace("{organiser}", organiser.isEmpty() ? "Seatkeeper" : organiser);
-  }
-
-  /** The texts of emails to waiting fans and ticket recipients, for one event. */
-  public record Resale(EmailTexts words, String event) {
-    private String text(String name) {
-      return words.text(name).replace("{event}", event);
-    }
-
-    public String offer(String deadline) {
-      return text("mail.offer").replace("{time}", deadline);
-    }
-
-    public String waitingConfirm() {
-      return text("mail.waitingConfirm");
-    }
-
-    public String waitingOpen() {
-      return text("mail.waitingOpen");
-    }
-
-    public String waitingNot() {
-      return text("mail.waitingNot");
-    }
-
-    public String waitingSubject() {
-      return text("mail.waitingSubject");
-    }
-
-    public String offerOpen() {
-      return text("mail.offerOpen");
-    }
-
-    public String offerDecline() {
-      return text("mail.offerDecline");
-    }
-
-    public String offerSubject() {
-      return text("mail.offerSubject");
-    }
-
-    public String transfer() {
-      return text("mail.transfer");
-    }
-
-    public String transferOpen() {
-      return text("mail.transferOpen");
-    }
-
-    public String transferSubject() {
-      return text("mail.transferSubject");
-    }
-
-    public String transferReceived() {
-      return text("mail.transferReceived");
-    }
-
-    public String transferMoved() {
-      return text("mail.transferMoved");
-    }
-
-    public String transferCancelled() {
-      return text("mail.transferCancelled");
-    }
   }
 }

@@ -46,4 +46,13 @@ public final class MailAddress {
   public static boolean isOne(String text) {
     return ONE.matcher(text).matches();
   }
+
+  /** The same as {@link #checked} where an address must be given. */
+  public static String required(String text, String place) {
+    String mail = checked(text, place);
+    if (mail.isEmpty()) {
+      throw Problem.of(ProblemCode.VALUE_INVALID, "Enter an email address.").at(place).thrown();
+    }
+    return mail;
+  }
 }

@@ -30,22 +30,33 @@ public final class PersonalDataIndex {
   }
 
   /**
-   * The buyers whose name, address, receipt recipient or order reference has each word of a text,
-   * the newest first. See {@link SearchText} for what counts as the same.
+   * The buyers and ticket recipients whose name, address, receipt recipient or order reference has
+   * each word of a text, the newest first. See {@link SearchText} for what counts as the same.
    */
-  public List<Kept> search(String workspace, String text, int limit) {
+  public List<Match> search(String workspace, String text, int limit) {
     List<SearchText> words = SearchText.words(text);
     if (words.isEmpty()) {
       return List.of();
     }
     return query(sql -> matchingKeys(sql, workspace, words, limit)).stream()
-        .map(
-            key ->
-                PersonalDataStore.buyerOrRecipient(
-                    store.record(workspace, PersonalDataStore.ORDER, key),
-                    store.record(workspace, ReceiptRecipientStore.KIND, key)))
-        .flatMap(Stream::ofNullable)
+        .flatMap(key -> match(workspace, key))
         .toList();
+  }
+
+  /**
+   * @param recipient whether the person was sent a ticket of the order, and did not buy it
+   */
+  public record Match(Kept person, boolean recipient) {}
+
+  private Stream<Match> match(String workspace, String key) {
+    PersonalDataRecord transfer = store.record(workspace, TicketRecipientStore.KIND, key);
+    Kept person =
+        transfer != null
+            ? TicketRecipientStore.stored(transfer).asBuyer()
+            : PersonalDataStore.buyerOrRecipient(
+                store.record(workspace, PersonalDataStore.ORDER, key),
+                store.record(workspace, ReceiptRecipientStore.KIND, key));
+    return Stream.ofNullable(person).map(found -> new Match(found, transfer != null));
   }
 
   private static List<String> matchingKeys(

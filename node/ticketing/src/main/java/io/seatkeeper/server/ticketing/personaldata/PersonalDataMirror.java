@@ -40,6 +40,7 @@ final class PersonalDataMirror implements Mirror {
       CREATE INDEX unconfirmed ON records (workspace, unconfirmed_mail_at)
         WHERE unconfirmed_mail_at IS NOT NULL;
 
+      -- The key is that of an order's buyer, or of a ticket's recipient.
       CREATE TABLE texts (
         id INTEGER PRIMARY KEY, workspace TEXT, key TEXT, plain TEXT, shortened TEXT,
         UNIQUE (workspace, key));
@@ -167,6 +168,14 @@ final class PersonalDataMirror implements Mirror {
     }
     if (isAboutOrder(name.kind())) {
       updateText(sql, name, textOf(current));
+    } else if (name.kind().equals(TicketRecipientStore.KIND)) {
+      updateText(
+          sql,
+          name,
+          record == null
+              ? null
+              : SearchText.of(
+                  TicketRecipientStore.stored(record).recipient().nameOrEmpty() + " " + mail));
     }
   }
 

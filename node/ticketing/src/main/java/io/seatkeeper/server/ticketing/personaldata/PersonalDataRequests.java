@@ -58,7 +58,11 @@ public final class PersonalDataRequests {
       @ApiDoc(
               value = "When the buyer agreed to marketing emails with this order; absent if not.",
               format = "date-time")
-          @Nullable String marketingConsentAt) {}
+          @Nullable String marketingConsentAt,
+      @ApiDoc(
+              "Only in search results: true if the person was sent a ticket of the order, and is"
+                  + " not its buyer.")
+          @Nullable Boolean recipient) {}
 
   /**
    * What an event's page asks its buyers for.

@@ -2,11 +2,13 @@ package io.seatkeeper.server.ticketing.personaldata;
 
 import io.avaje.jsonb.JsonType;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
+import io.seatkeeper.replication.personaldata.PersonalDataRecord;
 import io.seatkeeper.server.json.Json;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** The people to whom tickets were sent. The order's own history says which of them accepted. */
 public final class TicketRecipientStore {
@@ -25,12 +27,15 @@ public final class TicketRecipientStore {
    * One transfer. It has no field "order", so an export of the recipient's data does not include
    * the payer's order.
    *
+   * @param event the key of the ticket's event
    * @param id 16 hexadecimal digits
    * @param ticket the ticket's name before the transfer
    * @param acceptedMillis when the recipient began to accept; 0 before
    * @param place the place that the recipient was last told of; empty before, and once the ticket
    *     is cancelled
    * @param notified the number of the latest email of each kind
+   * @param number the ticket's permanent number; null before feature version 24
+   * @param name null unless the recipient gave one
    */
   @io.avaje.jsonb.Json
   public record Recipient(
@@ -42,20 +47,57 @@ public final class TicketRecipientStore {
       String ticket,
       long acceptedMillis,
       String place,
-      Map<String, Long> notified) {
+      Map<String, Long> notified,
+      @Nullable Integer number,
+      @Nullable String name) {
     public long transfer() {
       return HexFormat.fromHexDigitsToLong(id);
     }
 
-    public Recipient accepting(long nowMillis, String at) {
-      return new Recipient(mail, language, event, reference, id, ticket, nowMillis, at, notified);
+    public String nameOrEmpty() {
+      return name == null ? "" : name;
     }
 
-    public Recipient notified(String kind, long number) {
-      Map<String, Long> all = new TreeMap<>(notified);
-      all.put(kind, number);
+    /** Identifies the recipient in the outbox. */
+    public String subject() {
+      return id + reference;
+    }
+
+    public Recipient accepting(long nowMillis, String givenName) {
       return new Recipient(
-          mail, language, event, reference, id, ticket, acceptedMillis, place, all);
+          mail,
+          language,
+          event,
+          reference,
+          id,
+          ticket,
+          nowMillis,
+          place,
+          notified,
+          number,
+          givenName.isEmpty() ? name : givenName);
+    }
+
+    public Recipient at(String otherEvent, String otherPlace) {
+      return new Recipient(
+          mail,
+          language,
+          otherEvent,
+          reference,
+          id,
+          ticket,
+          acceptedMillis,
+          otherPlace,
+          notified,
+          number,
+          name);
+    }
+
+    public Recipient notified(String kind, long email) {
+      Map<String, Long> all = new TreeMap<>(notified);
+      all.put(kind, email);
+      return new Recipient(
+          mail, language, event, reference, id, ticket, acceptedMillis, place, all, number, name);
     }
   }
 
@@ -69,6 +111,26 @@ public final class TicketRecipientStore {
 
     public PersonalDataChange erased() {
       return PersonalDataChange.forget(workspace, KIND, key(), revision);
+    }
+
+    /** The recipient in the form of a search result. */
+    PersonalDataStore.Kept asBuyer() {
+      return new PersonalDataStore.Kept(
+          group,
+          0,
+          endsWallMillis,
+          new Buyer(
+              recipient.event,
+              recipient.reference,
+              recipient.nameOrEmpty(),
+              recipient.mail,
+              recipient.language,
+              true,
+              List.of(),
+              false,
+              null,
+              null,
+              null));
     }
 
     private String key() {
@@ -86,14 +148,24 @@ public final class TicketRecipientStore {
 
   private List<Stored> read(String workspace, String group, String prefix) {
     return people.records(workspace, KIND, group + "/" + prefix).stream()
-        .map(
-            record ->
-                new Stored(
-                    workspace,
-                    group,
-                    record.revision(),
-                    record.endsWallMillis(),
-                    READ.fromJson(record.bytes().toArray())))
+        .map(TicketRecipientStore::stored)
         .toList();
+  }
+
+  /** Queries the read model. */
+  public List<Stored> withAddress(String workspace, String mail) {
+    return people.index().about(workspace, mail).stream()
+        .filter(record -> record.kind().equals(KIND))
+        .map(TicketRecipientStore::stored)
+        .toList();
+  }
+
+  static Stored stored(PersonalDataRecord record) {
+    return new Stored(
+        record.workspace(),
+        record.key().substring(0, record.key().indexOf('/')),
+        record.revision(),
+        record.endsWallMillis(),
+        READ.fromJson(record.bytes().toArray()));
   }
 }

@@ -63,6 +63,11 @@ public record UndeliveredMails(PersonalDataStore people, TimeSource time) {
     return subject + "/" + group + "/";
   }
 
+  /** Whether the latest email of a kind to a contact has failed. */
+  public boolean has(String workspace, String group, String kind, String subject) {
+    return people.record(workspace, KIND, prefix(group, subject) + kind) != null;
+  }
+
   public List<Failure> all(String workspace) {
     return people.records(workspace, KIND, "").stream().map(UndeliveredMails::parse).toList();
   }

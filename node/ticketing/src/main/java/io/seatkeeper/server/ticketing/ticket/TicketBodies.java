@@ -37,15 +37,16 @@ public final class TicketBodies {
       @ApiDoc("The organiser's name; absent if not set.") @Nullable String house,
       @ApiDoc("The picture name of the organiser's logo.") @Nullable String logo,
       @ApiDoc("The number of tickets that were transferred, and are not listed; absent for none.")
-          @Nullable Integer transferred) {}
+          @Nullable Integer transferred,
+      @ApiDoc("The number of tickets that were resold; absent for none.")
+          @Nullable Integer resold) {}
 
   /** One person's ticket. Texts are empty where there is nothing to say. */
   @Json
   @ResponseSchema(as = "AdmissionTicket")
   public record Ticket(
       @ApiDoc("Identifies the ticket within its event and order.") String ticket,
-      @ApiDoc("A human-readable number: the order's reference and a sequence number.")
-          String number,
+      @ApiDoc("The order's reference and a sequence number. It never changes.") String number,
       @ApiDoc("The event's key.") String event,
       @ApiDoc("The event's display name.") String eventName,
       TicketShow show,
@@ -87,7 +88,32 @@ public final class TicketBodies {
       @ApiDoc("Whether the event takes returns now, and the caller may offer this ticket.")
           boolean returnable,
       @ApiDoc("Whether the event allows transfers, and the caller may send this ticket.")
-          boolean transferable) {}
+          boolean transferable,
+      @ApiDoc(
+              "The refund if the ticket is resold, in minor units; only where it is or can be"
+                  + " offered.")
+          @Nullable Long refund) {}
+
+  /** A ticket as the box office sees it. */
+  @Json
+  @ResponseSchema
+  public record TicketHolder(
+      @ApiDoc("Identifies the ticket within its event and order.") String ticket,
+      @ApiDoc("The ticket's permanent number.") String number,
+      @ApiDoc("The event's key.") String event,
+      @ApiDoc("The object's label.") String label,
+      TicketResale resale,
+      @ApiDoc("The name of the recipient who holds it; empty for the buyer, and if unknown.")
+          String name,
+      @ApiDoc("That recipient's email address; empty for the buyer, and once erased.") String mail,
+      @ApiDoc("The address that is invited to accept it; empty for none.") String invited) {}
+
+  /** All tickets of an order. */
+  @Json
+  @ResponseSchema
+  public record TicketHolderList(
+      @ApiDoc("The valid tickets, transferred ones included, then the resold ones.")
+          List<TicketHolder> items) {}
 
   /** What a ticket cost. */
   @Json

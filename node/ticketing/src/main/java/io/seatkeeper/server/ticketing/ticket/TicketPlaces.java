@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,9 +19,15 @@ import org.jspecify.annotations.Nullable;
  * returning a seat removes its own ticket and affects no other.
  *
  * @param places in the order of its lines
+ * @param numbers of each place, from 1; a ticket keeps its number, and no other gets it
+ * @param resold the numbers of resold tickets, by the correction that ended each
  * @param former tickets whose owners got another place
  */
-public record TicketPlaces(List<TicketPlace> places, List<Former> former) {
+public record TicketPlaces(
+    List<TicketPlace> places,
+    List<Integer> numbers,
+    Map<Integer, Integer> resold,
+    List<Former> former) {
   public TicketPlaces {
     places = List.copyOf(places);
     former = List.copyOf(former);
@@ -52,7 +59,9 @@ public record TicketPlaces(List<TicketPlace> places, List<Former> former) {
 
   /** The places of an order of which nothing was given back. */
   public static TicketPlaces of(List<OrderLine> lines) {
-    return new TicketPlaces(TicketPlace.of(lines), List.of());
+    List<TicketPlace> places = TicketPlace.of(lines);
+    return new TicketPlaces(
+        places, IntStream.rangeClosed(1, places.size()).boxed().toList(), Map.of(), List.of());
   }
 
   /**
@@ -79,19 +88,36 @@ public record TicketPlaces(List<TicketPlace> places, List<Former> former) {
       TicketHistory history,
       int corrections) {
     Past past = new Past(areas, history);
-    TicketPlace.of(first).forEach(past::give);
     int done = corrections - exchanges.size();
+    int numberedAt =
+        history.of(TicketAction.NUMBER).stream()
+            .mapToInt(TicketChange::corrections)
+            .findFirst()
+            .orElse(-1);
+    // The audit log does not have the order of the first lines.
+    TicketPlace.of(numberedAt == 0 && done == 0 ? history.numberedLines() : first)
+        .forEach(past::give);
     for (Exchange exchange : exchanges) {
+      if (done == numberedAt) {
+        past.number(history.numberedLines());
+      }
       past.transferUntil(done);
       past.exchange(exchange, done++);
     }
     past.transferUntil(Integer.MAX_VALUE);
-    List<TicketPlace> places = past.inTheOrderOf(lines);
+    if (numberedAt < 0) {
+      past.number(lines);
+    }
+    List<Holder> holders = past.inTheOrderOf(lines);
+    List<TicketPlace> places = holders.stream().map(holder -> holder.place).toList();
     List<Former> former = new ArrayList<>(past.former(places));
-    if (!exchanges.isEmpty() && history.changes().size() == history.offered().size()) {
+    if (!exchanges.isEmpty()
+        && history.transfers().isEmpty()
+        && history.of(TicketAction.RESELL).isEmpty()) {
       former.addAll(reused(lines, places, exchanges.getLast().wallMillis()));
     }
-    return new TicketPlaces(places, former);
+    return new TicketPlaces(
+        places, holders.stream().map(holder -> holder.number).toList(), past.resold, former);
   }
 
   /** The names that earlier releases gave to the same places, where no ticket has them now. */
@@ -113,8 +139,11 @@ public record TicketPlaces(List<TicketPlace> places, List<Former> former) {
     private final List<TicketPlace> before = new ArrayList<>();
     private TicketPlace place;
 
-    Holder(TicketPlace place) {
+    private int number;
+
+    Holder(TicketPlace place, int number) {
       this.place = place;
+      this.number = number;
     }
 
     void moveTo(TicketPlace other) {
@@ -133,6 +162,8 @@ public record TicketPlaces(List<TicketPlace> places, List<Former> former) {
 
     private final TicketHistory history;
     private final Deque<TicketChange> transfers;
+    private final Map<Integer, Integer> resold = new HashMap<>();
+    private int lastNumber;
 
     Past(Areas areas, TicketHistory history) {
       this.areas = areas;
@@ -164,8 +195,16 @@ public record TicketPlaces(List<TicketPlace> places, List<Former> former) {
       return history.isTransferOrdinal(holder.place.ordinal());
     }
 
+    /** Until their numbers were recorded, tickets were counted along the lines. */
+    void number(List<OrderLine> lines) {
+      List<Holder> ordered = inTheOrderOf(lines);
+      lastNumber = 0;
+      resold.clear();
+      ordered.forEach(holder -> holder.number = ++lastNumber);
+    }
+
     void give(TicketPlace place) {
-      holders.add(new Holder(place));
+      holders.add(new Holder(place, ++lastNumber));
       named.merge(objectOf(place.event(), place.object()), 1, Integer::sum);
     }
 
@@ -175,6 +214,7 @@ public record TicketPlaces(List<TicketPlace> places, List<Former> former) {
               .filter(resale -> resale.corrections() == correction)
               .findFirst()
               .flatMap(this::holderOf);
+      seller.ifPresent(holder -> resold.put(correction, holder.number));
       List<Holder> leaving = new ArrayList<>();
       for (TicketPlace place : TicketPlace.of(exchange.returned())) {
         Holder last = seller.orElse(last(place));
@@ -235,9 +275,9 @@ public record TicketPlaces(List<TicketPlace> places, List<Former> former) {
       return ((long) event << Integer.SIZE) | object;
     }
 
-    List<TicketPlace> inTheOrderOf(List<OrderLine> lines) {
+    List<Holder> inTheOrderOf(List<OrderLine> lines) {
       List<Holder> left = new ArrayList<>(holders);
-      List<TicketPlace> places = new ArrayList<>();
+      List<Holder> places = new ArrayList<>();
       for (TicketPlace place : TicketPlace.of(lines)) {
         Holder its =
             left.stream()
@@ -248,7 +288,7 @@ public record TicketPlaces(List<TicketPlace> places, List<Former> former) {
                 .orElse(null);
         left.remove(its);
         // A trail that began later than the order does not know everybody.
-        places.add(its == null ? place : its.place);
+        places.add(its == null ? new Holder(place, ++lastNumber) : its);
       }
       return places;
     }
