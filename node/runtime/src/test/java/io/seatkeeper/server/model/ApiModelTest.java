@@ -104,6 +104,7 @@ class ApiModelTest {
         run -> Fault.require("there is no order", run.ledger.orders.isEmpty(), "");
     Scenario scenario =
         new Scenario(
+            Fixture.PLAIN,
             List.of(rename, guest, guest, new Step(new Operation("check", 1, noOrders), 1)));
     Fault fault = scenario.play(newRun(PATIENCE)).getFirst();
 

@@ -24,29 +24,20 @@ final class Audience {
     return event.key.endsWith(".friday") || event.key.endsWith(".concert");
   }
 
-  /** Adds a question and the consent to a checkout, and a buyer answers both. */
+  /** A buyer answers a question and consents to marketing. */
   static void consent(Run run) {
     run.order(order -> order.is(Stage.BOOKED) && !order.mail.isEmpty())
         .ifPresent(
             order -> {
               String owner = order.event.workspace.owner();
-              JsonObject question = JsonObject.of("key", "diet", "label", "Diet", "type", "text");
-              run.change(
-                  owner,
-                  "PUT " + EVENT + "/checkout",
-                  JsonObject.of("asksMarketingConsent", true, "questions", List.of(question)),
-                  order.event.key);
-              JsonObject buyer =
+              BuyerRules.putBuyer(
+                  run,
+                  order,
                   JsonObject.of(
-                      "name",
-                      "Buyer",
-                      "mail",
-                      order.mail,
                       "marketingConsent",
                       true,
                       "answers",
-                      JsonObject.of("diet", "Ask " + order.mail));
-              run.change(owner, "PUT " + ORDER + "/buyer", buyer, order.event.key, order.reference);
+                      JsonObject.of("diet", "Ask " + order.mail)));
               Fault.require(
                   "a consent is exported",
                   run.text(owner, CONSENTS).contains(order.mail),
@@ -87,14 +78,26 @@ final class Audience {
       boolean attends =
           order.is(Stage.AUTHORISED, Stage.RESERVED, Stage.BOOKED)
               && order.seats.stream().anyMatch(seat -> seat.event() == event);
-      if (!order.mail.isEmpty() && !order.is(Stage.AUTHORISED)) {
+      boolean cancelled = event.cancelled && order.cancelledWith.contains(event);
+      boolean optional =
+          order.is(Stage.AUTHORISED)
+              || (event.cancelled && !cancelled && order.events.contains(event));
+      if (!order.mail.isEmpty() && !optional) {
         Fault.requireEqual(
             "a message reaches each buyer of its event once, and nobody else",
-            run.node.post.lettersTo(order.mail).stream()
-                .filter(letter -> letter.subject().equals(subject))
-                .count(),
-            attends ? 1L : 0L);
+            run.newMails(order.mail, subject).count(),
+            attends || cancelled ? 1L : 0L);
       }
+    }
+    for (Ticket.Friend friend : event.cancelled ? List.<Ticket.Friend>of() : run.ledger.friends) {
+      Fault.requireEqual(
+          "a message reaches each recipient of its event's tickets once",
+          run.newMails(friend.mail(), subject).count(),
+          run.ledger
+                  .validTickets()
+                  .anyMatch(ticket -> ticket.event() == event && friend.equals(ticket.holder))
+              ? 1L
+              : 0L);
     }
   }
 
@@ -128,7 +131,7 @@ final class Audience {
               - run.ledger.orders.stream()
                   .filter(order -> !order.is(Stage.ENDED) && !isGuest(order))
                   .flatMap(order -> order.seats.stream())
-                  .filter(seat -> seat.event() == event)
+                  .filter(seat -> seat.event() == event && seat.type.equals(Ticket.ADULT))
                   .count());
     }
   }
@@ -143,7 +146,7 @@ final class Audience {
           objects(
               run.read(event.workspace.reader(), "/v1/events/" + event.key + "/daily-sales"),
               "items");
-      List<Ledger.Seat> seats =
+      List<Ticket> seats =
           run.ledger.orders.stream()
               .filter(order -> !order.is(Stage.OPEN, Stage.ENDED))
               .flatMap(order -> order.seats.stream())
@@ -154,7 +157,7 @@ final class Audience {
           List.of(
               days.stream().mapToLong(day -> day.getLong("tickets")).sum(),
               days.stream().mapToLong(day -> day.getLong("amount")).sum()),
-          List.of((long) seats.size(), seats.stream().mapToLong(Ledger.Seat::amount).sum()));
+          List.of((long) seats.size(), seats.stream().mapToLong(Ticket::amount).sum()));
     }
   }
 
@@ -164,8 +167,12 @@ final class Audience {
           run.text(event.workspace.boxOffice(), "/v1/events/" + event.key + "/attendees.csv");
       for (Order order : run.ledger.orders) {
         Fault.requireEqual(
-            "the attendee export has a row for each booked or reserved seat",
-            attendees.lines().filter(line -> line.contains(order.reference)).count(),
+            "the attendee export has each booked or reserved ticket",
+            attendees
+                .lines()
+                .filter(line -> line.contains(order.reference))
+                .mapToLong(line -> Long.parseLong(line.split(",", -1)[6]))
+                .sum(),
             order.seats.stream()
                 .filter(seat -> seat.event() == event && !order.is(Stage.OPEN, Stage.ENDED))
                 .count());

@@ -122,6 +122,7 @@ final class Disturbances {
     // A jump in time fails what waits for the log, so a mail under way would be sent again.
     run.eventually(() -> MailChecks.all(run));
     run.node.server().advance(time);
+    run.ledger.carts.clear();
     run.ledger.orders.stream().filter(order -> order.is(ending)).forEach(Order::end);
     run.eventually(() -> OrderChecks.orders(run));
   }

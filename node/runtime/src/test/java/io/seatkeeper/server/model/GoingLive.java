@@ -25,7 +25,7 @@ final class GoingLive {
     Event event = run.ledger.events.getFirst();
     run.eventually(() -> MailChecks.all(run));
     Map<Order, Integer> mails = new HashMap<>();
-    run.trial = new Trial(trial, OrderChecks.doorPass(run, event), event.key, mails);
+    run.trial = new Trial(trial, Door.pass(run, event), event.key, mails);
     JsonObject started =
         run.change(trial.owner(), "POST /v1/real-workspace", JsonObject.of("endTrial", true));
     // Counted only now: until the response, the trial may still send mails.

@@ -1,12 +1,16 @@
 package io.seatkeeper.server.model;
 
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -19,6 +23,13 @@ final class Ledger {
   final List<Event> events = new ArrayList<>();
   final List<Order> orders = new ArrayList<>();
   final List<Basket> baskets = new ArrayList<>();
+  final List<Cart> carts = new ArrayList<>();
+  final List<Fan> fans = new ArrayList<>();
+
+  /** The recipients of transfers who were not erased. */
+  final List<Ticket.Friend> friends = new ArrayList<>();
+
+  final Set<String> askedForLinks = new HashSet<>();
   final Map<Workspace, Till> openTills = new HashMap<>();
 
   /** The mail addresses that orders had before their buyers were erased. */
@@ -34,8 +45,14 @@ final class Ledger {
     /** Labels that are booked without an order. */
     final Set<String> bookings = new TreeSet<>();
 
+    final Set<SaleConditions.Condition> conditions = EnumSet.noneOf(SaleConditions.Condition.class);
+
     long price;
     boolean cancelled;
+    boolean hasCode;
+
+    /** {@link Instant#MAX} without a date. */
+    Instant starts = Instant.MAX;
 
     Event(Workspace workspace, String key, long price) {
       this.workspace = workspace;
@@ -43,12 +60,46 @@ final class Ledger {
       this.price = price;
     }
 
+    boolean isPaused() {
+      return conditions.contains(SaleConditions.Condition.PAUSED);
+    }
+
+    EventSettings settings() {
+      return new EventSettings(price, cancelled, hasCode, starts, Set.copyOf(conditions));
+    }
+
+    void restore(EventSettings settings) {
+      price = settings.price;
+      cancelled = settings.cancelled;
+      hasCode = settings.hasCode;
+      starts = settings.starts;
+      conditions.clear();
+      conditions.addAll(settings.conditions);
+    }
+
+    /** The event that going live makes of it. */
+    Event in(Workspace live) {
+      Event copy = new Event(live, key, price);
+      copy.restore(settings());
+      copy.cancelled = false;
+      return copy;
+    }
+
     String group() {
       return key.substring(0, key.indexOf('.'));
     }
   }
 
-  record Seat(Event event, String label, long amount) {}
+  /** The part of an event that a restore takes back. */
+  record EventSettings(
+      long price,
+      boolean cancelled,
+      boolean hasCode,
+      Instant starts,
+      Set<SaleConditions.Condition> conditions) {}
+
+  /** Held places that are not ordered yet, one label for each ticket. */
+  record Cart(Event event, String token, List<String> labels) {}
 
   record Basket(String name, List<Order> orders) {}
 
@@ -74,11 +125,11 @@ final class Ledger {
     final String reference;
     final String key;
     final String token;
-    final List<Seat> seats;
+    final List<Ticket> seats;
     final Set<Event> events = new LinkedHashSet<>();
 
-    /** The seats whose tickets other people have accepted. */
-    final List<Seat> transferred = new ArrayList<>();
+    /** The events whose cancellation took tickets from it. */
+    final Set<Event> cancelledWith = new HashSet<>();
 
     final boolean free;
     final long fee;
@@ -92,6 +143,13 @@ final class Ledger {
 
     String payment = "";
     boolean byCard;
+    boolean answered;
+
+    /** Whether it counts towards the limit by address. */
+    boolean counted;
+
+    /** The file that it was imported from; otherwise empty. */
+    String guestList = "";
 
     /** What the first payment took; 0 before that. */
     long charged;
@@ -110,7 +168,7 @@ final class Ledger {
     /** What had been refunded when it ended. */
     long refundedBeforeEnd;
 
-    Order(String reference, String key, String token, List<Seat> seats) {
+    Order(String reference, String key, String token, List<Ticket> seats) {
       this.event = seats.getFirst().event();
       this.reference = reference;
       this.key = key;
@@ -126,7 +184,7 @@ final class Ledger {
     }
 
     long total() {
-      return fee + seats.stream().mapToLong(Seat::amount).sum();
+      return fee + seats.stream().mapToLong(Ticket::amount).sum();
     }
 
     /** What the organiser may keep. */
@@ -178,12 +236,25 @@ final class Ledger {
       return due;
     }
 
-    void remove(List<Seat> returned) {
+    void remove(List<Ticket> returned) {
       if (returned.size() == seats.size()) {
         end();
       } else {
         seats.removeAll(returned);
       }
+    }
+
+    /** Returns the refund for the ticket. Among equal tickets, that is the price of the first. */
+    long resell(Ticket ticket) {
+      Ticket first = seats.stream().filter(ticket::isLike).findFirst().orElseThrow();
+      long refund = first.amount();
+      first.moveTo(first.event(), first.label(), ticket.amount());
+      remove(List.of(ticket));
+      return refund;
+    }
+
+    boolean hasOffer(Event in) {
+      return seats.stream().anyMatch(ticket -> ticket.offered && ticket.event() == in);
     }
 
     void end() {
@@ -207,12 +278,21 @@ final class Ledger {
 
   /** The trial's events begin anew in the live workspace; its sales stay behind. */
   void goLive(Workspace trial, Workspace live) {
-    events.replaceAll(
-        event -> event.workspace.equals(trial) ? new Event(live, event.key, event.price) : event);
+    events.replaceAll(event -> event.workspace.equals(trial) ? event.in(live) : event);
     orders.removeIf(order -> order.event.workspace.equals(trial));
     baskets.removeIf(basket -> !orders.containsAll(basket.orders()));
     erased.keySet().retainAll(orders);
     openTills.remove(trial);
+    carts.clear();
+    fans.clear();
+  }
+
+  Stream<Ticket> tickets(Predicate<Order> wanted) {
+    return orders.stream().filter(wanted).flatMap(order -> order.seats.stream());
+  }
+
+  Stream<Ticket> validTickets() {
+    return tickets(order -> order.is(Stage.BOOKED));
   }
 
   /** The labels of an event that an order or a booking has. */
@@ -223,18 +303,19 @@ final class Ledger {
                 .filter(order -> order.stage != Stage.ENDED)
                 .flatMap(order -> order.seats.stream())
                 .filter(seat -> seat.event() == event)
-                .map(Seat::label))
+                .map(Ticket::label))
         .toList();
   }
 
   /** The first free seats, so that seats are sold again as soon as they are returned. */
-  List<Seat> free(Event event, int count) {
-    List<String> taken = taken(event);
+  List<Ticket> free(Event event, int count) {
+    List<String> taken = new ArrayList<>(taken(event));
+    carts.stream().filter(cart -> cart.event == event).forEach(cart -> taken.addAll(cart.labels));
     return IntStream.rangeClosed(1, SEATS)
         .mapToObj(number -> "A-" + number)
         .filter(label -> !taken.contains(label))
         .limit(count)
-        .map(label -> new Seat(event, label, event.price == 0 ? 0 : event.price + TICKET_FEE))
+        .map(label -> new Ticket(event, label, event.price == 0 ? 0 : event.price + TICKET_FEE))
         .toList();
   }
 
@@ -242,9 +323,12 @@ final class Ledger {
   boolean applyCancellations() {
     boolean changed = false;
     for (Order order : orders) {
-      List<Seat> lost = order.seats.stream().filter(seat -> seat.event().cancelled).toList();
+      List<Ticket> lost = order.seats.stream().filter(seat -> seat.event().cancelled).toList();
       boolean waits = order.is(Stage.AUTHORISED) && lost.size() < order.seats.size();
       if (!order.is(Stage.ENDED) && !lost.isEmpty() && !waits) {
+        if (order.is(Stage.BOOKED)) {
+          lost.forEach(ticket -> order.cancelledWith.add(ticket.event()));
+        }
         order.remove(order.is(Stage.OPEN) ? order.seats : lost);
         changed = true;
       }

@@ -66,7 +66,7 @@ final class ListChecks {
     }
   }
 
-  private static boolean finds(Run run, String text, Order order) {
+  static boolean finds(Run run, String text, Order order) {
     String body = JsonObject.of("text", text).encode();
     String found =
         run.send("POST", "/v1/people/search", order.event.workspace.owner(), body, Map.of()).body();

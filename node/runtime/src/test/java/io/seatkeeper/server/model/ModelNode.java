@@ -102,29 +102,45 @@ final class ModelNode implements AutoCloseable {
   }
 
   private void furnish(String name, String owner, String browser) {
-    storeChart(owner);
+    create("/v1/charts/hall", hall(), owner);
     workspaces.add(withRoles(name, owner, browser));
   }
 
-  /** Stores the hall, or its next version. */
-  void storeChart(String owner) {
-    JsonObject chart =
+  static JsonObject hall() {
+    JsonObject floor =
         JsonObject.of(
-            "name", "Hall",
-            "categories",
-                JsonObject.of(
-                    "list",
-                    List.of(
-                        JsonObject.of("key", 1, "label", "Stalls"),
-                        JsonObject.of("key", 2, "label", "Box"))),
-            "subChart",
-                JsonObject.of(
-                    "rows",
-                    List.of(
-                        row("A", Ledger.SEATS, 0, 1),
-                        row("B", SPARE_SEATS, 40, 1),
-                        row("C", 1, 80, 2))));
-    create("/v1/charts/hall", chart, owner);
+            "label",
+            Fixture.FLOOR,
+            "capacity",
+            2,
+            "categoryKey",
+            2,
+            "type",
+            "rectangle",
+            "center",
+            JsonObject.of("x", 0, "y", 300),
+            "width",
+            100,
+            "height",
+            100);
+    return JsonObject.of(
+        "name", "Hall",
+        "categories",
+            JsonObject.of(
+                "list",
+                List.of(
+                    JsonObject.of("key", 1, "label", "Stalls"),
+                    JsonObject.of("key", 2, "label", "Box"))),
+        "subChart",
+            JsonObject.of(
+                "rows",
+                List.of(
+                    row("A", Ledger.SEATS, 0, 1),
+                    row("B", SPARE_SEATS, 40, 1),
+                    row("C", 2, 80, 2),
+                    row("D", 1, 120, 1)),
+                "generalAdmissionAreas",
+                List.of(floor)));
   }
 
   Workspace withRoles(String name, String owner, String browser) {

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.server.model.Ledger.Event;
 import io.seatkeeper.server.model.Ledger.Order;
-import io.seatkeeper.server.model.Ledger.Seat;
 import io.seatkeeper.server.model.Ledger.Stage;
 import io.seatkeeper.server.model.Ledger.Till;
 import io.vertx.core.json.JsonObject;
@@ -109,7 +108,10 @@ final class MoneyChecks {
 
   private static long share(Order order, Event event) {
     return (order.event == event ? order.fee : 0)
-        + order.seats.stream().filter(seat -> seat.event() == event).mapToLong(Seat::amount).sum();
+        + order.seats.stream()
+            .filter(seat -> seat.event() == event)
+            .mapToLong(Ticket::amount)
+            .sum();
   }
 
   /** A sale at a till is in the same day's settlement as the till, far from the venue too. */

@@ -5,13 +5,10 @@ import static io.seatkeeper.server.model.Run.objects;
 import io.seatkeeper.server.model.Ledger.Event;
 import io.seatkeeper.server.model.Ledger.Order;
 import io.seatkeeper.server.model.Ledger.Stage;
-import io.seatkeeper.server.ticketing.ticket.TicketCode;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +18,7 @@ import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** Holds orders, receipts, the door and the change feed against the ledger. */
+/** Holds orders, receipts and the change feed against the ledger. */
 final class OrderChecks {
   private OrderChecks() {}
 
@@ -46,8 +43,20 @@ final class OrderChecks {
         List.of(order.reference, order.total(), order.due(), order.refunded));
     Fault.requireEqual(
         "an order has its seats",
-        sorted(objects(shown, "lines"), line -> line.getString("event") + line.getString("label")),
+        places(shown),
         sorted(order.seats, seat -> seat.event().key + seat.label()));
+  }
+
+  /** The event and label of each of an order's tickets. */
+  static List<String> places(JsonObject order) {
+    return objects(order, "lines").stream()
+        .flatMap(
+            line ->
+                Collections.nCopies(
+                    line.getInteger("quantity"), line.getString("event") + line.getString("label"))
+                    .stream())
+        .sorted()
+        .toList();
   }
 
   private static <T> List<String> sorted(List<T> all, Function<T, String> name) {
@@ -76,48 +85,6 @@ final class OrderChecks {
       sum += receipt.getLong("total");
     }
     Fault.requireEqual("an order's receipts add up to what it costs", sum, order.worth());
-  }
-
-  static String doorPass(Run run, Event event) {
-    JsonObject wanted = JsonObject.of("events", List.of(event.key), "entrance", "Main");
-    return run.change(event.workspace.door(), "POST /v1/door-passes", wanted).getString("pass");
-  }
-
-  /** The door's list has exactly the valid tickets, each seat once. */
-  static void door(Run run) {
-    // Longer than a check-in list is cached.
-    run.node.server().advance(Duration.ofSeconds(3));
-    for (Event event : run.ledger.events) {
-      String pass = doorPass(run, event);
-      JsonObject places =
-          run.change(
-              event.workspace.door(),
-              "POST /v1/door/places",
-              JsonObject.of("pass", pass, "event", event.key));
-      // Neither request stores anything, so a replay shows the current state.
-      run.history.removeLast();
-      run.history.removeLast();
-      JsonArray labels = places.getJsonObject("house").getJsonArray("labels");
-      List<String> admitted = new ArrayList<>();
-      for (JsonObject part : objects(places, "parts")) {
-        for (int at = 0; at < part.getJsonArray("objects").size(); at++) {
-          String label = labels.getString(part.getJsonArray("objects").getInteger(at));
-          long order = part.getJsonArray("orders").getLong(at);
-          admitted.add(event.bookings.contains(label) ? label : label + " " + order);
-        }
-      }
-      List<String> valid = new ArrayList<>(event.bookings);
-      for (Order order : run.ledger.orders) {
-        order.seats.stream()
-            .filter(seat -> seat.event() == event && order.is(Stage.BOOKED))
-            .forEach(
-                seat -> valid.add(seat.label() + " " + TicketCode.orderNumber(order.reference)));
-      }
-      Fault.requireEqual(
-          "the door admits exactly the valid tickets",
-          sorted(admitted, Function.identity()),
-          sorted(valid, Function.identity()));
-    }
   }
 
   /** Whoever follows one event can rebuild each order that has or had a seat of it. */

@@ -11,7 +11,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** What organisers do to their events before, during and after a sale. */
 final class Organiser {
@@ -34,19 +33,27 @@ final class Organiser {
     for (Event event : events) {
       run.ledger.events.add(event);
       JsonObject body = JsonObject.of("key", event.key, "chart", "hall", "name", "Event");
+      if (BuyerRules.isLimited(run, event)) {
+        body.put("settings", JsonObject.of("purchaseLimit", Fixture.PURCHASE_LIMIT));
+      }
       run.change(event.workspace.owner(), "POST /v1/events", body);
       if (event.price > 0) {
-        price(run, event);
-        put(
+        SaleConditions.putPrices(run, event);
+        SaleConditions.putPaymentMethods(run, event);
+      }
+      if (run.fixture.days() > 0) {
+        schedule(
             run,
             event,
-            "/payment-ways",
-            JsonObject.of(
-                "transfer", JsonObject.of("days", 1, "holder", "Theatre", "iban", IBAN),
-                "counter", JsonObject.of("days", 1)));
+            run.now()
+                .truncatedTo(ChronoUnit.DAYS)
+                .plus(
+                    Duration.ofDays(
+                        run.fixture.days() + (event.key.endsWith(".saturday") ? 90 : 0))));
       }
+      SaleConditions.putResale(run, event);
+      put(run, event, "/checkout", BuyerRules.checkoutSettings(run, event));
     }
-    put(run, events.get(2), "/checkout", JsonObject.of("shortReceiptNumbers", true));
     tax(run, events.get(0), "7");
     tax(run, events.get(1), "19");
     run.node.workspaces.forEach(workspace -> subscribe(run, workspace));
@@ -76,40 +83,17 @@ final class Organiser {
     run.node.workspaces.forEach(each -> run.change(each.owner(), "DELETE" + WEBHOOK, null, "shop"));
   }
 
-  private static void put(Run run, Event event, String rest, JsonObject body) {
+  static void put(Run run, Event event, String rest, JsonObject body) {
     run.change(event.workspace.owner(), "PUT " + EVENT + rest, body, event.key);
   }
 
-  private static void price(Run run, Event event) {
+  static void schedule(Run run, Event event, Instant starts) {
+    event.starts = starts;
     put(
         run,
         event,
-        "/prices",
-        JsonObject.of(
-            "currency",
-            "EUR",
-            "feePerTicket",
-            Ledger.TICKET_FEE,
-            "feePerOrder",
-            Ledger.ORDER_FEE,
-            "ticketTypes",
-            List.of(
-                JsonObject.of(
-                    "key",
-                    "adult",
-                    "name",
-                    run.unique("Type"),
-                    "tier",
-                    Audience.hasTier(event)
-                        ? JsonObject.of("quantity", Audience.TIER_QUANTITY)
-                        : new JsonObject())),
-            "prices",
-            Stream.of("1", "2")
-                .map(
-                    category ->
-                        JsonObject.of(
-                            "category", category, "ticketType", "adult", "amount", event.price))
-                .toList()));
+        "/show",
+        JsonObject.of("startsAt", starts.toString(), "timeZone", run.pick(ZONES)));
   }
 
   private static void tax(Run run, Event event, String percent) {
@@ -126,23 +110,11 @@ final class Organiser {
       case 0 -> run.change(owner, "PATCH " + EVENT, name, event.key);
       case 1 -> run.change(owner, "PUT /v1/seller", name);
       case 2 -> tax(run, event, run.pick(List.of("2.6", "8.1", "21")));
-      case 3 -> {
-        Instant starts =
-            run.node
-                .server()
-                .time()
-                .instant()
-                .truncatedTo(ChronoUnit.DAYS)
-                .plus(Duration.ofDays(300));
-        put(
-            run,
-            event,
-            "/show",
-            JsonObject.of("startsAt", starts.toString(), "timeZone", run.pick(ZONES)));
-      }
+      case 3 ->
+          schedule(run, event, run.now().truncatedTo(ChronoUnit.DAYS).plus(Duration.ofDays(300)));
       default -> {
         event.price = 1000 + 37L * run.random.nextInt(200);
-        price(run, event);
+        SaleConditions.putPrices(run, event);
       }
     }
     if (run.random.nextInt(4) == 0) {
@@ -154,7 +126,7 @@ final class Organiser {
   /** Moves an event to a new version of its chart, and deletes the versions that are left over. */
   private static void renewChart(Run run, Event event) {
     String owner = event.workspace.owner();
-    run.node.storeChart(owner);
+    run.changeOnce(owner, "POST /v1/charts/{chart}", ModelNode.hall(), "hall");
     run.change(owner, "PATCH " + EVENT, JsonObject.of("chartVersion", 0), event.key);
     run.change(owner, "DELETE /v1/charts/{chart}/unused-versions", null, "hall");
   }
@@ -185,7 +157,11 @@ final class Organiser {
     }
     // Mails that still wait at a deletion are not sent.
     run.eventually(() -> MailChecks.all(run));
-    run.change(owner, delete, null, event.key);
+    if (run.changeUnless(
+            event.workspace.isLive() ? "PLACES_HELD" : "", owner, delete, null, event.key)
+        .isEmpty()) {
+      return;
+    }
     OrderChecks.receipts(run);
     Disturbances.replay(run, sent -> sent.isAbout(event));
     run.change(owner, "PUT /v1/deleted-events/{event}", JsonObject.of("deleted", false), event.key);
@@ -195,6 +171,7 @@ final class Organiser {
   }
 
   static void openSale(Run run, Event event) {
+    event.conditions.remove(SaleConditions.Condition.PAUSED);
     put(run, event, "/sale/state", JsonObject.of("state", "on-sale"));
   }
 

@@ -1,12 +1,10 @@
 package io.seatkeeper.server.model;
 
 import static io.seatkeeper.server.model.Run.EVENT;
-import static io.seatkeeper.server.model.Run.ORDER;
 import static io.seatkeeper.server.model.Run.objects;
 
 import io.seatkeeper.server.model.Ledger.Basket;
 import io.seatkeeper.server.model.Ledger.Order;
-import io.seatkeeper.server.model.Ledger.Seat;
 import io.seatkeeper.server.model.Ledger.Stage;
 import io.seatkeeper.server.model.Ledger.Till;
 import io.vertx.core.json.JsonObject;
@@ -49,10 +47,16 @@ final class Payments {
     run.order(
             order ->
                 !order.event.workspace.isLive()
+                    && SaleConditions.hasUsualPayments(order.event)
                     && (order.is(Stage.OPEN) ? !order.free : order.byCard && order.owed() > 0))
         .ifPresent(
             order -> {
-              pay(run, order, "card", JsonObject.of("number", "4242 4242 4242 4242"));
+              if (!BuyerRules.pay(
+                  run,
+                  order,
+                  JsonObject.of("card", JsonObject.of("number", "4242 4242 4242 4242")))) {
+                return;
+              }
               if (order.byCard) {
                 order.payMore(order.owed());
               } else {
@@ -64,11 +68,16 @@ final class Payments {
   }
 
   static void reserve(Run run) {
-    run.order(order -> order.is(Stage.OPEN) && !order.free)
+    run.order(
+            order ->
+                order.is(Stage.OPEN) && !order.free && SaleConditions.hasUsualPayments(order.event))
         .ifPresent(
             order -> {
-              order.way = run.pick(List.of("transfer", "counter"));
-              pay(run, order, "way", order.way);
+              String way = run.pick(List.of("transfer", "counter"));
+              if (!BuyerRules.pay(run, order, JsonObject.of("way", way))) {
+                return;
+              }
+              order.way = way;
               order.stage = Stage.RESERVED;
               order.reservedTotal = order.total();
             });
@@ -103,15 +112,6 @@ final class Payments {
             });
   }
 
-  private static void pay(Run run, Order order, String field, Object how) {
-    run.change(
-        order.event.workspace.browser(),
-        "POST " + ORDER + "/payment",
-        JsonObject.of("key", order.key, field, how),
-        order.event.key,
-        order.reference);
-  }
-
   /** Ends an order by a cancellation, or by a payment that is declined or given up. */
   static void end(Run run) {
     run.order(order -> !order.is(Stage.ENDED))
@@ -120,7 +120,8 @@ final class Payments {
               boolean cancels = order.is(Stage.BOOKED) || run.random.nextBoolean();
               String step = cancels ? "cancellation" : order.is(Stage.OPEN) ? "failure" : "voiding";
               run.step(order, step, new JsonObject());
-              if (step.equals("failure")) {
+              if (step.equals("failure")
+                  && run.ledger.fans.stream().noneMatch(fan -> fan.token.equals(order.token))) {
                 release(run, order);
               }
               order.end();
@@ -139,7 +140,7 @@ final class Payments {
           order.token);
       return;
     }
-    for (Seat seat : order.seats) {
+    for (Ticket seat : order.seats) {
       run.change(
           order.event.workspace.owner(),
           "POST " + EVENT + "/releases",
@@ -161,42 +162,6 @@ final class Payments {
               }
               order.refund();
             });
-  }
-
-  static void returnSeat(Run run) {
-    run.order(order -> order.is(Stage.BOOKED, Stage.RESERVED))
-        .ifPresent(
-            order -> {
-              Seat seat = run.pick(order.seats);
-              run.step(order, "corrections", JsonObject.of("returned", named(seat)));
-              order.remove(List.of(seat));
-            });
-  }
-
-  /** Changes a seat for one at today's price, perhaps on the other date. */
-  static void exchangeSeat(Run run) {
-    Optional<Order> picked =
-        run.order(
-            order -> order.is(Stage.BOOKED, Stage.RESERVED) && !order.free && order.due() == 0);
-    picked.ifPresent(
-        order ->
-            run.eventOnSale()
-                .filter(event -> event.group().equals(order.event.group()))
-                .ifPresent(
-                    event -> {
-                      Seat old = run.pick(order.seats);
-                      Seat seat = run.ledger.free(event, 1).getFirst();
-                      run.step(
-                          order,
-                          "corrections",
-                          JsonObject.of("returned", named(old), "taken", named(seat)));
-                      order.seats.set(order.seats.indexOf(old), seat);
-                      order.events.add(event);
-                    }));
-  }
-
-  private static List<JsonObject> named(Seat seat) {
-    return List.of(JsonObject.of("event", seat.event().key, "label", seat.label()));
   }
 
   static void payAtTill(Run run) {
@@ -308,7 +273,7 @@ final class Payments {
     }
   }
 
-  private static boolean isHeld(Run run, Seat seat) {
+  private static boolean isHeld(Run run, Ticket seat) {
     String path = "/v1/events/" + seat.event().key + "/objects/" + seat.label();
     return run.read(seat.event().workspace.owner(), path).getString("status").equals("held");
   }

@@ -23,8 +23,7 @@ final class Restoring {
 
   /** What a restore takes back. */
   record Settings(
-      Map<Event, Long> prices,
-      Set<Event> cancelled,
+      Map<Event, Ledger.EventSettings> events,
       Map<Workspace, Boolean> imported,
       StaffAccess.Mark access) {}
 
@@ -34,9 +33,7 @@ final class Restoring {
   static void mark(Run run, String step) {
     Settings settings =
         new Settings(
-            run.ledger.events.stream()
-                .collect(Collectors.toMap(event -> event, event -> event.price)),
-            run.ledger.events.stream().filter(event -> event.cancelled).collect(Collectors.toSet()),
+            run.ledger.events.stream().collect(Collectors.toMap(event -> event, Event::settings)),
             Map.copyOf(run.imported),
             run.access.mark());
     run.moments.add(new Moment(run.node.server().restorePoint(), step, settings));
@@ -82,15 +79,15 @@ final class Restoring {
     Moment next = run.moments.get(Math.min(at + 1, run.moments.size() - 1));
     boolean safe =
         moment.settings.equals(next.settings)
-            && !Set.of("delete event", Resharding.ADD, Resharding.MOVE).contains(moment.step);
+            && !Set.of("delete event", "spare seats", Resharding.ADD, Resharding.MOVE)
+                .contains(moment.step);
     return safe ? (long) (run.random.nextDouble() * (next.wallMillis - moment.wallMillis)) : 0;
   }
 
   private static void goBack(Run run, Moment moment) {
-    for (Event event : run.ledger.events) {
-      event.price = moment.settings.prices.getOrDefault(event, event.price);
-      event.cancelled = moment.settings.cancelled.contains(event);
-    }
+    moment.settings.events.forEach(Event::restore);
+    run.ledger.fans.forEach(Fan::forgetPromise);
+    run.ledger.orders.forEach(order -> order.cancelledWith.removeIf(event -> !event.cancelled));
     run.imported.clear();
     run.imported.putAll(moment.settings.imported);
     // The idempotency cache begins anew (ADR 0056).
@@ -111,9 +108,10 @@ final class Restoring {
         run.send("POST", "/v1/hold-tokens", run.node.workspaces.getFirst().owner(), "{}", Map.of());
     Fault.requireEqual("a quarantined node sells nothing", token.code(), "QUARANTINED");
     for (Order order : run.ledger.orders) {
-      for (Ledger.Seat seat :
-          order.is(Stage.OPEN, Stage.ENDED) ? List.<Ledger.Seat>of() : order.seats) {
-        requireOffSale(run, seat.event(), seat.label());
+      for (Ticket seat : order.is(Stage.OPEN, Stage.ENDED) ? List.<Ticket>of() : order.seats) {
+        if (!seat.offered && !seat.label().equals(Fixture.FLOOR)) {
+          requireOffSale(run, seat.event(), seat.label());
+        }
       }
     }
     run.ledger.events.forEach(

@@ -7,6 +7,7 @@ import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -16,13 +17,17 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One sequence of operations: its ledger, and the requests that it has sent. */
 final class Run {
   static final String EVENT = "/v1/events/{event}";
   static final String ORDER = EVENT + "/orders/{order}";
+
+  static final String TICKET = ORDER + "/tickets/{ticket}";
 
   final ModelNode node;
   final String name;
@@ -56,6 +61,11 @@ final class Run {
 
   /** The choices of the current operation. */
   Random random = new Random(0);
+
+  Fixture fixture = Fixture.PLAIN;
+
+  /** The number of mails that each address had when the current step began. */
+  private final Map<String, Integer> earlierMails = new HashMap<>();
 
   private final Duration patience;
   private int names;
@@ -106,7 +116,57 @@ final class Run {
   }
 
   Optional<Event> eventOnSale() {
-    return pick(ledger.events, event -> !event.cancelled && ledger.free(event, 3).size() == 3);
+    return pick(
+        ledger.events,
+        event -> !event.cancelled && !event.isPaused() && ledger.free(event, 3).size() == 3);
+  }
+
+  /** Usually the same event, so that its fans, sellers and buyers meet. */
+  Event popular() {
+    return ledger.events.get(random.nextInt(8) == 0 ? random.nextInt(3) : fixture.popular());
+  }
+
+  Instant now() {
+    return node.server().time().instant();
+  }
+
+  void beginStep(long seed) {
+    random = new Random(seed);
+    Consumer<String> count =
+        address -> earlierMails.put(address, node.post.lettersTo(address).size());
+    ledger.orders.forEach(order -> count.accept(order.mail));
+    ledger.friends.forEach(friend -> count.accept(friend.mail()));
+    ledger.fans.forEach(fan -> count.accept(fan.mail));
+  }
+
+  boolean sendsMail(Event event) {
+    return trial == null || event.workspace.isLive();
+  }
+
+  /**
+   * The texts of the mails to an address since the current step began, by a pattern for their
+   * subjects.
+   */
+  Stream<String> newMails(String address, String subject) {
+    return node.post.lettersTo(address).stream()
+        .skip(earlierMails.getOrDefault(address, 0))
+        .filter(mail -> mail.subject().matches(subject))
+        .map(mail -> mail.text("text/plain"));
+  }
+
+  /** Waits for such a mail and returns its text; empty if none can be sent. */
+  String awaitMail(String rule, Event event, String address, String subject) {
+    if (address.isEmpty() || !sendsMail(event)) {
+      return "";
+    }
+    eventually(
+        () -> Fault.require(rule, newMails(address, subject).findAny().isPresent(), address));
+    return newMails(address, subject).toList().getLast();
+  }
+
+  /** Lets the tasks that run every second finish a round. */
+  void awaitTasks() {
+    node.server().advance(Duration.ofMillis(1100));
   }
 
   /** The key of one of the roles that may sell. */
@@ -116,11 +176,30 @@ final class Run {
 
   /** Sends a change that must succeed; the arguments fill the route's template. */
   JsonObject change(String key, String route, @Nullable Object body, String... arguments) {
+    return changeUnless("", key, route, body, arguments).orElseThrow();
+  }
+
+  /** The same for a request that is not replayed, because a replay shows the current state. */
+  JsonObject changeOnce(String key, String route, @Nullable Object body, String... arguments) {
+    JsonObject response = change(key, route, body, arguments);
+    history.removeLast();
+    return response;
+  }
+
+  /** Sends a change that must succeed, or be rejected with a code that matches a pattern. */
+  Optional<JsonObject> changeUnless(
+      String codes, String key, String route, @Nullable Object body, String... arguments) {
     Sent sent = attempt(key, route, body, arguments);
+    if (!codes.isEmpty()
+        && sent.response.status() / 100 == 4
+        && sent.response.code().matches(codes)) {
+      return Optional.empty();
+    }
     Fault.require(route + " succeeds", sent.response.status() < 300, sent.response.body());
     history.add(sent);
     routes.add(route);
-    return sent.response.body().isEmpty() ? new JsonObject() : new JsonObject(sent.response.body());
+    return Optional.of(
+        sent.response.body().isEmpty() ? new JsonObject() : new JsonObject(sent.response.body()));
   }
 
   /** Sends a change that must be refused. */

@@ -1,13 +1,11 @@
 package io.seatkeeper.server.model;
 
 import static io.seatkeeper.server.model.Run.EVENT;
-import static io.seatkeeper.server.model.Run.ORDER;
 import static io.seatkeeper.server.model.Run.objects;
 
 import io.seatkeeper.server.model.Ledger.Basket;
 import io.seatkeeper.server.model.Ledger.Event;
 import io.seatkeeper.server.model.Ledger.Order;
-import io.seatkeeper.server.model.Ledger.Seat;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -25,7 +23,8 @@ final class Sales {
     run.eventOnSale()
         .ifPresent(
             event -> {
-              List<Seat> seats = new ArrayList<>(run.ledger.free(event, 1 + run.random.nextInt(2)));
+              List<Ticket> seats =
+                  new ArrayList<>(run.ledger.free(event, 1 + run.random.nextInt(2)));
               run.eventOnSale()
                   .filter(other -> other != event && other.group().equals(event.group()))
                   .ifPresent(other -> seats.addAll(run.ledger.free(other, 1)));
@@ -40,7 +39,7 @@ final class Sales {
   /** A basket with a seat of each of several events of a workspace. */
   static void basket(Run run) {
     Workspace workspace = run.pick(run.ledger.events).workspace;
-    List<Seat> seats =
+    List<Ticket> seats =
         run.ledger.events.stream()
             .filter(event -> event.workspace.equals(workspace) && !event.cancelled)
             .filter(_ -> run.random.nextInt(4) > 0)
@@ -55,15 +54,15 @@ final class Sales {
     List<Order> orders = new ArrayList<>();
     for (JsonObject order : objects(basket, "orders")) {
       String group = order.getString("event").split("\\.", 2)[0];
-      List<Seat> its = seats.stream().filter(seat -> seat.event().group().equals(group)).toList();
+      List<Ticket> its = seats.stream().filter(seat -> seat.event().group().equals(group)).toList();
       orders.add(opened(run, order, token, its));
     }
     run.ledger.baskets.add(new Basket(basket.getString("basket"), orders));
   }
 
-  static String hold(Run run, String key, List<Seat> seats) {
+  static String hold(Run run, String key, List<Ticket> seats) {
     String token = token(run, key);
-    for (Seat seat : seats) {
+    for (Ticket seat : seats) {
       run.change(key, "POST " + EVENT + "/holds", held(token, seat.label()), seat.event().key);
     }
     return token;
@@ -80,19 +79,13 @@ final class Sales {
     return JsonObject.of("holdToken", token, "objects", List.of(label));
   }
 
-  static Order opened(Run run, JsonObject shown, String token, List<Seat> seats) {
-    List<Seat> sorted = new ArrayList<>(seats);
+  static Order opened(Run run, JsonObject shown, String token, List<Ticket> seats) {
+    List<Ticket> sorted = new ArrayList<>(seats);
     sorted.sort(Comparator.comparing(seat -> !seat.event().key.equals(shown.getString("event"))));
     Order order = new Order(shown.getString("order"), shown.getString("key"), token, sorted);
     run.ledger.orders.add(order);
-    order.mail = run.unique("buyer") + "@example.org";
-    JsonObject buyer = JsonObject.of("name", "Buyer", "mail", order.mail);
-    run.change(
-        run.seller(order.event),
-        "PUT " + ORDER + "/buyer",
-        buyer,
-        order.event.key,
-        order.reference);
+    order.mail = BuyerRules.newAddress(run);
+    BuyerRules.putBuyer(run, order, new JsonObject());
     return order;
   }
 
@@ -102,7 +95,7 @@ final class Sales {
             event -> {
               String label = run.ledger.free(event, 1).getFirst().label();
               if (run.random.nextInt(3) == 0) {
-                complimentary(run, new Seat(event, label, 0));
+                complimentary(run, new Ticket(event, label, 0));
                 return;
               }
               String owner = event.workspace.owner();
@@ -127,9 +120,10 @@ final class Sales {
                       run.read(owner, path).getString("order"),
                       "",
                       "",
-                      List.of(new Seat(event, label, 0)));
+                      List.of(new Ticket(event, label, 0)));
               order.authorise("");
               run.ledger.orders.add(order);
+              order.guestList = list;
               OrderChecks.order(run, order);
               if (run.random.nextBoolean()) {
                 String refunded = list.replace("Seat\n", "Seat,Status\n").strip() + ",refunded\n";
@@ -142,7 +136,7 @@ final class Sales {
   }
 
   /** The counter gives a ticket away. Like a guest's, its order has no buyer. */
-  private static void complimentary(Run run, Seat seat) {
+  private static void complimentary(Run run, Ticket seat) {
     String key = run.seller(seat.event());
     JsonObject body =
         JsonObject.of("holdToken", hold(run, key, List.of(seat)), "complimentary", true);
@@ -189,7 +183,13 @@ final class Sales {
   static void contend(Run run) {
     Event event = run.pick(run.ledger.events);
     String owner = event.workspace.owner();
-    run.pick(run.ledger.taken(event), _ -> true)
+    run.pick(
+            run.ledger.taken(event),
+            label ->
+                !label.equals(Fixture.FLOOR)
+                    && run.ledger
+                        .validTickets()
+                        .noneMatch(ticket -> ticket.offered && ticket.label().equals(label)))
         .ifPresent(
             label -> {
               JsonObject seat = JsonObject.of("objects", List.of(label));

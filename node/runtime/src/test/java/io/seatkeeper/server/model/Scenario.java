@@ -10,60 +10,14 @@ import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Operations with their choices. Each picks what it acts on from the ledger, and does nothing where
  * nothing fits, so a scenario stays valid when shrinking removes steps.
  */
-record Scenario(List<Step> steps) {
+record Scenario(Fixture fixture, List<Step> steps) {
   private static final int STEPS = 40;
-
-  private static final List<Operation> OPERATIONS =
-      List.of(
-          new Operation("order", 14, Sales::order),
-          new Operation("basket", 6, Sales::basket),
-          new Operation("guest", 2, Sales::guest),
-          new Operation("booking", 5, Sales::booking),
-          new Operation("contend", 2, Sales::contend),
-          new Operation("imported event", 3, Sales::importedEvent),
-          new Operation("channels", 0.9, SeatsioInventoryChanges::channels),
-          new Operation("for sale", 0.9, SeatsioInventoryChanges::forSale),
-          new Operation("authorise", 4, Payments::authorise),
-          new Operation("capture", 8, Payments::capture),
-          new Operation("card", 6, Payments::card),
-          new Operation("reserve", 6, Payments::reserve),
-          new Operation("extend", 3, Payments::extend),
-          new Operation("pay earlier total", 3, Payments::payEarlierTotal),
-          new Operation("end", 6, Payments::end),
-          new Operation("refund", 6, Payments::refund),
-          new Operation("return seat", 6, Payments::returnSeat),
-          new Operation("exchange seat", 5, Payments::exchangeSeat),
-          new Operation("pay at till", 5, Payments::payAtTill),
-          new Operation("refund at till", 4, Payments::refundAtTill),
-          new Operation("close tills", 1, Payments::closeTills),
-          new Operation("authorise basket", 4, Payments::authoriseBasket),
-          new Operation("capture basket", 5, Payments::captureBasket),
-          new Operation("end basket", 3, Payments::endBasket),
-          new Operation("refund basket", 5, Payments::refundBasket),
-          new Operation("resale", 3, Resale::resell),
-          new Operation("transfer", 3, Resale::transfer),
-          new Operation("rename", 6, Organiser::rename),
-          new Operation("cancel event", 2, Organiser::cancelEvent),
-          new Operation("delete event", 2, Organiser::deleteEvent),
-          new Operation("block seats", 0.5, Organiser::blockSeats),
-          new Operation("erase buyer", 1.5, Organiser::erase),
-          new Operation("consent", 4, Audience::consent),
-          new Operation("message", 2, Audience::message),
-          new Operation("withdraw", 4, Audience::withdraw),
-          new Operation("staff", 0.5, Staff::joinAndLeave),
-          new Operation("go live", 0.4, GoingLive::goLive),
-          new Operation("replay", 10, Disturbances::replay),
-          new Operation("intrude", 2, Disturbances::intrude),
-          new Operation("expire", 1, Disturbances::expire),
-          new Operation("lapse", 1, Disturbances::lapse),
-          new Operation("restart", 0.4, Disturbances::restart),
-          new Operation(Resharding.ADD, 3, Resharding::addShard),
-          new Operation(Resharding.MOVE, 4, Resharding::moveGroup));
 
   /** The number of operations per covering scenario. */
   private static final int COVERED = 10;
@@ -80,7 +34,17 @@ record Scenario(List<Step> steps) {
           Map.entry("extend", List.of("order", "reserve")),
           Map.entry("end", List.of("order", "authorise", "order")),
           Map.entry("refund", List.of("order", "capture", "return seat", "order", "card", "end")),
-          Map.entry("transfer", List.of("order", "capture")),
+          Map.entry("accept", List.of("order", "capture", "invite")),
+          Map.entry("cancel transfer", List.of("order", "capture", "invite")),
+          Map.entry("keep", List.of("order", "capture", "offer")),
+          Map.entry("lose link", List.of("order", "capture")),
+          Map.entry("scan", List.of("order", "capture")),
+          Map.entry("mail", List.of("order", "capture")),
+          Map.entry("invoice", List.of("order", "capture")),
+          Map.entry("promo code", List.of("promo code")),
+          Map.entry("join", List.of("hold", "hold", "hold", "join", "join", "confirm")),
+          Map.entry("leave", List.of("hold", "hold", "hold", "join")),
+          Map.entry("claim", List.of("hold", "hold", "hold", "join", "expire")),
           Map.entry("return seat", List.of("order", "capture")),
           Map.entry("pay at till", List.of("order", "reserve", "order")),
           Map.entry("refund at till", List.of("order", "pay at till", "return seat")),
@@ -122,8 +86,9 @@ record Scenario(List<Step> steps) {
   private static final List<Consumer<Run>> FINAL_CHECKS =
       List.of(
           OrderChecks::receipts,
-          OrderChecks::door,
-          Resale::checkTransfers,
+          Door::checkList,
+          Transfers::checkHolders,
+          BuyerRules::checkRetention,
           OrderChecks::feed,
           OrderChecks::importedEvents,
           OrderChecks::erasures,
@@ -149,11 +114,21 @@ record Scenario(List<Step> steps) {
   /** Each seed leaves some operations out, so that the others meet more often. */
   static Scenario of(long seed) {
     SplittableRandom random = new SplittableRandom(seed);
-    List<Operation> used =
-        OPERATIONS.stream()
-            .filter(each -> each.equals(OPERATIONS.getFirst()) || random.nextInt(3) > 0)
-            .toList();
-    return of(used, random);
+    boolean soldOut = random.nextBoolean();
+    List<Operation> used = new ArrayList<>();
+    for (Operation operation : Operations.ALL) {
+      boolean favoured = soldOut && Operations.RESALE.contains(operation);
+      if (used.isEmpty() || random.nextInt(favoured ? 8 : 3) > 0) {
+        used.addAll(Collections.nCopies(favoured ? 5 : 1, operation));
+      }
+    }
+    List<Step> steps = new ArrayList<>();
+    for (int buyer = 0; soldOut && buyer < Fixture.SCARCE.size(); buyer++) {
+      Stream.of("hold", "check out", random.nextBoolean() ? "card" : "capture")
+          .forEach(name -> steps.add(new Step(named(name), random.nextLong())));
+    }
+    steps.addAll(weighted(used, random));
+    return new Scenario(Fixture.of(random), steps);
   }
 
   /**
@@ -169,7 +144,7 @@ record Scenario(List<Step> steps) {
       OPENING.forEach(name -> steps.add(new Step(named(name), random.nextLong())));
     }
     for (int at = part * COVERED; at < (part + 1) * COVERED; at++) {
-      Operation next = OPERATIONS.get(at % OPERATIONS.size());
+      Operation next = Operations.ALL.get(at % Operations.ALL.size());
       for (int times = next.weight < 1 ? 1 : 3; times > 0; times--) {
         for (String name : PREPARATIONS.getOrDefault(next.name, List.of())) {
           steps.add(new Step(named(name), random.nextLong()));
@@ -178,14 +153,14 @@ record Scenario(List<Step> steps) {
       }
     }
     steps.add(steps.size() / 2, new Step(RESTORE, random.nextLong()));
-    return new Scenario(steps);
+    return new Scenario(Fixture.PLAIN, steps);
   }
 
   private static Operation named(String name) {
-    return OPERATIONS.stream().filter(each -> each.name.equals(name)).findFirst().orElseThrow();
+    return Operations.ALL.stream().filter(each -> each.name.equals(name)).findFirst().orElseThrow();
   }
 
-  private static Scenario of(List<Operation> used, SplittableRandom random) {
+  private static List<Step> weighted(List<Operation> used, SplittableRandom random) {
     double all = used.stream().mapToDouble(Operation::weight).sum();
     List<Step> steps = new ArrayList<>();
     while (steps.size() < STEPS) {
@@ -201,7 +176,7 @@ record Scenario(List<Step> steps) {
     for (int restores = RESTORES[random.nextInt(RESTORES.length)]; restores > 0; restores--) {
       steps.add(random.nextInt(STEPS / 4, STEPS), new Step(RESTORE, random.nextLong()));
     }
-    return new Scenario(steps);
+    return steps;
   }
 
   /** Plays the scenario, and returns the rules that it broke. */
@@ -225,20 +200,25 @@ record Scenario(List<Step> steps) {
   }
 
   private void takeSteps(Run run) {
+    run.fixture = fixture;
     Organiser.setUp(run);
     run.log.clear();
+    run.log.add(fixture.toString());
     Map<Order, List<Object>> checked = new HashMap<>();
     for (Step step : steps) {
       run.access.step(new Random(step.seed * 31));
       run.log.add(step.operation.name);
       Restoring.mark(run, step.operation.name);
-      run.random = new Random(step.seed);
+      run.beginStep(step.seed);
+      List<Ticket> valid = run.ledger.validTickets().toList();
       step.operation.action.accept(run);
+      Returns.follow(
+          run, run.ledger.validTickets().filter(ticket -> !valid.contains(ticket)).toList());
       Disturbances.archive(run, new Random(~step.seed));
       boolean background = run.ledger.applyCancellations();
       for (Order order : run.ledger.orders) {
         List<Object> now =
-            List.of(order.stage, List.copyOf(order.seats), order.taken, order.refunded);
+            List.of(order.stage, order.seats.toString(), order.taken, order.refunded);
         if (now.equals(checked.put(order, now))) {
           continue;
         }
@@ -250,7 +230,10 @@ record Scenario(List<Step> steps) {
         if (order.charged > 0) {
           OrderChecks.receipts(run, order);
         }
+        Transfers.checkNumbers(run, order);
       }
+      ScarceSales.checkValidTickets(run);
+      Fan.followAll(run);
     }
     OrderChecks.orders(run);
     // From here on no order changes by itself.
@@ -265,11 +248,11 @@ record Scenario(List<Step> steps) {
       for (int end = left.size(); end > 0; end -= size) {
         List<Step> fewer = new ArrayList<>(left);
         fewer.subList(Math.max(0, end - size), end).clear();
-        if (fails.test(new Scenario(fewer))) {
+        if (fails.test(new Scenario(fixture, fewer))) {
           left = fewer;
         }
       }
     }
-    return new Scenario(left);
+    return new Scenario(fixture, left);
   }
 }

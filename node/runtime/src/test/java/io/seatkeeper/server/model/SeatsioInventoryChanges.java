@@ -59,7 +59,10 @@ final class SeatsioInventoryChanges {
               run.change(
                   owner,
                   action + "mark-as-for-sale",
-                  JsonObject.of("objects", Stream.concat(sold, Stream.of("B-1")).toList()),
+                  JsonObject.of(
+                      "objects",
+                      Stream.concat(sold, Stream.of("B-1", "C-1", "C-2", "D-1", Fixture.FLOOR))
+                          .toList()),
                   event.key);
               require(run, event, "forSale", "true", "false");
               run.change(owner, action + "mark-as-not-for-sale", objects("B-1"), event.key);

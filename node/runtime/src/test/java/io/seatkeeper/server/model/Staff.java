@@ -23,6 +23,7 @@ final class Staff {
     TestStaff member = new TestStaff(run.node.server(), id, mail, TestStaff.tokenIn(link));
     run.change(owner, "POST /admin/password", member.newPassword());
     Map<String, String> door = TestStaff.session(member.logIn(TestStaff.PASSWORD, null));
+    run.routes.add("POST /admin/session");
     Fault.requireEqual("a new account has the least role", readOrders(run, door), 403);
 
     run.change(owner, "PUT" + ACCOUNT + "/role", JsonObject.of("role", "box-office"), id);

@@ -161,6 +161,7 @@ final class StaffAccess {
                 null,
                 body.put("password", TestStaff.PASSWORD).encode(),
                 session);
+    run.routes.add("POST /admin/account");
     run.log.add("  " + body.getString("action") + " -> " + response.status());
     Fault.require("people change their own account", response.status() == 200, response.body());
     return new JsonObject(response.body());

@@ -1,0 +1,90 @@
+package io.seatkeeper.server.model;
+
+import io.seatkeeper.server.model.Scenario.Operation;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The operations of scenarios, with their weights. */
+final class Operations {
+
+  /** These meet only after a sell-out, so half of the seeds begin with one and favour them. */
+  static final List<Operation> RESALE =
+      List.of(
+          new Operation("hold", 3, ScarceSales::hold),
+          new Operation("check out", 3, ScarceSales::checkOut),
+          new Operation("promo code", 0.5, ScarceSales::toggleCode),
+          new Operation("offer", 4, Returns::offer),
+          new Operation("keep", 1, Returns::withdraw),
+          new Operation("interfere", 0.5, Returns::interfere),
+          new Operation("join", 3, Fan::join),
+          new Operation("confirm", 1, Fan::confirm),
+          new Operation("claim", 3, Fan::claim),
+          new Operation("leave", 0.5, Fan::leave),
+          new Operation("invite", 2, Transfers::invite),
+          new Operation("accept", 2, Transfers::accept),
+          new Operation("cancel transfer", 0.5, Transfers::cancel),
+          new Operation("lose link", 0.5, Transfers::loseLink),
+          new Operation("erase friend", 0.3, Transfers::erase),
+          new Operation("scan", 0.8, Door::scan),
+          new Operation("conditions", 2, SaleConditions::toggle));
+
+  private static final List<Operation> OTHERS =
+      List.of(
+          new Operation("order", 14, Sales::order),
+          new Operation("basket", 6, Sales::basket),
+          new Operation("guest", 2, Sales::guest),
+          new Operation("booking", 5, Sales::booking),
+          new Operation("contend", 2, Sales::contend),
+          new Operation("imported event", 3, Sales::importedEvent),
+          new Operation("channels", 0.9, SeatsioInventoryChanges::channels),
+          new Operation("for sale", 0.9, SeatsioInventoryChanges::forSale),
+          new Operation("authorise", 4, Payments::authorise),
+          new Operation("capture", 8, Payments::capture),
+          new Operation("card", 6, Payments::card),
+          new Operation("reserve", 6, Payments::reserve),
+          new Operation("extend", 3, Payments::extend),
+          new Operation("pay earlier total", 3, Payments::payEarlierTotal),
+          new Operation("end", 6, Payments::end),
+          new Operation("refund", 6, Payments::refund),
+          new Operation("return seat", 6, Corrections::returnSeat),
+          new Operation("exchange seat", 5, Corrections::exchangeSeat),
+          new Operation("pay at till", 5, Payments::payAtTill),
+          new Operation("refund at till", 4, Payments::refundAtTill),
+          new Operation("close tills", 1, Payments::closeTills),
+          new Operation("authorise basket", 4, Payments::authoriseBasket),
+          new Operation("capture basket", 5, Payments::captureBasket),
+          new Operation("end basket", 3, Payments::endBasket),
+          new Operation("refund basket", 5, Payments::refundBasket),
+          new Operation("barcode", 3, Door::importBarcode),
+          new Operation("revoke passes", 0.5, Door::revokePasses),
+          new Operation("answer", 6, BuyerRules::answer),
+          new Operation("correct address", 3, BuyerRules::correctAddress),
+          new Operation("retention", 0.9, BuyerRules::setRetention),
+          new Operation("spare seats", 0.3, SpareSeats::cycle),
+          new Operation("settings", 0.3, Housekeeping::settings),
+          new Operation("code list", 0.3, Housekeeping::codeList),
+          new Operation("other events", 0.3, Housekeeping::otherEvents),
+          new Operation("mail", 2, Housekeeping::mail),
+          new Operation("invoice", 0.9, Housekeeping::invoice),
+          new Operation("rename", 6, Organiser::rename),
+          new Operation("cancel event", 2, Organiser::cancelEvent),
+          new Operation("delete event", 2, Organiser::deleteEvent),
+          new Operation("block seats", 0.5, Organiser::blockSeats),
+          new Operation("erase buyer", 1.5, Organiser::erase),
+          new Operation("consent", 4, Audience::consent),
+          new Operation("message", 2, Audience::message),
+          new Operation("withdraw", 4, Audience::withdraw),
+          new Operation("staff", 0.5, Staff::joinAndLeave),
+          new Operation("go live", 0.4, GoingLive::goLive),
+          new Operation("replay", 10, Disturbances::replay),
+          new Operation("intrude", 2, Disturbances::intrude),
+          new Operation("expire", 1, Disturbances::expire),
+          new Operation("lapse", 1, Disturbances::lapse),
+          new Operation("restart", 0.4, Disturbances::restart),
+          new Operation(Resharding.ADD, 3, Resharding::addShard),
+          new Operation(Resharding.MOVE, 4, Resharding::moveGroup));
+
+  static final List<Operation> ALL = Stream.concat(OTHERS.stream(), RESALE.stream()).toList();
+
+  private Operations() {}
+}

@@ -1,0 +1,173 @@
+package io.seatkeeper.server.model;
+
+import static io.seatkeeper.server.model.Run.EVENT;
+import static io.seatkeeper.server.model.Run.objects;
+
+import io.seatkeeper.server.model.Ledger.Cart;
+import io.seatkeeper.server.model.Ledger.Event;
+import io.seatkeeper.server.model.Ledger.Order;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+/** Baskets and orders for the places that sell out, and for returned ones. */
+final class ScarceSales {
+
+  private static final String CODE = EVENT + "/codes/{code}";
+
+  private ScarceSales() {}
+
+  /** The places stay in the basket until a later step orders them, or their time is over. */
+  static void hold(Run run) {
+    Event event = run.popular();
+    List<String> left = new ArrayList<>(Fixture.SCARCE);
+    run.ledger.taken(event).forEach(left::remove);
+    run.ledger
+        .validTickets()
+        .filter(ticket -> ticket.offered && ticket.event() == event)
+        .forEach(ticket -> left.add(ticket.label()));
+    if (left.isEmpty() || event.cancelled || event.isPaused()) {
+      return;
+    }
+    Collections.shuffle(left, run.random);
+    List<String> labels =
+        List.copyOf(left.subList(0, Math.min(left.size(), 1 + run.random.nextInt(2))));
+    String token = Sales.token(run, event.workspace.browser());
+    List<JsonObject> objects =
+        labels.stream()
+            .distinct()
+            .map(
+                label ->
+                    JsonObject.of("label", label, "quantity", Collections.frequency(labels, label)))
+            .toList();
+    run.changeUnless(
+            "OBJECT_NOT_FREE|AREA_FULL",
+            event.workspace.browser(),
+            "POST " + EVENT + "/holds",
+            JsonObject.of("holdToken", token, "objects", objects),
+            event.key)
+        .ifPresent(_ -> run.ledger.carts.add(new Cart(event, token, labels)));
+  }
+
+  static void checkOut(Run run) {
+    run.pick(run.ledger.carts, cart -> !cart.event().cancelled && !cart.event().isPaused())
+        .ifPresent(
+            cart -> {
+              run.ledger.carts.remove(cart);
+              if (order(
+                      run,
+                      cart,
+                      "TICKET_TYPE_(SOLD_OUT|NOT_ON_SALE)|NOT_HELD_BY_TOKEN|TOKEN_EXPIRED")
+                  .isEmpty()) {
+                run.change(
+                    cart.event().workspace.owner(),
+                    "DELETE /v1/hold-tokens/{holdToken}",
+                    null,
+                    cart.token());
+              }
+            });
+  }
+
+  /**
+   * Orders a basket with the types that are on sale, perhaps with a promo code.
+   *
+   * @param tolerated matches the codes with which it may be rejected
+   */
+  static Optional<Order> order(Run run, Cart cart, String tolerated) {
+    Event event = cart.event();
+    boolean coded = event.hasCode && run.random.nextBoolean();
+    JsonObject body = JsonObject.of("holdToken", cart.token(), "items", items(run, cart));
+    return run.changeUnless(
+            tolerated,
+            event.workspace.browser(),
+            "POST " + EVENT + "/orders",
+            coded ? body.put("code", "FRIENDS") : body,
+            event.key)
+        .map(shown -> Sales.opened(run, shown, cart.token(), tickets(run, event, shown, coded)));
+  }
+
+  private static List<JsonObject> items(Run run, Cart cart) {
+    List<String> types = new ArrayList<>();
+    List<List<String>> tickets = new ArrayList<>();
+    for (String label : cart.labels()) {
+      boolean early =
+          SaleConditions.remaining(run, cart.event(), "early")
+              > Collections.frequency(types, "early");
+      types.add(
+          !run.fixture.hasTiers() ? run.pick(run.fixture.scarceTypes()) : early ? "early" : "late");
+      tickets.add(List.of(label, types.getLast()));
+    }
+    return tickets.stream()
+        .distinct()
+        .map(
+            each ->
+                JsonObject.of(
+                    "label",
+                    each.getFirst(),
+                    "ticketType",
+                    each.getLast(),
+                    "quantity",
+                    Collections.frequency(tickets, each)))
+        .toList();
+  }
+
+  private static List<Ticket> tickets(Run run, Event event, JsonObject order, boolean coded) {
+    List<Ticket> tickets = new ArrayList<>();
+    for (JsonObject line : objects(order, "lines")) {
+      for (int count = 0; count < line.getInteger("quantity"); count++) {
+        Ticket ticket =
+            new Ticket(
+                event,
+                line.getString("label"),
+                line.getLong("price") + line.getLong("fee"),
+                line.getString("ticketType"));
+        Fault.require(
+            "a ticket costs its list price, or what its seller paid",
+            ticket.amount() == (coded ? 0 : Fixture.price(event, ticket.type) + Ledger.TICKET_FEE)
+                || run.ledger
+                    .validTickets()
+                    .anyMatch(
+                        other ->
+                            other.offered
+                                && other.isLike(ticket)
+                                && other.amount() == ticket.amount()),
+            line);
+        tickets.add(ticket);
+      }
+    }
+    return tickets;
+  }
+
+  /** Creates or deletes a promo code for free tickets. */
+  static void toggleCode(Run run) {
+    Event event = run.popular();
+    event.hasCode = !event.hasCode;
+    run.change(
+        event.workspace.owner(),
+        (event.hasCode ? "PUT " : "DELETE ") + CODE,
+        event.hasCode ? JsonObject.of("percent", 100) : null,
+        event.key,
+        "FRIENDS");
+  }
+
+  static void checkValidTickets(Run run) {
+    List<Ticket> valid = run.ledger.validTickets().toList();
+    for (Ticket ticket : valid) {
+      Fault.require(
+          "valid tickets do not outnumber the places",
+          valid.stream().filter(ticket::sharesPlace).count()
+              <= Math.max(1, Collections.frequency(Fixture.SCARCE, ticket.label())),
+          ticket);
+      Fault.require(
+          "valid tickets do not outnumber their tier",
+          valid.stream()
+                  .filter(
+                      other -> other.event() == ticket.event() && other.type.equals(ticket.type))
+                  .count()
+              <= run.fixture.quantity(ticket.type),
+          ticket);
+    }
+  }
+}
