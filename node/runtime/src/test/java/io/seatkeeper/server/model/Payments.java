@@ -42,29 +42,48 @@ final class Payments {
             });
   }
 
-  /** Pays an open order, or what an exchange costs more. The live workspace takes no test card. */
-  static void card(Run run) {
-    run.order(
-            order ->
-                !order.event.workspace.isLive()
-                    && SaleConditions.hasUsualPayments(order.event)
-                    && (order.is(Stage.OPEN) ? !order.free : order.byCard && order.owed() > 0))
+  /** Pays the latest unpaid order by card, or else through the shop. */
+  static void payLatest(Run run) {
+    run.ledger.orders.reversed().stream()
+        .filter(order -> order.is(Stage.OPEN, Stage.AUTHORISED, Stage.RESERVED))
+        .findFirst()
         .ifPresent(
             order -> {
-              if (!BuyerRules.pay(
-                  run,
-                  order,
-                  JsonObject.of("card", JsonObject.of("number", "4242 4242 4242 4242")))) {
-                return;
+              if (order.free) {
+                run.step(order, "confirmation", JsonObject.of("payment", ""));
+                order.authorise("");
+              } else if (!(takesCard(order) && run.random.nextBoolean() && payByCard(run, order))) {
+                String payment = run.unique("charge");
+                run.step(order, "payments", JsonObject.of("payment", payment));
+                order.pay(payment);
               }
-              if (order.byCard) {
-                order.payMore(order.owed());
-              } else {
-                order.pay("");
-              }
-              order.byCard = true;
-              run.eventually(() -> OrderChecks.order(run, order));
             });
+  }
+
+  /** Pays an open order, or what an exchange costs more. The live workspace takes no test card. */
+  static void card(Run run) {
+    run.order(Payments::takesCard).ifPresent(order -> payByCard(run, order));
+  }
+
+  private static boolean takesCard(Order order) {
+    return !order.event.workspace.isLive()
+        && SaleConditions.hasUsualPayments(order.event)
+        && (order.is(Stage.OPEN) ? !order.free : order.byCard && order.owed() > 0);
+  }
+
+  private static boolean payByCard(Run run, Order order) {
+    if (!BuyerRules.pay(
+        run, order, JsonObject.of("card", JsonObject.of("number", "4242 4242 4242 4242")))) {
+      return false;
+    }
+    if (order.byCard) {
+      order.payMore(order.owed());
+    } else {
+      order.pay("");
+    }
+    order.byCard = true;
+    run.eventually(() -> OrderChecks.order(run, order));
+    return true;
   }
 
   static void reserve(Run run) {

@@ -123,7 +123,7 @@ final class Run {
 
   /** Usually the same event, so that its fans, sellers and buyers meet. */
   Event popular() {
-    return ledger.events.get(random.nextInt(8) == 0 ? random.nextInt(3) : fixture.popular());
+    return ledger.events.get(random.nextInt(16) == 0 ? random.nextInt(3) : fixture.popular());
   }
 
   Instant now() {

@@ -119,12 +119,17 @@ record Scenario(Fixture fixture, List<Step> steps) {
     for (Operation operation : Operations.ALL) {
       boolean favoured = soldOut && Operations.RESALE.contains(operation);
       if (used.isEmpty() || random.nextInt(favoured ? 8 : 3) > 0) {
-        used.addAll(Collections.nCopies(favoured ? 5 : 1, operation));
+        used.addAll(Collections.nCopies(favoured ? 6 : 1, operation));
       }
     }
     List<Step> steps = new ArrayList<>();
-    for (int buyer = 0; soldOut && buyer < Fixture.SCARCE.size(); buyer++) {
-      Stream.of("hold", "check out", random.nextBoolean() ? "card" : "capture")
+    if (soldOut) {
+      Stream.of(
+              Collections.nCopies(Fixture.SCARCE.size(), List.of("hold", "check out", "pay")),
+              Collections.nCopies(random.nextInt(4), List.of("join")),
+              Collections.nCopies(2, List.of("offer")))
+          .flatMap(List::stream)
+          .flatMap(List::stream)
           .forEach(name -> steps.add(new Step(named(name), random.nextLong())));
     }
     steps.addAll(weighted(used, random));

@@ -68,7 +68,7 @@ class PageTextsTest {
       }
     }
     try (Stream<Path> files =
-        Files.list(Path.of("src/main/java/io/seatkeeper/server/ticketing/page"))) {
+        Files.walk(Path.of("src/main/java/io/seatkeeper/server/ticketing"), 2)) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         IN_JAVA
             .matcher(Files.readString(file, UTF_8))
