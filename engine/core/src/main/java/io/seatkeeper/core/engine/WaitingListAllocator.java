@@ -65,11 +65,15 @@ final class WaitingListAllocator {
             });
   }
 
-  /** Whether none of a token's places is blocked or off sale. */
+  /** Whether none of an offer's places is blocked, off sale or without a ticket. */
   boolean isOnSale(EventState event, long token) {
+    TierBudget budget = new TierBudget(state.view(), event.view(), 0);
     return heldBy(event, token).keySet().stream()
         .allMatch(
-            object -> event.objects().isForSale(object) && !event.objects().isBlocked(object));
+            object ->
+                event.objects().isForSale(object)
+                    && !event.objects().isBlocked(object)
+                    && !budget.isOverdrawn(object));
   }
 
   /** Stores an entry's new status, and publishes it. */

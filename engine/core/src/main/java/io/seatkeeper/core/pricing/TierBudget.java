@@ -53,6 +53,17 @@ public final class TierBudget {
     return Math.max(0, event.returns(object, false).size() - promised().getOrDefault(object, 0));
   }
 
+  /**
+   * Whether offers have unsold places of an object, and the tiers too few tickets for all offers.
+   */
+  public boolean isOverdrawn(int object) {
+    int category = event.venue().object(object).category();
+    int onSale = onSale(category);
+    return onSale != UNLIMITED
+        && promised().getOrDefault(object, 0) > event.returns(object, false).size()
+        && (onSale == 0 || promisedIn(category) > onSale);
+  }
+
   /** Counts an item, and returns whether every offer can still be bought. */
   boolean take(OrderItem item) {
     int category = event.venue().object(item.object()).category();

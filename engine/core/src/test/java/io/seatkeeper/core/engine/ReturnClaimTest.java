@@ -202,6 +202,16 @@ final class ReturnClaimTest {
   }
 
   @Test
+  void shouldEndASuspendedOfferForWhichNoTierHasATicket() {
+    offerStandingOfSoldOutTier();
+    house.done(show.withdrawing("seller", EngineFixture.AREA));
+
+    house.done(new WaitingListCommand.SuspendOffer(event, show.entry(1).token()));
+
+    assertThat(show.status(1)).isEqualTo(Status.WAITING);
+  }
+
+  @Test
   void shouldResellAStandingTicketBeforeUnsoldPlacesThatHaveNoTier() {
     offerStandingOfSoldOutTier();
 

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** What happens to a sale from outside: retries, restarts, strangers, and time. */
 final class Disturbances {
@@ -59,7 +60,9 @@ final class Disturbances {
    */
   static void archive(Run run, Random random) {
     for (Event event : run.ledger.events) {
-      if (random.nextInt(4) == 0 && TestArchives.group(run.node.server(), event.key)) {
+      if (random.nextInt(4) == 0
+          && !isReselling(run, event)
+          && TestArchives.group(run.node.server(), event.key)) {
         run.log.add("  archived " + event.key);
         run.archived++;
       }
@@ -67,6 +70,15 @@ final class Disturbances {
         TestArchives.documents(run.node.server(), event.key);
       }
     }
+  }
+
+  /** A node archives only groups that are over, whose returns and waiting lists have closed. */
+  private static boolean isReselling(Run run, Event event) {
+    String group = event.key.substring(0, event.key.indexOf('.') + 1);
+    return Stream.concat(
+            run.ledger.validTickets().filter(ticket -> ticket.offered).map(Ticket::event),
+            run.ledger.fans.stream().map(fan -> fan.event))
+        .anyMatch(each -> each.key.startsWith(group));
   }
 
   /** Another workspace and the roles that may not sell try an earlier change, and read an order. */

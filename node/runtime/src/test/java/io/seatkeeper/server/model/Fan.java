@@ -143,9 +143,11 @@ final class Fan {
                                   place.getInteger("quantity"), place.getString("label"))
                                   .stream())
                       .toList();
+              Cart cart = new Cart(fan.event, fan.token, labels);
               Fault.require(
                   "an offer can be bought",
-                  ScarceSales.order(run, new Cart(fan.event, fan.token, labels), "TICKET_TYPE_.*")
+                  ScarceSales.order(run, cart, "TICKET_TYPE_.*")
+                      .or(() -> ScarceSales.orderQuoted(run, cart, offer))
                       .isPresent(),
                   offer);
             });

@@ -76,9 +76,31 @@ final class ScarceSales {
    * @param tolerated matches the codes with which it may be rejected
    */
   static Optional<Order> order(Run run, Cart cart, String tolerated) {
+    return order(run, cart, items(run, cart), tolerated);
+  }
+
+  /** Orders an offer with the types of its price. */
+  static Optional<Order> orderQuoted(Run run, Cart cart, JsonObject offer) {
+    List<JsonObject> items =
+        objects(offer.getJsonObject("price"), "lines").stream()
+            .map(
+                line ->
+                    JsonObject.of(
+                        "label",
+                        line.getValue("label"),
+                        "ticketType",
+                        line.getValue("ticketType"),
+                        "quantity",
+                        line.getValue("quantity")))
+            .toList();
+    return order(run, cart, items, "TICKET_TYPE_.*");
+  }
+
+  private static Optional<Order> order(
+      Run run, Cart cart, List<JsonObject> items, String tolerated) {
     Event event = cart.event();
     boolean coded = event.hasCode && run.random.nextBoolean();
-    JsonObject body = JsonObject.of("holdToken", cart.token(), "items", items(run, cart));
+    JsonObject body = JsonObject.of("holdToken", cart.token(), "items", items);
     return run.changeUnless(
             tolerated,
             event.workspace.browser(),

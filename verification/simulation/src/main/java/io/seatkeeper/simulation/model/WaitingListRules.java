@@ -163,7 +163,12 @@ final class WaitingListRules {
   private Outcome suspend(NaiveEvent event, long token) {
     WaitingListEntry entry = event.waitingList.offerOf(token);
     boolean withdrawn =
-        held(event, token).stream().anyMatch(object -> !object.forSale || object.blocked());
+        held(event, token).stream()
+            .anyMatch(
+                object ->
+                    !object.forSale
+                        || object.blocked()
+                        || new NaiveTierBudget(shard, event, 0).isOverdrawn(object.index));
     if (entry == null || (entry.status() == Status.ALLOCATED && !withdrawn)) {
       return new Outcome.StatusChanged(0);
     }

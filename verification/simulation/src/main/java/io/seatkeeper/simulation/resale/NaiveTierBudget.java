@@ -15,18 +15,26 @@ import java.util.stream.IntStream;
 public record NaiveTierBudget(ShardView view, EventView event, long ownToken) {
 
   public long unsold(int category) {
+    return Math.max(0, balance(category));
+  }
+
+  public boolean isOverdrawn(int object) {
+    int category = event.venue().object(object).category();
+    return inOffers(object) > event.returns(object, false).size()
+        && balance(category) < (types(category).isEmpty() ? 1 : 0);
+  }
+
+  private long balance(int category) {
     List<TicketType> types = types(category);
     if (view.behaviourVersion() < 24
         || !event.prices().hasTiers()
         || types.stream().anyMatch(type -> type.tier().quantity() == 0)) {
       return Long.MAX_VALUE;
     }
-    return Math.max(
-        0,
-        types.stream()
-                .mapToLong(type -> type.tier().quantity() - event.ticketsOrdered(type.key()))
-                .sum()
-            - promised(category));
+    return types.stream()
+            .mapToLong(type -> type.tier().quantity() - event.ticketsOrdered(type.key()))
+            .sum()
+        - promised(category);
   }
 
   public int returned(int object) {

@@ -135,18 +135,36 @@ final class AddressLimit {
             .anyMatch(record -> referenceIn(record).equals(order.order().reference()));
   }
 
-  /** Searches by address, because the order or its limit may be gone. */
   void forget(String workspace, String reference, String mail) throws InterruptedException {
-    if (!mail.isEmpty()) {
-      people.change(
-          people.index().about(workspace, mail).stream()
-              .filter(record -> record.kind().equals(KIND) && referenceIn(record).equals(reference))
-              .map(
-                  record ->
-                      PersonalDataChange.forget(
-                          workspace, KIND, record.key(), PersonalDataChange.ANY_REVISION))
-              .toList());
+    people.change(
+        recordsOf(workspace, reference, mail).stream()
+            .map(
+                record ->
+                    PersonalDataChange.forget(
+                        workspace, KIND, record.key(), PersonalDataChange.ANY_REVISION))
+            .toList());
+  }
+
+  /** The order still counts, under the keyed hash of its address. */
+  void removeAddress(String workspace, String reference, String mail) throws InterruptedException {
+    for (PersonalDataRecord record : recordsOf(workspace, reference, mail)) {
+      people.store(
+          workspace,
+          KIND,
+          record.key(),
+          record.revision(),
+          record.endsWallMillis(),
+          PURCHASE.toJsonBytes(new Purchase("", reference)));
     }
+  }
+
+  /** Searches by address, because the order or its limit may be gone. */
+  private List<PersonalDataRecord> recordsOf(String workspace, String reference, String mail) {
+    return mail.isEmpty()
+        ? List.of()
+        : people.index().about(workspace, mail).stream()
+            .filter(record -> record.kind().equals(KIND) && referenceIn(record).equals(reference))
+            .toList();
   }
 
   private String prefix(EventMetadata near, Limited event, String mail) {

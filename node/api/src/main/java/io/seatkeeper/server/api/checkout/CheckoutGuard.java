@@ -119,6 +119,10 @@ public final class CheckoutGuard {
         && limited.stream().noneMatch(event -> limit.has(order, event, before))) {
       return;
     }
+    if (mail.isEmpty() && enforced) {
+      limit.removeAddress(order.event().workspace(), order.order().reference(), before);
+      return;
+    }
     for (AddressLimit.Limited event : mail.isEmpty() ? List.<AddressLimit.Limited>of() : limited) {
       limit.count(order, event, mail, enforced);
     }

@@ -1,7 +1,6 @@
 package io.seatkeeper.server.api.mails;
 
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.WorkspaceScope;
@@ -19,6 +18,7 @@ import io.seatkeeper.server.ticketing.personaldata.MailOutbox.Addition;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.Kept;
 import io.seatkeeper.server.ticketing.ticket.TicketEligibility;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -42,6 +42,9 @@ public final class NotificationService {
   static final String TRANSFERRED = "transferred";
   static final String NOT_RESOLD = "not-resold";
   static final String ORDERS = "orders";
+
+  /** An older change is not announced: it may be from before an upgrade added its email. */
+  public static final Duration NEWS = Duration.ofDays(7);
 
   /** So many buyers are told of in one entry of the log. */
   static final int BATCH = 100;
@@ -124,8 +127,13 @@ public final class NotificationService {
     boolean tooOld =
         due != null
             && OrderNotificationRule.isNotice(due.kind())
-            && !VersionedFeature.TICKET_HOLDERS.isIn(
-                found.event().shard().read(ShardView::behaviourVersion));
+            && found
+                .event()
+                .shard()
+                .read(
+                    view ->
+                        !VersionedFeature.TICKET_HOLDERS.isIn(view.behaviourVersion())
+                            || due.number() < view.wallMillis() - NEWS.toMillis());
     return kept == null || due == null || tooOld
         ? Stream.empty()
         : Stream.of(addition(found, kept, due.kind(), due.number()));

@@ -5,6 +5,8 @@ import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.core.command.Command.RemovePaper;
 import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.OrderCommand.TicketAction;
+import io.seatkeeper.core.outcome.Change.OrderChanged;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.replication.AuditReader.AuditRecord;
@@ -118,16 +120,31 @@ public final class LaterSales {
     if (restores.isEmpty()) {
       return records;
     }
-    Stream<AuditRecord> applied =
+    List<AuditRecord> applied =
         of(order.workspace(), order.group(), order.reference())
             .filter(sale -> restores.contains(LaterSale.BY_RESTORE + sale.series()))
             .flatMap(sale -> sale.history().stream())
-            .map(step -> step.toRecord(order.reference()));
+            .map(step -> step.toRecord(order.reference()))
+            .toList();
     Stream<AuditRecord> own =
-        records.stream().filter(record -> !record.change().by().startsWith(LaterSale.BY_RESTORE));
-    return Stream.concat(own, applied)
+        records.stream()
+            .filter(
+                record ->
+                    !record.change().by().startsWith(LaterSale.BY_RESTORE)
+                        && applied.stream().noneMatch(later -> isSameResale(record, later)));
+    return Stream.concat(own, applied.stream())
         .sorted(Comparator.comparingLong(AuditRecord::wallMillis))
         .toList();
+  }
+
+  /** A restore repeats a resale when it withholds the place, and a resale names no actor. */
+  private static boolean isSameResale(AuditRecord own, AuditRecord later) {
+    return own.change() instanceof OrderChanged first
+        && later.change() instanceof OrderChanged second
+        && first.action() == TicketAction.RESELL
+        && second.action() == TicketAction.RESELL
+        && first.total() == second.total()
+        && first.state().isBooked() == second.state().isBooked();
   }
 
   private Stream<LaterSale> of(String workspace, String group, String reference) {

@@ -8,13 +8,13 @@ import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.server.api.checkout.CheckoutGuard;
 import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.mails.NotificationService;
 import io.seatkeeper.server.api.orders.OrderOperations;
 import io.seatkeeper.server.api.resale.WaitingContacts.Contact;
 import io.seatkeeper.server.api.resale.WaitingContacts.StoredContact;
 import io.seatkeeper.server.api.shows.EventCancellationStore;
 import io.seatkeeper.server.ticketing.personaldata.MailOutbox;
 import io.seatkeeper.server.ticketing.personaldata.QueuedEmail;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -30,9 +30,6 @@ final class OfferNotifications {
 
   /** The tokens of offers are odd. */
   static final long CANCELLATION = 2;
-
-  /** An older cancellation is from before fans were told of them. */
-  private static final Duration NEWS = Duration.ofDays(7);
 
   private final ApiContext context;
   private final WaitingListService lists;
@@ -70,7 +67,7 @@ final class OfferNotifications {
   void follow(EventMetadata event) throws InterruptedException {
     long cancelledAt = cancellations.wallMillis(event);
     boolean cancelled = cancelledAt != Long.MAX_VALUE;
-    if (cancelledAt < context.time().millis() - NEWS.toMillis()) {
+    if (cancelledAt < context.time().millis() - NotificationService.NEWS.toMillis()) {
       return;
     }
     Watched before = watched.remove(event.number());
@@ -162,7 +159,7 @@ final class OfferNotifications {
     boolean rests =
         entry.status() != Status.OFFERED
             && !lists.read(
-                event, (view, seen) -> new OfferQuotes(view, seen, entry.token()).isWithdrawn());
+                event, (view, seen) -> new OfferQuotes(view, seen, entry.token()).isRevoked());
     return rests || sent(event, new WaitingListCommand.SuspendOffer(event.number(), entry.token()));
   }
 

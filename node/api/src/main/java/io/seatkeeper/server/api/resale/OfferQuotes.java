@@ -7,6 +7,7 @@ import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.engine.Limits;
 import io.seatkeeper.core.pricing.CheckoutPricer;
 import io.seatkeeper.core.pricing.Quote;
+import io.seatkeeper.core.pricing.TierBudget;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
@@ -36,7 +37,13 @@ record OfferQuotes(ShardView view, EventView event, long token) {
         .toList();
   }
 
-  boolean isWithdrawn() {
+  /** Whether the engine would take the places back if the offer were suspended. */
+  boolean isRevoked() {
+    TierBudget budget = new TierBudget(view, event, 0);
+    return isWithdrawn() || places().stream().anyMatch(place -> budget.isOverdrawn(place.object()));
+  }
+
+  private boolean isWithdrawn() {
     return places().stream()
         .anyMatch(
             place ->

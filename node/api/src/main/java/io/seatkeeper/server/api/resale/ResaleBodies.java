@@ -113,7 +113,7 @@ public final class ResaleBodies {
   @Json
   @ResponseSchema("The offer at today's prices; absent while it cannot be bought.")
   public record OfferPrice(
-      @ApiDoc("The tickets, with the types to order.") List<OrderBodies.Line> lines,
+      @ApiDoc("The tickets at their current prices.") List<OrderBodies.Line> lines,
       @ApiDoc("With all fees, in minor units.") long total,
       @ApiDoc("ISO 4217; empty for a free event.") String currency,
       @ApiDoc("The currency's number of decimal places.") int currencyDigits) {}

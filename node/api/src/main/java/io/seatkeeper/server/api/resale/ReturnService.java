@@ -26,7 +26,6 @@ import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.ticketing.ticket.PhoneScans;
-import io.seatkeeper.server.ticketing.ticket.TicketCode;
 import io.seatkeeper.server.ticketing.ticket.TicketPlace;
 import java.time.Duration;
 import java.util.List;
@@ -140,12 +139,12 @@ final class ReturnService {
     Set<String> disputed = disputes.disputedOrders(event.workspace(), event.group());
     for (ReturnIndex.Offer offer : offers) {
       TicketChange ticket = offer.ticket();
-      boolean used =
-          !scanned.isEmpty()
-              && scanned.contains(
-                  new PhoneScans.Ticket(
-                      ticket.object(), ticket.ordinal(), TicketCode.orderNumber(offer.order())));
       Found seller = orders.orders.find(event, offer.order());
+      OrderTicket held =
+          scanned.isEmpty()
+              ? null
+              : OrderTicket.find(seller, tickets, each -> each.place().equals(placeOf(ticket)));
+      boolean used = held != null && held.isAmong(scanned);
       TicketChange offered =
           seller
               .order()
@@ -198,8 +197,12 @@ final class ReturnService {
     orders.operations.changeTicket(
         seller,
         tells ? TicketAction.EXPIRE_RETURN : TicketAction.WITHDRAW_RETURN,
-        new TicketPlace(ticket.event(), ticket.object(), ticket.ordinal(), ticket.ticketType()),
+        placeOf(ticket),
         0);
     return true;
+  }
+
+  private static TicketPlace placeOf(TicketChange ticket) {
+    return new TicketPlace(ticket.event(), ticket.object(), ticket.ordinal(), ticket.ticketType());
   }
 }

@@ -42,6 +42,7 @@ final class LaterSalePlan {
   private final OfflineCluster cluster;
   private final BackupEvents restored;
   private final LaterEvents events;
+  private final LaterReturns returns;
   private final int series;
   private final LaterSales abandoned;
   private final Map<String, List<AuditRecord>> changes = new HashMap<>();
@@ -58,6 +59,7 @@ final class LaterSalePlan {
     this.cluster = cluster;
     this.restored = new BackupEvents(cluster.contents);
     this.events = events;
+    this.returns = new LaterReturns(cluster, restored);
     this.series = series;
     this.abandoned = new LaterSales(end.catalogue()::papers);
     for (AuditRecord record : end.changes()) {
@@ -120,11 +122,14 @@ final class LaterSalePlan {
         documents.put(document, keptOfEarlierRestores(workspace, document, keys));
       }
     }
+    for (SaleDifference difference : differences) {
+      returns.follow(difference);
+    }
     for (LaterSale sale : sales) {
       withhold(sale);
     }
     for (int at = 0; at < sales.size(); at++) {
-      // Withholding a returned standing place resells it, which changes the seller's order.
+      // A returned standing place may have been withdrawn or resold above.
       OrderView before = differences.get(at).before();
       boolean seller = before != null && !before.marks().tickets().offered().isEmpty();
       LaterSale sale = seller ? saleOf(differences.get(at)) : sales.get(at);
@@ -202,10 +207,10 @@ final class LaterSalePlan {
     ShardView shard = home.shard();
     for (LaterPlace place : sale.places()) {
       int missing = WithheldSeats.missing(shard, sale, place);
-      if (missing > WithheldSeats.free(shard, place)) {
+      if (missing > returns.withholdable(shard, place)) {
         releaseHolds(home, place);
       }
-      int more = Math.min(missing, WithheldSeats.free(shard, place));
+      int more = Math.min(missing, returns.withholdable(shard, place));
       if (more > 0 && WithheldSeats.isArea(shard, place)) {
         book(home, List.of(WithheldSeats.withhold(shard, sale, place, more)));
       }

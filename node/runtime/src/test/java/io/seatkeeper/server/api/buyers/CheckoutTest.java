@@ -4,6 +4,7 @@ import static io.seatkeeper.server.http.TestShop.sound;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.TestPost;
+import io.seatkeeper.server.http.TestResale;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
@@ -74,6 +75,23 @@ class CheckoutTest {
     sound(pay(shop, shop.order("Stalls-A-1", "Stalls-A-2"), "{'mail':'ada@example.org'}"));
 
     assertThat(pay(shop, shop.order("Stalls-A-3"), "{'mail':'Ada+2@example.org'}").code())
+        .isEqualTo("PURCHASE_LIMIT_EXCEEDED");
+  }
+
+  @Test
+  void shouldKeepCountingAnOrderWhoseBuyerRemovesTheAddress() {
+    TestShop shop = limitedToTwo("emptied");
+    Opened first = shop.order("Stalls-A-1", "Stalls-A-2");
+    sound(pay(shop, first, "{'mail':'ada@example.org'}"));
+
+    sound(
+        new TestResale(shop)
+            .anonymous(
+                "PUT",
+                shop.path("/orders/" + first.order() + "/buyer"),
+                JsonObject.of("key", first.key(), "name", "Ada", "mail", "").encode()));
+
+    assertThat(pay(shop, shop.order("Stalls-A-3"), "{'mail':'ada@example.org'}").code())
         .isEqualTo("PURCHASE_LIMIT_EXCEEDED");
   }
 

@@ -237,4 +237,21 @@ class ResaleRestoreTest {
                 .number("position"))
         .isEqualTo(1);
   }
+
+  @Test
+  void shouldNotResellAStandingTicketToWithholdAnotherPlace() throws Exception {
+    resale = TestResale.openStanding(scene.server, "gig", 2);
+    seller = resale.sell("seller@example.org", "Floor");
+    Opened other = resale.sell("other@example.org", "Floor");
+    sound(resale.offerReturn(seller));
+    scene.mark();
+    sound(resale.shop().step(other, "cancellation", "{}"));
+    Opened buyer = resale.sell("buyer@example.org", "Floor");
+
+    restore();
+    promote();
+
+    assertThat(resale.tickets(seller)).hasSize(1);
+    assertThat(resale.tickets(buyer)).hasSize(1);
+  }
 }
