@@ -4,7 +4,6 @@ import static io.seatkeeper.server.http.TestShop.sound;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.TestPost;
-import io.seatkeeper.server.http.TestResale;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
@@ -84,12 +83,8 @@ class CheckoutTest {
     Opened first = shop.order("Stalls-A-1", "Stalls-A-2");
     sound(pay(shop, first, "{'mail':'ada@example.org'}"));
 
-    sound(
-        new TestResale(shop)
-            .anonymous(
-                "PUT",
-                shop.path("/orders/" + first.order() + "/buyer"),
-                JsonObject.of("key", first.key(), "name", "Ada", "mail", "").encode()));
+    String body = JsonObject.of("key", first.key(), "name", "Ada", "mail", "").encode();
+    sound(server.send("PUT", buyerOf(shop, first), server.publicKey(), body, Map.of()));
 
     assertThat(pay(shop, shop.order("Stalls-A-3"), "{'mail':'ada@example.org'}").code())
         .isEqualTo("PURCHASE_LIMIT_EXCEEDED");
