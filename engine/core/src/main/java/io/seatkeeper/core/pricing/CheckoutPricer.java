@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.ToIntBiFunction;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -100,16 +101,25 @@ public final class CheckoutPricer {
 
   private @Nullable Refused atSellersPrices(List<OrderItem> items) {
     List<OrderItem> others = new ArrayList<>(items);
-    claims.forEach(claim -> removeLast(others, claim.ticket()));
+    claims.forEach(claim -> removeOne(others, claim.ticket()));
     Refused refused = priceWith(others, claims);
     return refused != null || isOffer() ? refused : takesPromised(others);
   }
 
-  private static void removeLast(List<OrderItem> items, TicketChange ticket) {
-    int at = items.size() - 1;
-    while (items.get(at).event() != ticket.event() || items.get(at).object() != ticket.object()) {
-      at--;
-    }
+  /** Removes the last ticket of the place, with the seller's type if there is one. */
+  private static void removeOne(List<OrderItem> items, TicketChange ticket) {
+    int at =
+        IntStream.range(0, items.size())
+            .filter(
+                each ->
+                    items.get(each).event() == ticket.event()
+                        && items.get(each).object() == ticket.object())
+            .boxed()
+            .max(
+                Comparator.comparing(
+                        (Integer each) -> items.get(each).ticketType().equals(ticket.ticketType()))
+                    .thenComparing(Comparator.naturalOrder()))
+            .orElseThrow();
     OrderItem item = items.remove(at);
     if (item.quantity() > 1) {
       items.add(

@@ -212,6 +212,25 @@ final class ReturnClaimTest {
   }
 
   @Test
+  void shouldGiveAReturnedPlaceToTheTicketOfItsSellersType() {
+    offerStandingOfSoldOutTier();
+    house.done(new WaitingListCommand.LeaveWaitingList(event, 1));
+    house.done(house.holdArea(9, event, 2));
+
+    house.done(
+        show.orders.open(
+            event,
+            "family",
+            9,
+            OrderFixture.seat(event, EngineFixture.AREA, "adult"),
+            OrderFixture.seat(event, EngineFixture.AREA, "crew")));
+
+    assertThat(show.order("family").lines())
+        .extracting(OrderLine::ticketType)
+        .containsExactly("crew", "adult");
+  }
+
+  @Test
   void shouldResellAStandingTicketBeforeUnsoldPlacesThatHaveNoTier() {
     offerStandingOfSoldOutTier();
 

@@ -80,23 +80,24 @@ public record ClaimRules(
   }
 
   private Priced atSellersPrices(List<OrderItem> items, List<Offer> claims) {
-    List<Offer> left = new ArrayList<>(claims);
-    List<OrderItem> others = new ArrayList<>();
-    for (OrderItem item : items.reversed()) {
-      List<Offer> its =
-          left.stream()
+    List<OrderItem> others = new ArrayList<>(items);
+    for (Offer offer : claims) {
+      List<OrderItem> there =
+          others.reversed().stream()
               .filter(
-                  offer ->
+                  item ->
                       offer.ticket().event() == item.event()
                           && offer.ticket().object() == item.object())
-              .limit(item.quantity())
               .toList();
-      left.removeAll(its);
-      if (its.size() < item.quantity()) {
-        others.addFirst(
-            new OrderItem(
-                item.event(), item.object(), item.quantity() - its.size(), item.ticketType()));
-      }
+      OrderItem item =
+          there.stream()
+              .filter(each -> each.ticketType().equals(offer.ticket().ticketType()))
+              .findFirst()
+              .orElse(there.getFirst());
+      others.set(
+          others.lastIndexOf(item),
+          new OrderItem(item.event(), item.object(), item.quantity() - 1, item.ticketType()));
+      others.removeIf(each -> each.quantity() == 0);
     }
     List<OrderLine> lines = listPrices.apply(others);
     ModelRejection.when(lines.size() + claims.size() > 100, Rejection.TOO_MANY_OBJECTS, 100);

@@ -5,6 +5,7 @@ import io.seatkeeper.core.command.OrderCommand.OpenOrder;
 import io.seatkeeper.core.command.OrderItem;
 import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.engine.Limits;
+import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.pricing.CheckoutPricer;
 import io.seatkeeper.core.pricing.Quote;
 import io.seatkeeper.core.pricing.TierBudget;
@@ -73,17 +74,26 @@ record OfferQuotes(ShardView view, EventView event, long token) {
     List<OrderItem> items = new ArrayList<>();
     for (OrderItem place : places()) {
       for (int count = 0; count < place.quantity(); count++) {
-        Optional<OrderItem> next =
+        Optional<Quote> next =
             event.prices().ticketTypes().stream()
                 .filter(type -> !isHidden(type.key()))
                 .map(type -> new OrderItem(place.event(), place.object(), 1, type.key()))
-                .filter(
-                    item -> price(Stream.concat(items.stream(), Stream.of(item)).toList()) != null)
+                .flatMap(
+                    item ->
+                        Stream.ofNullable(
+                            price(Stream.concat(items.stream(), Stream.of(item)).toList())))
                 .findFirst();
         if (next.isEmpty()) {
           return null;
         }
-        items.add(next.get());
+        // A returned place may have got its seller's type instead.
+        items.clear();
+        for (OrderLine line : next.get().lines()) {
+          items.addAll(
+              Collections.nCopies(
+                  line.quantity(),
+                  new OrderItem(line.event(), line.object(), 1, line.ticketType())));
+        }
       }
     }
     return price(
