@@ -213,8 +213,10 @@ public final class TestProvider implements PaymentProvider {
    */
   @Override
   public @Nullable PartRefund refundPart(Charge charge, long amount, Set<String> known) {
+    // A payment from another node, or from before a restart, is only known as authorised.
     boolean taken =
-        find(charge) instanceof Taken(String payment) && payment.equals(charge.payment());
+        Set.of(new Taken(charge.payment()), new Authorised(charge.payment()))
+            .contains(find(charge));
     String refund = REFUND + idOf(charge) + "_" + (known.size() + 1);
     return taken ? new PartRefund(refund, amount, true) : null;
   }

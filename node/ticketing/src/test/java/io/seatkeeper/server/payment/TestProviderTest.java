@@ -15,6 +15,7 @@ import io.seatkeeper.server.payment.Standing.Unknown;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
 import io.seatkeeper.testsupport.Until;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
@@ -139,5 +140,11 @@ class TestProviderTest {
     assertThatThrownBy(() -> provider.find(live)).isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(() -> new Providers(null, provider))
         .isInstanceOf(IllegalArgumentException.class);
+  }
+
+  @Test
+  void shouldRefundPartOfAPaymentFromBeforeARestart() {
+    assertThat(provider.refundPart(charge("a", "test_a", 0), 1000, Set.of()))
+        .isEqualTo(new PartRefund("test_refund_a_1", 1000, true));
   }
 }

@@ -29,6 +29,8 @@ public record ClaimRules(
     ShardView view, OpenOrder command, Function<List<OrderItem>, List<OrderLine>> listPrices) {
 
   /**
+   * The lines of an order, and the offered tickets that it claims.
+   *
    * @param listed the lines at list prices, before the order's code
    * @param returned one line for each ticket at its seller's price
    */

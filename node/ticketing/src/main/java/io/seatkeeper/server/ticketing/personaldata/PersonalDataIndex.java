@@ -44,6 +44,8 @@ public final class PersonalDataIndex {
   }
 
   /**
+   * A person that a search has found.
+   *
    * @param recipient whether the person was sent a ticket of the order, and did not buy it
    */
   public record Match(Kept person, boolean recipient) {}
