@@ -38,7 +38,7 @@ record Scenario(Fixture fixture, List<Step> steps) {
           Map.entry("cancel transfer", List.of("order", "capture", "invite")),
           Map.entry("keep", List.of("order", "capture", "offer")),
           Map.entry("lose link", List.of("order", "capture")),
-          Map.entry("scan", List.of("order", "capture")),
+          Map.entry("scan", List.of("hold", "check out", "pay", "offer")),
           Map.entry("mail", List.of("order", "capture")),
           Map.entry("invoice", List.of("order", "capture")),
           Map.entry("promo code", List.of("promo code")),
