@@ -258,6 +258,7 @@ final class OrderSkeletons {
     String buyer = "{\"mail\":\"bob@example.org\"}";
     sound(server.send("PUT", order.path + "/buyer", server.secretKey(), buyer, Map.of()));
     String tickets = "{\"kind\":\"tickets\"}";
+    taker.take("GET", order.path + "/holders", null, null);
     taker.take("POST", order.path + "/mails", tickets, MailRequests.NewMail.class);
     String changed = "{\"kind\":\"changed\"}";
     taker.take("POST", "/v1/events/shop/mails", changed, MailRequests.NewMail.class);

@@ -306,6 +306,11 @@ public final class OrderOperations {
     return new ConfirmOrder(event, open.reference(), open.isFree() ? "" : payment);
   }
 
+  /** Whether a command confirms an order or records its payment. */
+  static boolean isPayment(OrderCommand command) {
+    return command instanceof ConfirmOrder || command instanceof RecordPayment;
+  }
+
   /** Runs an operation; false when it is refused for one of some reasons. */
   public static boolean tolerating(CommandDispatcher.Attempt<?> operation, Rejection... tolerated)
       throws InterruptedException {

@@ -415,9 +415,7 @@ public final class OrderService implements PaymentOrderAccess {
       @Nullable RequestKey key,
       Function<EventMetadata, OrderCommand> step)
       throws InterruptedException {
-    OrderCommand command = step.apply(event);
-    if (command instanceof OrderCommand.ConfirmOrder
-        || command instanceof OrderCommand.RecordPayment) {
+    if (OrderOperations.isPayment(step.apply(event))) {
       hooks.beforePayment(event, reference);
     }
     return dispatcher.ask(
