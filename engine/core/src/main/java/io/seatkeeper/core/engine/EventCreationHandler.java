@@ -16,13 +16,10 @@ import io.seatkeeper.core.state.EventState;
 import io.seatkeeper.core.state.ShardState;
 import io.seatkeeper.core.version.VersionedFeature;
 import java.util.Objects;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Creates and describes whole events. */
 final class EventCreationHandler {
-  private static final Pattern KEY =
-      Pattern.compile("[a-z0-9][a-z0-9_-]{0,63}(\\.[a-z0-9][a-z0-9_-]{0,63})?");
 
   private final ShardState state;
   private final ChangeLog changes;
@@ -38,7 +35,7 @@ final class EventCreationHandler {
   final class Create implements Handler<CreateEvent> {
     @Override
     public @Nullable Outcome check(CreateEvent command) {
-      if (!KEY.matcher(command.key()).matches()) {
+      if (!Limits.EVENT_KEY.matcher(command.key()).matches()) {
         return new Refused(Rejection.MALFORMED_COMMAND, "key");
       }
       Refused refused = description(command.name(), command.settings());

@@ -1,6 +1,7 @@
 package io.seatkeeper.core.engine;
 
 import io.seatkeeper.core.version.VersionedFeature;
+import java.util.regex.Pattern;
 
 /** The engine's size and count limits. */
 public final class Limits {
@@ -181,6 +182,10 @@ public final class Limits {
 
   /** Outcomes the request log may be configured to remember. */
   public static final int REQUEST_CAPACITY = 16_000_000;
+
+  /** An event's key, with at most one dot after its placement group. */
+  public static final Pattern EVENT_KEY =
+      Pattern.compile("[a-z0-9][a-z0-9_-]{0,63}(\\.[a-z0-9][a-z0-9_-]{0,63})?");
 
   private Limits() {}
 

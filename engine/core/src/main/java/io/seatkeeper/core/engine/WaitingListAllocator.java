@@ -50,7 +50,7 @@ final class WaitingListAllocator {
   boolean isOnPublicSale(EventState event, Demand demand) {
     List<Category> categories = event.venue().categories();
     TierBudget budget = new TierBudget(state.view(), event.view(), 0);
-    OfferablePlaces places = new OfferablePlaces(event, Map.of(), budget);
+    OfferablePlaces places = new OfferablePlaces(event, new TreeMap<>(), budget);
     return IntStream.range(0, categories.size())
         .filter(
             category ->

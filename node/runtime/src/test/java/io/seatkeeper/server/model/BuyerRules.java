@@ -153,6 +153,10 @@ final class BuyerRules {
   }
 
   static void checkRetention(Run run) {
+    // Recipients' retention follows a new date after 60 rounds.
+    for (int round = 0; round < 60 && !run.ledger.friends.isEmpty(); round++) {
+      run.awaitTasks();
+    }
     run.ledger.erased.forEach((order, mail) -> requireErased(run, order.event.workspace, mail));
     for (HeldTicket held : HeldTicket.all(run)) {
       Event event = held.ticket().event();

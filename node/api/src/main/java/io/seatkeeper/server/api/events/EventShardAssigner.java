@@ -4,6 +4,7 @@ import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.command.Command.PlaceGroup;
 import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.engine.Limits;
 import io.seatkeeper.core.outcome.Outcome.GroupPlaced;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ChartView;
@@ -75,6 +76,10 @@ public final class EventShardAssigner {
    */
   public Place prepare(String workspace, String key, String chart, int version)
       throws InterruptedException {
+    // The engine checks this only after the group has been placed.
+    if (!Limits.EVENT_KEY.matcher(key).matches()) {
+      throw Problem.of(Rejection.MALFORMED_COMMAND, "key").thrown();
+    }
     // A deleted live event needs its key to be restored.
     if (events.deleted(WorkspaceScope.any(), key).stream()
         .anyMatch(event -> event.mode() == Mode.LIVE && !event.workspace().equals(workspace))) {

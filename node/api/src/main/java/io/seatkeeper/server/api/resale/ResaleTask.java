@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  */
 final class ResaleTask {
   private static final long EVERY_MILLIS = 1000;
-  private static final long RETENTION_ROUNDS = 10;
+  private static final long RETENTION_ROUNDS = 60;
   private static final int BATCH = 200;
 
   private final ApiContext context;
