@@ -1,0 +1,204 @@
+package io.seatkeeper.core.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.core.command.Command.SetPrices;
+import io.seatkeeper.core.command.OrderCommand.CorrectOrder;
+import io.seatkeeper.core.command.OrderCommand.NewPlace;
+import io.seatkeeper.core.command.OrderItem;
+import io.seatkeeper.core.command.Prices;
+import io.seatkeeper.core.command.Prices.Price;
+import io.seatkeeper.core.command.Prices.TicketType;
+import io.seatkeeper.core.command.Prices.Tier;
+import io.seatkeeper.core.command.WaitingListCommand;
+import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.version.VersionedFeature;
+import io.seatkeeper.core.waitinglist.WaitingListEntry.Status;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Offers and returns with tiers that are yet to open, and in orders of several places. */
+final class TierOfferTest {
+  private static final int AREA = EngineFixture.AREA;
+  private static final long FAR_FUTURE = 4_000_000_000_000L;
+
+  private final ResaleFixture show = new ResaleFixture(VersionedFeature.RETURN_CLAIMS.since());
+  private final EngineFixture house = show.house;
+  private final int event = show.event;
+
+  /** Seats have two tiers, and standing places a type of their own. */
+  private void tiers(int adult, Tier late) {
+    house.done(
+        new SetPrices(
+            event,
+            new Prices(
+                "EUR",
+                0,
+                0,
+                List.of(
+                    new TicketType("adult", "Early", new Tier(adult, 0, 0, "")),
+                    new TicketType("late", "Late", late),
+                    new TicketType("floor", "Floor", new Tier(5, 0, 0, ""))),
+                List.of(
+                    new Price("front", "adult", 800),
+                    new Price("front", "late", 1200),
+                    new Price("back", "floor", 500)))));
+  }
+
+  private static Tier following(int quantity, long from) {
+    return new Tier(quantity, from, 0, "adult");
+  }
+
+  private void offerTwoSeats() {
+    tiers(1, following(1, FAR_FUTURE));
+    show.join(1, 2);
+    tiers(1, following(2, 0));
+  }
+
+  private void offerReturn() {
+    show.sell("seller", 0);
+    house.done(show.offering("seller", 0));
+  }
+
+  private OrderItem item(int object, String type) {
+    return OrderFixture.seat(event, object, type);
+  }
+
+  private CorrectOrder exchange(String order, int from, NewPlace... to) {
+    return new CorrectOrder(event, order, 0, List.of(item(from, "")), List.of(to), 0, 0);
+  }
+
+  private NewPlace place(int seat, String type) {
+    return new NewPlace(item(seat, type), NewPlace.CURRENT);
+  }
+
+  @Test
+  void shouldNotOfferTheTicketsOfATierThatStartsLater() {
+    tiers(1, following(1, FAR_FUTURE));
+
+    show.join(1, 2);
+
+    assertThat(show.status(1)).isEqualTo(Status.WAITING);
+  }
+
+  @Test
+  void shouldOfferTicketsOfTwoConsecutiveTiers() {
+    offerTwoSeats();
+
+    assertThat(show.offered(1)).hasSize(2);
+  }
+
+  @Test
+  void shouldSellTheTicketsThatNoOfferNeeds() {
+    offerTwoSeats();
+    house.done(house.hold(9, event, 3));
+    house.done(house.holdArea(9, event, 1));
+
+    house.done(show.orders.open(event, "other", 9, item(3, "adult"), item(AREA, "floor")));
+
+    assertThat(show.order("other").total()).isEqualTo(1300);
+  }
+
+  @Test
+  void shouldNotCountAnOfferTwiceWhileItsOrderIsOpen() {
+    offerTwoSeats();
+    house.done(show.orders.open(event, "fan", show.entry(1).token()));
+
+    show.open("other", 3);
+
+    assertThat(show.order("other").total()).isEqualTo(1200);
+  }
+
+  @Test
+  void shouldEndASuspendedOfferWhoseTierHasShrunk() {
+    offerTwoSeats();
+    tiers(1, following(2, FAR_FUTURE));
+
+    house.done(new WaitingListCommand.SuspendOffer(event, show.entry(1).token()));
+
+    assertThat(show.status(1)).isEqualTo(Status.WAITING);
+  }
+
+  @Test
+  void shouldSellAReturnedSeatBeforeTheNextTierStarts() {
+    tiers(1, following(1, FAR_FUTURE));
+    offerReturn();
+    house.done(house.hold(9, event, 0));
+
+    house.done(show.orders.open(event, "buyer", 9, item(0, "late")));
+
+    assertThat(show.order("buyer").total()).isEqualTo(800);
+  }
+
+  @Test
+  void shouldRejectAnUnknownTypeForAReturnedSeat() {
+    offerReturn();
+    house.done(house.hold(9, event, 0));
+
+    house.refused(
+        show.orders.open(event, "buyer", 9, item(0, "unknown")), Rejection.TICKET_TYPE_NOT_OFFERED);
+  }
+
+  @Test
+  void shouldKeepTheTypeOfAnUnsoldSeatBesideAReturnedOne() {
+    offerReturn();
+    house.done(house.hold(9, event, 0));
+    house.done(house.hold(9, event, 1));
+
+    house.done(show.orders.open(event, "buyer", 9, item(1, "child"), item(0, "child")));
+
+    assertThat(show.order("buyer").lines())
+        .extracting(OrderLine::ticketType)
+        .containsExactly("child", "adult");
+  }
+
+  @Test
+  void shouldNotResellInAnotherCurrency() {
+    offerReturn();
+    house.done(
+        new SetPrices(
+            event,
+            new Prices(
+                "USD",
+                0,
+                0,
+                List.of(new TicketType("adult", "Adult")),
+                List.of(new Price("front", "adult", 1)))));
+    house.done(house.hold(9, event, 0));
+
+    house.refused(show.orders.open(event, "buyer", 9), Rejection.CURRENCIES_DIFFER);
+  }
+
+  @Test
+  void shouldNotExchangeIntoASoldOutTier() {
+    tiers(1, following(1, 0));
+    show.sell("first", 0);
+    show.sell("second", 1);
+
+    house.refused(exchange("second", 1, place(2, "adult")), Rejection.TICKET_TYPE_SOLD_OUT);
+  }
+
+  @Test
+  void shouldNotExchangeIntoAnUnknownType() {
+    show.sell("first", 0);
+
+    house.refused(
+        exchange("first", 0, place(2, ""), place(3, "unknown")), Rejection.TICKET_TYPE_NOT_OFFERED);
+  }
+
+  @Test
+  void shouldNotExchangeOntoAnOfferedSeat() {
+    offerReturn();
+    show.sell("other", 1);
+
+    house.refused(exchange("other", 1, place(0, "")), Rejection.PLACE_OFFERED);
+  }
+
+  @Test
+  void shouldNotExchangeAtANegativePrice() {
+    show.sell("first", 0);
+
+    house.refused(exchange("first", 0, new NewPlace(item(2, ""), -5)), Rejection.MALFORMED_COMMAND);
+  }
+}
