@@ -332,6 +332,7 @@ final class FollowingBackupTest {
   @Test
   void shouldGoBackToAMomentAtWhichNothingMoved() throws Exception {
     long during;
+    long arriving;
     long arrived;
     AdjustableTime time = new AdjustableTime();
     try (Cluster cluster =
@@ -341,6 +342,9 @@ final class FollowingBackupTest {
         Nodes.submit(node, Request.unkeyed(new PlaceGroup("opera", "s1")));
         Nodes.submit(node, Request.unkeyed(new BeginMove("opera", "s2")));
         during = node.shard().read(ShardView::wallMillis);
+        // The backup writes entries too, so the move's end is only known to lie between two reads.
+        time.advance(Duration.ofMillis(250));
+        arriving = time.millis();
         Nodes.submit(node, Request.unkeyed(new FinishMove("opera", 2)));
         arrived = node.shard().read(ShardView::wallMillis);
         while (backup.copiedWallMillis() <= arrived + 3_000) {
@@ -353,7 +357,7 @@ final class FollowingBackupTest {
 
     RestorePoint moment = RestorePoint.find(folder, during);
 
-    assertThat(moment.wallMillis()).isBetween(arrived + 1_000, arrived + 3_000);
+    assertThat(moment.wallMillis()).isBetween(arriving + 1_001, arrived + 1_001);
     assertThat(RestorePoint.find(folder, arrived + 3_000).wallMillis()).isEqualTo(arrived + 3_000);
   }
 
