@@ -8,6 +8,7 @@ import { createInterface } from 'node:readline';
 import { stripVTControlCharacters } from 'node:util';
 import { UsageError } from './record.mjs';
 import { missedSpeedTargets, readReports, shareTime } from './reports.mjs';
+import { modules } from './sources.mjs';
 
 /**
  * @typedef {import('./record.mjs').Row} Row
@@ -108,6 +109,8 @@ export class Runner {
    * @param {string[]} options
    */
   integration(tests, seed, method = '', options = []) {
+    // Failsafe adds to an earlier run's summary, whose failures would then count against this one.
+    modules().forEach((module) => rmSync(`${module}/target/failsafe-reports/failsafe-summary.xml`, { force: true }));
     // Most long tests start clusters of processes. Four at a time starve each other on two cores.
     const tier = tests[0].long ? ['-Dseatkeeper.tests.left-out=!long', '-Dseatkeeper.tests.at-once=2'] : ['-Dseatkeeper.tests.left-out=long'];
     return this.maven(['verify', '-T1', '-Pafter-test,after-package',

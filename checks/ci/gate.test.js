@@ -33,6 +33,15 @@ for (const fate of ['FAILS', 'CRASHES']) {
   });
 }
 
+it('should not blame a later batch for an earlier failure', async (test) => {
+  const project = new Project(test);
+  project.writeClass('replication/EarlierTest', 'FAILS');
+  project.writeClass('runtime/LaterTest:long');
+  project.commit();
+
+  assert.match((await project.run('gate')).output, /FAILED: replication\/EarlierTest$/m);
+});
+
 it('should run a changed class until a rotation has passed it', async (test) => {
   const project = new Project(test, [CHART]);
   project.writeClass(CHART, 'changed');

@@ -35,7 +35,9 @@ for class in $classes; do
   reports=\${source%/src/*}/target/failsafe-reports
   mkdir -p $reports
   echo "<testsuite version=\\"3\\" name=\\"$class\\" time=\\"0.1\\"><testcase name=\\"a\\">$result</testcase></testsuite>" >$reports/TEST-$class.xml
+  echo "$result" >>$reports/failsafe-summary.xml
 done
+[ -z "$classes" ] || ! grep -sq '<failure' */*/target/failsafe-reports/failsafe-summary.xml || echo "[ERROR] There are test failures."
 `;
 
 export class Project {
