@@ -69,7 +69,10 @@ public sealed interface WaitingListCommand extends Command {
    */
   record SuspendOffer(int event, long token) implements WaitingListCommand {}
 
-  /** Names the ticket types that need a promo code, which the list does not count as on sale. */
+  /**
+   * Names the ticket types that need a promo code, which the list does not count as on sale. Even
+   * if they are unchanged, the list then makes the offers that are possible.
+   */
   record HideTicketTypes(int event, List<String> ticketTypes) implements WaitingListCommand {
     public HideTicketTypes {
       ticketTypes = List.copyOf(ticketTypes);

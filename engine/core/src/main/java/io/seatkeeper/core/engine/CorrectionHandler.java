@@ -1,15 +1,11 @@
 package io.seatkeeper.core.engine;
 
 import io.seatkeeper.core.command.Caller;
-import io.seatkeeper.core.command.OrderCode;
 import io.seatkeeper.core.command.OrderCommand.CorrectOrder;
 import io.seatkeeper.core.command.OrderCommand.NewPlace;
 import io.seatkeeper.core.command.OrderItem;
-import io.seatkeeper.core.command.Prices.TicketType;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.order.TicketChange;
-import io.seatkeeper.core.order.TicketCounts;
-import io.seatkeeper.core.order.TierStatus;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.OrderCorrected;
@@ -20,9 +16,7 @@ import io.seatkeeper.core.state.InvariantBrokenException;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardState;
 import io.seatkeeper.core.version.VersionedFeature;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -246,42 +240,17 @@ final class CorrectionHandler {
           return new Refused(Rejection.NOT_BOOKED_BY_ORDER, label);
         }
       }
-      Deque<OrderLine> unpaired =
-          new ArrayDeque<>(
-              VersionedFeature.EXCHANGE_TERMS.isIn(state.behaviourVersion())
-                  ? returned
-                  : List.of());
-      for (NewPlace place : command.taken()) {
-        Refused refused = take(place, unpaired);
-        if (refused != null) {
-          return refused;
-        }
+      AddedSeatPricer pricer = new AddedSeatPricer(state, selectionCheck, order, returned);
+      Refused refused = pricer.price(command.taken());
+      if (refused != null) {
+        return refused;
       }
+      taken.addAll(pricer.lines());
       if (left.size() + taken.size() > Limits.OBJECTS_PER_COMMAND) {
         return tooMany();
       }
-      Refused refused = tiers();
+      refused = pricer.checkTiers();
       return refused == null ? money() : refused;
-    }
-
-    /** Staff may exchange a ticket after its tier has ended, but not exceed a tier's quantity. */
-    private @Nullable Refused tiers() {
-      TicketCounts more = new TicketCounts();
-      more.add(taken);
-      more.subtract(returned);
-      for (OrderLine line :
-          order.code().equals(OrderCode.COMPLIMENTARY.code()) ? List.<OrderLine>of() : taken) {
-        TicketType type = selectionCheck.event(line.event()).prices().ticketType(line.ticketType());
-        int ordered =
-            state
-                .orders()
-                .ticketsOrdered(line.event(), line.ticketType(), state.behaviourVersion());
-        if (type != null
-            && more.of(line.event(), type.key()) > TierStatus.remaining(type.tier(), ordered)) {
-          return new Refused(Rejection.TICKET_TYPE_SOLD_OUT, type.key());
-        }
-      }
-      return null;
     }
 
     private boolean giveBack(OrderItem item) {
@@ -304,31 +273,6 @@ final class CorrectionHandler {
         }
       }
       return missing == 0;
-    }
-
-    /** Taken tickets replace returned ones in the order of the command. */
-    private @Nullable Refused take(NewPlace place, Deque<OrderLine> unpaired) {
-      AddedSeatPricer pricer = new AddedSeatPricer(selectionCheck, order.currency());
-      OrderItem item = place.item();
-
-      for (int missing = item.quantity(); missing > 0; ) {
-        OrderLine old = unpaired.poll();
-        int quantity = old == null ? missing : Math.min(missing, old.quantity());
-        if (old != null && quantity < old.quantity()) {
-          unpaired.push(old.of(old.quantity() - quantity));
-        }
-        OrderItem part = new OrderItem(item.event(), item.object(), quantity, item.ticketType());
-        Refused refused =
-            old != null && item.ticketType().isEmpty()
-                ? pricer.refused(part, place.price(), old)
-                : pricer.refused(new NewPlace(part, place.price()));
-        if (refused != null) {
-          return refused;
-        }
-        pricer.line().appendTo(taken);
-        missing -= quantity;
-      }
-      return null;
     }
 
     private @Nullable Refused money() {

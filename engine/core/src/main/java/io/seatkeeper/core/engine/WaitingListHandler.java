@@ -82,7 +82,7 @@ final class WaitingListHandler implements Handler<WaitingListCommand> {
       case HideTicketTypes(_, List<String> types) ->
           types.size() > Limits.TICKET_TYPES
               ? new Refused(Rejection.MALFORMED_COMMAND, "ticketTypes")
-              : types.equals(list.header().hiddenTypes()) ? UNCHANGED : null;
+              : null;
     };
   }
 

@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.ToIntBiFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,7 +67,7 @@ public final class CheckoutPricer {
       return refused;
     }
     claims = returnsFor(items, false);
-    Offer underpaid = refused == null ? underpaid() : null;
+    Offer underpaid = refused == null ? underpaid(List.of()) : null;
     if (isComplimentary()) {
       return underpaid == null
           ? null
@@ -77,13 +78,40 @@ public final class CheckoutPricer {
                   .object(underpaid.ticket().object())
                   .label());
     }
-    boolean listed = refused == null && underpaid == null;
-    if ((listed && ((claims.isEmpty() && isOffer()) || takesPromised(items) == null))
-        || atSellersPrices(items) == null) {
+    if (refused == null
+        && underpaid == null
+        && ((claims.isEmpty() && isOffer()) || takesPromised(items) == null)) {
       return null;
     }
-    claims = returnsFor(items, true);
-    return atSellersPrices(items);
+    List<Offer> needed = claims;
+    refused = atSellersPrices(items, claims);
+    if (refused != null) {
+      claims = returnsFor(items, true);
+      refused = atSellersPrices(items, claims);
+    }
+    return refused == null ? atFewestSellersPrices(items, needed) : refused;
+  }
+
+  /**
+   * Gives each ticket the requested type and current price if the order stays possible.
+   *
+   * @param needed the claims that have no unsold place instead
+   */
+  private @Nullable Refused atFewestSellersPrices(List<OrderItem> items, List<Offer> needed) {
+    List<Offer> returned = claims;
+    List<Offer> candidates = claims;
+    claims = needed;
+    for (Offer offer : candidates.reversed()) {
+      List<Offer> fewer = returned.stream().filter(each -> !each.equals(offer)).toList();
+      List<OrderItem> others = without(items, fewer);
+      if (priceWith(others, fewer) == null
+          && underpaid(fewer) == null
+          && takesPromised(others) == null) {
+        returned = fewer;
+      }
+    }
+    claims = Stream.concat(needed.stream(), returned.stream()).distinct().toList();
+    return atSellersPrices(items, returned);
   }
 
   private static boolean isOfTiers(Refused refused) {
@@ -99,11 +127,16 @@ public final class CheckoutPricer {
     return event(command.event()).waitingList().offerOf(command.token()) != null;
   }
 
-  private @Nullable Refused atSellersPrices(List<OrderItem> items) {
-    List<OrderItem> others = new ArrayList<>(items);
-    claims.forEach(claim -> removeOne(others, claim.ticket()));
-    Refused refused = priceWith(others, claims);
+  private @Nullable Refused atSellersPrices(List<OrderItem> items, List<Offer> returned) {
+    List<OrderItem> others = without(items, returned);
+    Refused refused = priceWith(others, returned);
     return refused != null || isOffer() ? refused : takesPromised(others);
+  }
+
+  private static List<OrderItem> without(List<OrderItem> items, List<Offer> returned) {
+    List<OrderItem> others = new ArrayList<>(items);
+    returned.forEach(offer -> removeOne(others, offer.ticket()));
+    return others;
   }
 
   /** Removes the last ticket of the place, with the seller's type if there is one. */
@@ -203,20 +236,44 @@ public final class CheckoutPricer {
     return Math.clamp(wanted, 0, event.heldInGeneral(item.object(), command.token()));
   }
 
-  /** The first claimed ticket whose seller paid more than the quote asks for its place. */
-  private @Nullable Offer underpaid() {
-    for (Offer offer : claims) {
-      OrderLine sold = soldLine(offer);
-      if (quote.lines().stream()
-          .anyMatch(
-              line ->
-                  line.event() == sold.event()
-                      && line.object() == sold.object()
-                      && line.price() < sold.price())) {
-        return offer;
+  /**
+   * The first claim whose refund no ticket of the quote covers. Each ticket covers one claim.
+   *
+   * @param returned the tickets that the quote has at their sellers' prices
+   */
+  private @Nullable Offer underpaid(List<Offer> returned) {
+    if (claims.isEmpty()) {
+      return null;
+    }
+    List<OrderLine> refunded =
+        Stream.concat(claims.stream(), returned.stream())
+            .distinct()
+            .map(offer -> soldLine(offer).of(1))
+            .toList();
+    for (int at = 0; at < claims.size(); at++) {
+      OrderLine sold = refunded.get(at);
+      if (countAtLeast(sold, quote.lines()) < countAtLeast(sold, refunded)) {
+        return claims.get(at);
       }
     }
     return null;
+  }
+
+  /** The number of tickets for the same place that cost at least as much as one. */
+  private int countAtLeast(OrderLine ticket, List<OrderLine> lines) {
+    return lines.stream()
+        .filter(
+            line ->
+                line.event() == ticket.event()
+                    && line.object() == ticket.object()
+                    && charged(line) >= charged(ticket))
+        .mapToInt(OrderLine::quantity)
+        .sum();
+  }
+
+  /** Staff who waive fees have asked to bear them. */
+  private long charged(OrderLine line) {
+    return line.price() + (command.withoutFees() || line.price() == 0 ? 0 : line.fee());
   }
 
   /** Rejects items that would leave too few tickets for the waiting list's offers. */

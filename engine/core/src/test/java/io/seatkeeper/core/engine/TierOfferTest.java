@@ -3,8 +3,10 @@ package io.seatkeeper.core.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.Command.SetPrices;
+import io.seatkeeper.core.command.OrderCommand.ChangeTicket;
 import io.seatkeeper.core.command.OrderCommand.CorrectOrder;
 import io.seatkeeper.core.command.OrderCommand.NewPlace;
+import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.command.OrderItem;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.command.Prices.Price;
@@ -200,5 +202,100 @@ final class TierOfferTest {
     show.sell("first", 0);
 
     house.refused(exchange("first", 0, new NewPlace(item(2, ""), -5)), Rejection.MALFORMED_COMMAND);
+  }
+
+  @Test
+  void shouldChangeTheTypeOfOnlyTheReturnedSeatThatNeedsIt() {
+    offerReturn();
+    house.done(house.hold(8, event, 1));
+    house.done(show.orders.open(event, "parent", 8, item(1, "child")));
+    show.pay("parent");
+    house.done(new ChangeTicket(event, "parent", TicketAction.OFFER_RETURN, 1, 0, "child", 0, 0));
+    house.done(house.hold(9, event, 0));
+    house.done(house.hold(9, event, 1));
+
+    house.done(show.orders.open(event, "buyer", 9, item(0, "child"), item(1, "adult")));
+
+    assertThat(tickets("buyer")).containsExactly("1 adult", "0 adult");
+  }
+
+  @Test
+  void shouldSellUnsoldStandingPlacesWhileTheirTierHasTickets() {
+    tiers(1, following(1, 0));
+    house.done(house.holdArea(8, event, 4));
+    house.done(show.orders.open(event, "seller", 8, new OrderItem(event, AREA, 4, "floor")));
+    show.pay("seller");
+    for (int ordinal = 0; ordinal < 2; ordinal++) {
+      house.done(
+          new ChangeTicket(
+              event, "seller", TicketAction.OFFER_RETURN, AREA, ordinal, "floor", 0, 0));
+    }
+    house.done(house.holdArea(9, event, 2));
+
+    house.done(show.orders.open(event, "buyer", 9, new OrderItem(event, AREA, 2, "floor")));
+    show.pay("buyer");
+
+    assertThat(show.order("seller").refundDue()).isEqualTo(500);
+  }
+
+  @Test
+  void shouldChargeTheSellersFeeAfterItWasLowered() {
+    offerReturn();
+    house.done(
+        new SetPrices(
+            event,
+            new Prices(
+                "EUR", 0, 0, OrderFixture.PRICES.ticketTypes(), OrderFixture.PRICES.prices())));
+
+    show.open("buyer", 0);
+
+    assertThat(show.order("buyer").lines().getFirst().fee())
+        .isPositive()
+        .isEqualTo(OrderFixture.PRICES.feePerTicket());
+  }
+
+  @Test
+  void shouldKeepTheTypeOfASeatThatAnExchangeKeeps() {
+    tiers(1, following(1, 0));
+    show.sell("pair", 0, 1);
+
+    house.done(
+        new CorrectOrder(
+            event,
+            "pair",
+            0,
+            List.of(item(0, ""), item(1, "")),
+            List.of(place(1, ""), place(2, "")),
+            0,
+            0));
+
+    assertThat(tickets("pair")).containsExactly("1 late", "2 adult");
+  }
+
+  @Test
+  void shouldAddTicketsAtTheCurrentTier() {
+    tiers(2, following(1, 0));
+    show.sell("first", 0);
+
+    house.done(exchange("first", 0, place(1, ""), place(2, ""), place(3, "")));
+
+    assertThat(tickets("first")).containsExactly("1 adult", "2 adult", "3 late");
+  }
+
+  @Test
+  void shouldKeepTheTypeOfAnExchangeAtAGivenPrice() {
+    tiers(1, following(1, 0));
+    show.sell("pair", 0, 1);
+
+    house.done(exchange("pair", 1, new NewPlace(item(2, ""), 100)));
+
+    assertThat(tickets("pair")).containsExactly("0 adult", "2 late");
+    assertThat(show.order("pair").total()).isEqualTo(900);
+  }
+
+  private List<String> tickets(String order) {
+    return show.order(order).lines().stream()
+        .map(line -> line.object() + " " + line.ticketType())
+        .toList();
   }
 }

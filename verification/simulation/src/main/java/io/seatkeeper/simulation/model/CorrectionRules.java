@@ -19,6 +19,7 @@ import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.simulation.model.SelectionRules.Pick;
+import io.seatkeeper.simulation.money.BalanceRules;
 import io.seatkeeper.simulation.resale.ExchangeRules;
 import io.seatkeeper.simulation.rule.ModelRejection;
 import java.util.ArrayList;
@@ -83,7 +84,11 @@ final class CorrectionRules {
     List<OrderLine> returned = new ArrayList<>();
     command.returned().forEach(item -> giveBack(item, left, returned));
     List<OrderLine> taken =
-        new ExchangeRules(shard, order.currency(), place -> line(place, order))
+        new ExchangeRules(
+                shard,
+                order.currency(),
+                (place, before) ->
+                    line(new TierRules(shard).typed(place, order, returned, before), order))
             .taken(command.taken(), returned);
     ModelRejection.when(left.size() + taken.size() > 100, Rejection.TOO_MANY_OBJECTS, 100);
 
@@ -318,7 +323,7 @@ final class CorrectionRules {
     OrderState next =
         order.state() == OrderState.CAPTURED ? OrderState.REFUND_DUE : OrderState.CANCELLED;
     OrderView ended = with(order, next, order.lines(), order.total(), corrections);
-    return next == OrderState.REFUND_DUE && counted(ended) <= 0
+    return next == OrderState.REFUND_DUE && BalanceRules.counted(ended) <= 0
         ? with(order, OrderState.REFUNDED, order.lines(), order.total(), corrections)
         : ended;
   }
@@ -388,70 +393,6 @@ final class CorrectionRules {
         order.refund(),
         new OrderLedger(order.ledger().secondPayments(), order.refunds(), corrections),
         order.marks());
-  }
-
-  /** What an order's own payment is of. */
-  static long price(OrderView order) {
-    return isCorrected(order) ? order.ledger().corrections().charged() : order.total();
-  }
-
-  static boolean takesAnyAmount(OrderView order) {
-    return isCorrected(order) && !order.isTaken();
-  }
-
-  static boolean isCorrected(OrderView order) {
-    return !order.ledger().corrections().equals(OrderCorrectionHistory.NONE);
-  }
-
-  /**
-   * What is to be returned of the payments of a corrected order that were not taken by mistake;
-   * less than 0 for what is still to be paid.
-   */
-  static long counted(OrderView order) {
-    if (!order.isTaken()) {
-      return 0;
-    }
-    OrderCorrectionHistory corrections = order.ledger().corrections();
-    long left = corrections.charged();
-    for (OrderCorrectionHistory.FurtherPayment payment : corrections.payments()) {
-      left += payment.amount() - returned(order, payment.payment());
-    }
-    left -= order.payment().isEmpty() ? 0 : returned(order, order.payment());
-    if (order.state() == OrderState.CAPTURED || order.state() == OrderState.CONFIRMED) {
-      return left - order.total();
-    }
-    long kept = corrections.keptAtEnd();
-    for (Adjustment adjustment : corrections.adjustments()) {
-      kept += Math.max(0, adjustment.amount());
-    }
-    return Math.max(0, left - kept);
-  }
-
-  /** What is to be returned now of one of these payments: of the first ones first. */
-  static long due(OrderView order, String payment) {
-    OrderCorrectionHistory corrections = order.ledger().corrections();
-    long due = Math.max(0, counted(order));
-    long ofOwn = Math.min(due, corrections.charged() - returned(order, order.payment()));
-    if (payment.equals(order.payment())) {
-      return ofOwn;
-    }
-    due -= ofOwn;
-    for (OrderCorrectionHistory.FurtherPayment each : corrections.payments()) {
-      long here = Math.min(due, each.amount() - returned(order, each.payment()));
-      if (each.payment().equals(payment)) {
-        return here;
-      }
-      due -= here;
-    }
-    return 0;
-  }
-
-  static long returned(OrderView order, String payment) {
-    long returned = 0;
-    for (OrderLedger.Refund refund : order.ledger().refunds()) {
-      returned += refund.payment().equals(payment) ? refund.amount() : 0;
-    }
-    return returned;
   }
 
   private static long costIn(OrderView order, int event) {

@@ -11,6 +11,7 @@ import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.Deletion;
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.simulation.money.BalanceRules;
 import io.seatkeeper.simulation.rule.ModelRejection;
 import java.util.Comparator;
 import java.util.List;
@@ -155,8 +156,8 @@ final class DeletionRules {
   static boolean isUnsettled(OrderView order) {
     return order.state() == OrderState.OPEN
         || (order.state() == OrderState.CONFIRMED && order.total() > 0)
-        || (CorrectionRules.isCorrected(order) && CorrectionRules.counted(order) != 0)
-        || OrderRules.due(order) > 0;
+        || (BalanceRules.isCorrected(order) && BalanceRules.counted(order) != 0)
+        || BalanceRules.due(order) > 0;
   }
 
   private NaiveEvent event(int number) {

@@ -14,6 +14,7 @@ import io.seatkeeper.core.state.TokenView;
 import io.seatkeeper.core.state.WaitingRoomView;
 import io.seatkeeper.core.waitingroom.AdmittedVisitor;
 import io.seatkeeper.core.workspace.WorkspaceView;
+import io.seatkeeper.simulation.money.BalanceRules;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -246,7 +247,7 @@ abstract sealed class NaiveView implements ShardView permits NaiveShard {
   public List<OrderView> refundsDue(String workspace) {
     return orders.stream()
         .filter(order -> order.workspace().equals(workspace))
-        .filter(order -> OrderRules.due(order) > 0)
+        .filter(order -> BalanceRules.due(order) > 0)
         .sorted(BY_REFERENCE)
         .toList();
   }

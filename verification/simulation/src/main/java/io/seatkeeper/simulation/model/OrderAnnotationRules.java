@@ -13,6 +13,7 @@ import io.seatkeeper.core.order.PromoCodeUsage;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.simulation.money.BalanceRules;
 import io.seatkeeper.simulation.rule.ModelRejection;
 import java.util.ArrayList;
 import java.util.List;
@@ -198,7 +199,7 @@ final class OrderAnnotationRules {
     }
     boolean known = order.refunds().stream().anyMatch(refund -> refund.refund().equals(failed));
     ModelRejection.when(
-        !known && OrderRules.due(order) == 0, Rejection.REFUND_NOT_DUE, order.reference());
+        !known && BalanceRules.due(order) == 0, Rejection.REFUND_NOT_DUE, order.reference());
     ModelRejection.when(
         marks.failedRefunds().size() >= 50, Rejection.TOO_MUCH_STATE, "refunds of an order");
     List<String> all = new ArrayList<>(marks.failedRefunds());
@@ -226,7 +227,7 @@ final class OrderAnnotationRules {
     for (Refund refund : open.ledger().refunds()) {
       due -= refund.payment().equals(order.payment()) ? refund.amount() : 0;
     }
-    due = CorrectionRules.isCorrected(order) ? CorrectionRules.counted(open) : due;
+    due = BalanceRules.isCorrected(order) ? BalanceRules.counted(open) : due;
     if (order.state() == OrderState.REFUNDED && due > 0) {
       return open;
     }

@@ -25,6 +25,7 @@ import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.simulation.money.BalanceRules;
 import io.seatkeeper.simulation.rule.ModelRejection;
 import java.util.Comparator;
 import java.util.List;
@@ -171,8 +172,8 @@ final class OrderRules {
     OrderState next = state == OrderState.CAPTURED ? OrderState.REFUND_DUE : OrderState.CANCELLED;
     OrderView due = order.in(OrderState.REFUND_DUE, 0);
     if (next == OrderState.REFUND_DUE
-        && CorrectionRules.isCorrected(order)
-        && CorrectionRules.counted(due) == 0) {
+        && BalanceRules.isCorrected(order)
+        && BalanceRules.counted(due) == 0) {
       next = OrderState.REFUNDED;
     }
     int freed = free(order, Change.Reason.RELEASED);
@@ -194,12 +195,12 @@ final class OrderRules {
     }
     OrderView turned = corrected.order();
     replace(order, turned);
-    long left = CorrectionRules.counted(turned);
+    long left = BalanceRules.counted(turned);
     return new Outcome.OrderCorrected(
         turned.reference(),
         turned.state(),
         turned.total(),
-        due(turned),
+        BalanceRules.due(turned),
         Math.max(0, -left),
         corrected.returned().size() + corrected.taken().size());
   }
@@ -227,7 +228,7 @@ final class OrderRules {
     ModelRejection.when(!possible, Rejection.MALFORMED_COMMAND, "taken");
     OrderView order = order(command);
     ModelRejection.when(
-        CorrectionRules.price(order) == 0, Rejection.PAYMENT_NOT_NEEDED, order.reference());
+        BalanceRules.price(order) == 0, Rejection.PAYMENT_NOT_NEEDED, order.reference());
     ModelRejection.when(
         order.state() == OrderState.OPEN, Rejection.ORDER_NOT_CONFIRMED, order.reference());
     boolean another = !order.payment().isEmpty() && !order.payment().equals(command.payment());
@@ -238,8 +239,8 @@ final class OrderRules {
     }
     ModelRejection.when(
         command.taken() != 0
-            && command.taken() != CorrectionRules.price(order)
-            && !CorrectionRules.takesAnyAmount(order),
+            && command.taken() != BalanceRules.price(order)
+            && !BalanceRules.takesAnyAmount(order),
         Rejection.PAYMENT_DIFFERS,
         order.reference());
     OrderState next =
@@ -250,7 +251,7 @@ final class OrderRules {
         };
     if (next != order.state()) {
       shard.aboutToChange();
-      boolean ofAmount = command.taken() != 0 && CorrectionRules.takesAnyAmount(order);
+      boolean ofAmount = command.taken() != 0 && BalanceRules.takesAnyAmount(order);
       OrderView charged = ofAmount ? correctionRules.charged(order, command.taken()) : order;
       OrderView paid = charged.paid(next, shard.wallMillis, command.payment(), "");
       replace(order, next == OrderState.CAPTURED ? orderMarkRules.numbered(paid) : paid);
@@ -262,14 +263,14 @@ final class OrderRules {
   private boolean isFirst(RecordPayment command, OrderView order) {
     boolean full =
         command.taken() == 0
-            || command.taken() == CorrectionRules.price(order)
-            || CorrectionRules.takesAnyAmount(order);
-    boolean known = order.isTaken() || isSecond(order, command.payment());
+            || command.taken() == BalanceRules.price(order)
+            || BalanceRules.takesAnyAmount(order);
+    boolean known = order.isTaken() || BalanceRules.isSecond(order, command.payment());
     return shard.behaviourVersion >= 12 && command.evenSecond() && full && !known;
   }
 
   private void second(RecordPayment command, OrderView order) {
-    long known = isSecond(order, command.payment()) ? CorrectionRules.price(order) : 0;
+    long known = BalanceRules.isSecond(order, command.payment()) ? BalanceRules.price(order) : 0;
     for (FurtherPayment payment : order.ledger().corrections().payments()) {
       known = payment.payment().equals(command.payment()) ? payment.amount() : known;
     }
@@ -282,7 +283,7 @@ final class OrderRules {
     }
     boolean taken = order.isTaken();
     ModelRejection.when(
-        !taken && command.taken() != 0 && command.taken() != CorrectionRules.price(order),
+        !taken && command.taken() != 0 && command.taken() != BalanceRules.price(order),
         Rejection.ORDER_STEP_NOT_POSSIBLE,
         order.state());
     if (taken && command.taken() > 0) {
@@ -315,13 +316,13 @@ final class OrderRules {
     if (payment.isEmpty()) {
       payment = order.payment();
       for (FurtherPayment further : order.ledger().corrections().payments()) {
-        payment = due(order, payment) > 0 ? payment : further.payment();
+        payment = BalanceRules.due(order, payment) > 0 ? payment : further.payment();
       }
       for (String second : order.ledger().secondPayments()) {
-        payment = due(order, payment) > 0 ? payment : second;
+        payment = BalanceRules.due(order, payment) > 0 ? payment : second;
       }
     }
-    long due = due(order, payment);
+    long due = BalanceRules.due(order, payment);
     ModelRejection.when(
         due == 0 && order.state() == OrderState.REFUNDED,
         Rejection.PAYMENT_DIFFERS,
@@ -330,7 +331,7 @@ final class OrderRules {
     ModelRejection.when(command.amount() > due, Rejection.REFUND_TOO_LARGE, order.reference());
 
     long amount = command.amount() == 0 ? due : command.amount();
-    if (CorrectionRules.isCorrected(order)) {
+    if (BalanceRules.isCorrected(order)) {
       refundCorrected(order, new Refund(command.refund(), payment, amount));
     } else if (payment.equals(order.payment()) && amount == due) {
       shard.aboutToChange();
@@ -344,46 +345,12 @@ final class OrderRules {
   private void refundCorrected(OrderView order, Refund refund) {
     shard.aboutToChange();
     OrderView noted = order.with(order.ledger().with(refund), shard.wallMillis);
-    boolean settled = order.state() == OrderState.REFUND_DUE && CorrectionRules.counted(noted) == 0;
+    boolean settled = order.state() == OrderState.REFUND_DUE && BalanceRules.counted(noted) == 0;
     replace(
         order,
         settled
             ? noted.paid(OrderState.REFUNDED, shard.wallMillis, order.payment(), refund.refund())
             : noted);
-  }
-
-  /** What is still to be returned of a payment. */
-  private static long due(OrderView order, String payment) {
-    if (CorrectionRules.isCorrected(order)) {
-      return isSecond(order, payment)
-          ? CorrectionRules.price(order) - CorrectionRules.returned(order, payment)
-          : CorrectionRules.due(order, payment);
-    }
-    boolean own = payment.equals(order.payment());
-    if (own ? order.state() != OrderState.REFUND_DUE : !isSecond(order, payment)) {
-      return 0;
-    }
-    long due = order.total();
-    for (Refund refund : order.ledger().refunds()) {
-      due -= refund.payment().equals(payment) ? refund.amount() : 0;
-    }
-    return due;
-  }
-
-  private static boolean isSecond(OrderView order, String payment) {
-    return order.ledger().secondPayments().contains(payment);
-  }
-
-  /** What is still to be returned of all its payments. */
-  static long due(OrderView order) {
-    long due = due(order, order.payment());
-    for (FurtherPayment payment : order.ledger().corrections().payments()) {
-      due += due(order, payment.payment());
-    }
-    for (String payment : order.ledger().secondPayments()) {
-      due += due(order, payment);
-    }
-    return due;
   }
 
   /** The open order that ends next, at this time or before; null when there is none. */

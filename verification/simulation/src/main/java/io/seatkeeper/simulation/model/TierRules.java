@@ -1,5 +1,6 @@
 package io.seatkeeper.simulation.model;
 
+import io.seatkeeper.core.command.OrderCommand.NewPlace;
 import io.seatkeeper.core.command.OrderItem;
 import io.seatkeeper.core.command.Prices.TicketType;
 import io.seatkeeper.core.command.Prices.Tier;
@@ -119,6 +120,25 @@ final class TierRules {
           Rejection.TICKET_TYPE_SOLD_OUT,
           type.key());
     }
+  }
+
+  /** The next ticket of a correction, with the current tier if it has no type. */
+  NewPlace typed(NewPlace place, OrderView order, List<OrderLine> returned, List<OrderLine> taken) {
+    OrderItem item = place.item();
+    if (shard.behaviourVersion < 24
+        || order.code().equals(COMPLIMENTARY)
+        || !item.ticketType().isEmpty()
+        || types(item.event()).isEmpty()) {
+      return place;
+    }
+    List<OrderItem> counted = new ArrayList<>();
+    for (TicketType type : types(item.event())) {
+      int more =
+          inLines(taken, item.event(), type.key()) - inLines(returned, item.event(), type.key());
+      counted.add(new OrderItem(item.event(), item.object(), more, type.key()));
+    }
+    String type = current(item.event(), types(item.event()).getFirst(), counted);
+    return new NewPlace(new OrderItem(item.event(), item.object(), 1, type), place.price());
   }
 
   /** A correction adds no ticket to a tier beyond its quantity. */

@@ -76,12 +76,10 @@ final class WaitingListRules {
         }
       }
       case HideTicketTypes(_, List<String> types) -> {
-        if (!types.equals(list.header.hiddenTypes())) {
-          shard.aboutToChange();
-          list.header = list.header.hiding(types);
-          shard.changed(
-              event.eventChanged(EventFact.WAITING_LIST_CHANGED, list.header.mode().name()));
-        }
+        shard.aboutToChange();
+        list.header = list.header.hiding(types);
+        shard.changed(
+            event.eventChanged(EventFact.WAITING_LIST_CHANGED, list.header.mode().name()));
       }
       case SuspendOffer(_, long token) -> {
         return suspend(event, token);

@@ -13,11 +13,13 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -44,18 +46,7 @@ public record ClaimRules(
     boolean complimentary = command.code().code().equals("-");
     try {
       List<OrderLine> lines = listPrices.apply(items);
-      for (Offer offer : needed) {
-        OrderLine sold = sold(offer);
-        ModelRejection.when(
-            lines.stream()
-                .anyMatch(
-                    line ->
-                        line.event() == sold.event()
-                            && line.object() == sold.object()
-                            && reduced(line) < sold.price()),
-            Rejection.PLACE_OFFERED,
-            event(sold.event()).venue().object(sold.object()).label());
-      }
+      checkCovered(lines, needed, List.of());
       checkPromises(complimentary ? List.of() : items);
       return new Priced(lines, List.of(), needed);
     } catch (ModelRejection rejected) {
@@ -68,11 +59,58 @@ public record ClaimRules(
         throw rejected;
       }
     }
+    Priced priced;
     try {
-      return atSellersPrices(items, needed);
+      priced = atSellersPrices(items, needed, !isOffer());
     } catch (ModelRejection _) {
-      return atSellersPrices(items, claims(items, true));
+      priced = atSellersPrices(items, claims(items, true), !isOffer());
     }
+    for (Offer offer : priced.claims.reversed()) {
+      priced = atListPriceIfPossible(offer, priced, items, needed);
+    }
+    Set<Offer> claims = new LinkedHashSet<>(needed);
+    claims.addAll(priced.claims);
+    return new Priced(priced.listed, priced.returned, List.copyOf(claims));
+  }
+
+  private Priced atListPriceIfPossible(
+      Offer offer, Priced priced, List<OrderItem> items, List<Offer> needed) {
+    List<Offer> others = new ArrayList<>(priced.claims);
+    others.remove(offer);
+    try {
+      Priced next = atSellersPrices(items, others, true);
+      checkCovered(next.listed, needed, others);
+      return next;
+    } catch (ModelRejection _) {
+      return priced;
+    }
+  }
+
+  /** Each claim that is not at its seller's price needs a listed ticket that pays for it. */
+  private void checkCovered(List<OrderLine> listed, List<Offer> needed, List<Offer> returned) {
+    List<OrderLine> open =
+        needed.stream().filter(offer -> !returned.contains(offer)).map(this::sold).toList();
+    for (OrderLine sold : open) {
+      long refund = withFee(sold.price(), sold);
+      Predicate<OrderLine> there =
+          line -> line.event() == sold.event() && line.object() == sold.object();
+      ModelRejection.when(
+          listed.stream()
+                  .filter(there)
+                  .filter(line -> withFee(reduced(line), line) >= refund)
+                  .mapToInt(OrderLine::quantity)
+                  .sum()
+              < open.stream()
+                  .filter(there)
+                  .filter(line -> withFee(line.price(), line) >= refund)
+                  .count(),
+          Rejection.PLACE_OFFERED,
+          event(sold.event()).venue().object(sold.object()).label());
+    }
+  }
+
+  private long withFee(long price, OrderLine line) {
+    return command.withoutFees() || price == 0 ? price : price + line.fee();
   }
 
   private long reduced(OrderLine line) {
@@ -81,7 +119,7 @@ public record ClaimRules(
         : line.price();
   }
 
-  private Priced atSellersPrices(List<OrderItem> items, List<Offer> claims) {
+  private Priced atSellersPrices(List<OrderItem> items, List<Offer> claims, boolean sparesOffers) {
     List<OrderItem> others = new ArrayList<>(items);
     for (Offer offer : claims) {
       List<OrderItem> there =
@@ -114,7 +152,7 @@ public record ClaimRules(
       currencies.add(seller(offer).currency());
       ModelRejection.when(currencies.size() > 1, Rejection.CURRENCIES_DIFFER, event.key());
     }
-    checkPromises(isOffer() ? List.of() : others);
+    checkPromises(sparesOffers ? others : List.of());
     return new Priced(lines, claims.stream().map(this::sold).toList(), claims);
   }
 

@@ -8,31 +8,45 @@ import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Iterator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 
 /**
  * Model rules for the types and prices of exchanged tickets, one ticket at a time.
  *
- * @param pricer prices a place that replaces none, or throws the rejection
+ * @param pricer prices a place that replaces none, after the tickets taken so far, or throws the
+ *     rejection
  */
-public record ExchangeRules(ShardView view, String currency, Function<NewPlace, OrderLine> pricer) {
-
+public record ExchangeRules(
+    ShardView view, String currency, BiFunction<NewPlace, List<OrderLine>, OrderLine> pricer) {
   public List<OrderLine> taken(List<NewPlace> places, List<OrderLine> returned) {
-    Iterator<OrderLine> old =
-        returned.stream()
-            .filter(_ -> view.behaviourVersion() >= 24)
-            .flatMap(line -> Collections.nCopies(line.quantity(), line).stream())
-            .iterator();
+    List<OrderLine> moving = new ArrayList<>();
+    if (view.behaviourVersion() >= 24) {
+      returned.forEach(line -> moving.addAll(Collections.nCopies(line.quantity(), line)));
+    }
+    Map<NewPlace, List<OrderLine>> staying = new HashMap<>();
+    for (NewPlace place : places) {
+      OrderItem item = place.item();
+      List<OrderLine> there =
+          moving.stream()
+              .filter(line -> line.event() == item.event() && line.object() == item.object())
+              .limit(item.quantity())
+              .toList();
+      there.forEach(moving::remove);
+      staying.put(place, there);
+    }
+
     List<OrderLine> taken = new ArrayList<>();
     for (NewPlace place : places) {
+      moving.addAll(0, staying.getOrDefault(place, List.of()));
       for (int ticket = 0; ticket < place.item().quantity(); ticket++) {
-        OrderLine replaced = old.hasNext() ? old.next() : null;
+        OrderLine replaced = moving.isEmpty() ? null : moving.removeFirst();
         (replaced == null || !place.item().ticketType().isEmpty()
-                ? pricer.apply(place)
-                : replacing(replaced, place))
+                ? pricer.apply(place, taken)
+                : replacing(replaced, place, taken))
             .of(1)
             .appendTo(taken);
       }
@@ -40,7 +54,7 @@ public record ExchangeRules(ShardView view, String currency, Function<NewPlace, 
     return taken;
   }
 
-  private OrderLine replacing(OrderLine old, NewPlace place) {
+  private OrderLine replacing(OrderLine old, NewPlace place, List<OrderLine> taken) {
     OrderItem item = place.item();
     EventView from = Objects.requireNonNull(view.event(old.event()));
     EventView to = Objects.requireNonNull(view.event(item.event()));
@@ -65,7 +79,8 @@ public record ExchangeRules(ShardView view, String currency, Function<NewPlace, 
         : pricer.apply(
             new NewPlace(
                 new OrderItem(item.event(), item.object(), 1, now == null ? "" : old.ticketType()),
-                place.price()));
+                place.price()),
+            taken);
   }
 
   private static String category(EventView event, int object) {

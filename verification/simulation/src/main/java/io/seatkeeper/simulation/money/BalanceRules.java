@@ -1,0 +1,112 @@
+package io.seatkeeper.simulation.money;
+
+import io.seatkeeper.core.order.OrderCorrectionHistory;
+import io.seatkeeper.core.order.OrderCorrectionHistory.Adjustment;
+import io.seatkeeper.core.order.OrderCorrectionHistory.FurtherPayment;
+import io.seatkeeper.core.order.OrderLedger;
+import io.seatkeeper.core.order.OrderLedger.Refund;
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.state.OrderView;
+
+/** Model rules for the amounts that an order was charged, owes and is due. */
+public final class BalanceRules {
+  private BalanceRules() {}
+
+  /** The amount of an order's own payment. */
+  public static long price(OrderView order) {
+    return isCorrected(order) ? order.ledger().corrections().charged() : order.total();
+  }
+
+  public static boolean takesAnyAmount(OrderView order) {
+    return isCorrected(order) && !order.isTaken();
+  }
+
+  public static boolean isCorrected(OrderView order) {
+    return !order.ledger().corrections().equals(OrderCorrectionHistory.NONE);
+  }
+
+  /**
+   * The refund that a corrected order is due, without duplicate payments; negative if it owes
+   * money.
+   */
+  public static long counted(OrderView order) {
+    if (!order.isTaken()) {
+      return 0;
+    }
+    OrderCorrectionHistory corrections = order.ledger().corrections();
+    long left = corrections.charged();
+    for (OrderCorrectionHistory.FurtherPayment payment : corrections.payments()) {
+      left += payment.amount() - returned(order, payment.payment());
+    }
+    left -= order.payment().isEmpty() ? 0 : returned(order, order.payment());
+    if (order.state() == OrderState.CAPTURED || order.state() == OrderState.CONFIRMED) {
+      return left - order.total();
+    }
+    long kept = corrections.keptAtEnd();
+    for (Adjustment adjustment : corrections.adjustments()) {
+      kept += Math.max(0, adjustment.amount());
+    }
+    return Math.max(0, left - kept);
+  }
+
+  /** The refund due of one payment. Earlier payments are refunded first. */
+  private static long dueAfterCorrection(OrderView order, String payment) {
+    OrderCorrectionHistory corrections = order.ledger().corrections();
+    long due = Math.max(0, counted(order));
+    long ofOwn = Math.min(due, corrections.charged() - returned(order, order.payment()));
+    if (payment.equals(order.payment())) {
+      return ofOwn;
+    }
+    due -= ofOwn;
+    for (OrderCorrectionHistory.FurtherPayment each : corrections.payments()) {
+      long here = Math.min(due, each.amount() - returned(order, each.payment()));
+      if (each.payment().equals(payment)) {
+        return here;
+      }
+      due -= here;
+    }
+    return 0;
+  }
+
+  private static long returned(OrderView order, String payment) {
+    long returned = 0;
+    for (OrderLedger.Refund refund : order.ledger().refunds()) {
+      returned += refund.payment().equals(payment) ? refund.amount() : 0;
+    }
+    return returned;
+  }
+
+  /** The refund due of one payment. */
+  public static long due(OrderView order, String payment) {
+    if (isCorrected(order)) {
+      return isSecond(order, payment)
+          ? price(order) - returned(order, payment)
+          : dueAfterCorrection(order, payment);
+    }
+    boolean own = payment.equals(order.payment());
+    if (own ? order.state() != OrderState.REFUND_DUE : !isSecond(order, payment)) {
+      return 0;
+    }
+    long due = order.total();
+    for (Refund refund : order.ledger().refunds()) {
+      due -= refund.payment().equals(payment) ? refund.amount() : 0;
+    }
+    return due;
+  }
+
+  public static boolean isSecond(OrderView order, String payment) {
+    return order.ledger().secondPayments().contains(payment);
+  }
+
+  /** The refund due of all payments. */
+  public static long due(OrderView order) {
+    long due = due(order, order.payment());
+    for (FurtherPayment payment : order.ledger().corrections().payments()) {
+      due += due(order, payment.payment());
+    }
+    for (String payment : order.ledger().secondPayments()) {
+      due += due(order, payment);
+    }
+    return due;
+  }
+}
