@@ -158,6 +158,7 @@ export class OrderPage extends LitElement {
     const [title, means] = known.awaited ? [text('toBePaid'), text('toBePaidMeans')]
       : stateWords(known.corrected?.owed > 0 ? 'confirmed' : known.state);
     const booked = GOOD.has(known.state) && !known.awaited;
+    const passedOn = booked && this.tickets?.tickets.length === 0 && this.tickets.transferred > 0;
     const coming = booked && !this.eventGone && this.tickets === undefined && performance.now() - this.knownAt < TICKETS_MILLIS;
     const left = known.state === 'open' ? Math.max(0, this.deadline - performance.now()) : 0;
     return html`
@@ -165,10 +166,10 @@ export class OrderPage extends LitElement {
       <h1>${known.eventName}</h1>
       ${this.about && !this.tickets?.tickets.length && known.lines.every(({ event }) => event === this.event) ? html`<p class="event" id="when">${summaryOf(this.about.show)}</p>` : nothing}
       <div class="state ${booked ? 'good' : 'warn'} ${known.state === 'captured' && !known.corrected ? 'paid' : ''}" role="status"><b id="state">${title}</b>
-        <p>${means}</p>${left > 0 ? html`<p>${text('leftToPay', { time: countdown(left) })}</p>` : nothing}</div>
+        ${passedOn ? nothing : html`<p>${means}</p>`}${left > 0 ? html`<p>${text('leftToPay', { time: countdown(left) })}</p>` : nothing}</div>
       ${this.calledOff.render()}
       ${booked ? html`<mail-confirmation .event=${this.event} .order=${this.order}></mail-confirmation>` : nothing}
-      ${GOOD.has(known.state) && !coming && !this.tickets?.tickets.length ? renderPlaces(known) : nothing}
+      ${GOOD.has(known.state) && !coming && !passedOn && !this.tickets?.tickets.length ? renderPlaces(known) : nothing}
       ${known.awaited ? html`<pay-instructions .event=${this.event} .order=${this.order}></pay-instructions>
         ${this.key ? html`<reservation-cancel .order=${known} .key=${this.key} @cancelled=${({ detail }) => this.take(detail)}></reservation-cancel>` : nothing}` : nothing}
       ${this.eventGone || known.awaited ? nothing : this.renderTickets(known.state)}

@@ -250,6 +250,8 @@ final class ModelNode implements AutoCloseable {
   /** A member of a cluster sends no mail in its first seconds as the leader. */
   void passMailHandover() {
     server.awaitPeople();
+    // The handover begins once the read model answers.
+    server.send("GET", "/v1/orders?limit=1", workspaces.getFirst().owner(), null, Map.of());
     server.advance(Duration.ofSeconds(5));
     server.advance(Duration.ofSeconds(30));
   }

@@ -34,7 +34,8 @@ final class Operations {
       List.of(
           new Operation("order", 14, Sales::order),
           new Operation("basket", 6, Sales::basket),
-          new Operation("guest", 2, Sales::guest),
+          new Operation("guest", 4, Sales::guest),
+          new Operation("import again", 4, Sales::importAgain),
           new Operation("booking", 5, Sales::booking),
           new Operation("contend", 2, Sales::contend),
           new Operation("imported event", 3, Sales::importedEvent),

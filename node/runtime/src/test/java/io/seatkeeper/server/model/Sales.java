@@ -6,6 +6,7 @@ import static io.seatkeeper.server.model.Run.objects;
 import io.seatkeeper.server.model.Ledger.Basket;
 import io.seatkeeper.server.model.Ledger.Event;
 import io.seatkeeper.server.model.Ledger.Order;
+import io.seatkeeper.server.model.Ledger.Stage;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -100,20 +101,7 @@ final class Sales {
               }
               String owner = event.workspace.owner();
               String list = "Name,Seat\n" + run.unique("Guest") + "," + label + "\n";
-              run.change(owner, "POST " + EVENT + "/guest-lists", list, event.key);
-              run.history.removeLast();
-              JsonObject again =
-                  run.change(
-                      owner, "POST " + EVENT + "/guest-imports?update=true", list, event.key);
-              Fault.requireEqual(
-                  "an unchanged list changes nothing",
-                  List.of(
-                      again.getInteger("orders"),
-                      again.getInteger("changed"),
-                      again.getInteger("known")),
-                  List.of(0, 0, 1));
-              // A list that comes again reports what is booked already, and books nothing.
-              run.history.removeLast();
+              run.changeOnce(owner, "POST " + EVENT + "/guest-lists", list, event.key);
               String path = "/v1/events/" + event.key + "/objects/" + label;
               Order order =
                   new Order(
@@ -124,13 +112,32 @@ final class Sales {
               order.authorise("");
               run.ledger.orders.add(order);
               order.guestList = list;
-              OrderChecks.order(run, order);
+            });
+  }
+
+  /** Imports a guest's row again: unchanged, or as refunded. */
+  static void importAgain(Run run) {
+    run.order(order -> order.is(Stage.BOOKED) && !order.guestList.isEmpty())
+        .ifPresent(
+            order -> {
+              String owner = order.event.workspace.owner();
+              String route = "POST " + EVENT + "/guest-imports?update=true";
               if (run.random.nextBoolean()) {
-                String refunded = list.replace("Seat\n", "Seat,Status\n").strip() + ",refunded\n";
-                run.change(
-                    owner, "POST " + EVENT + "/guest-imports?update=true", refunded, event.key);
-                run.history.removeLast();
+                run.changeOnce(
+                    owner,
+                    route,
+                    order.guestList.replace("Seat\n", "Seat,Status\n").strip() + ",refunded\n",
+                    order.event.key);
                 order.end();
+              } else {
+                JsonObject again = run.changeOnce(owner, route, order.guestList, order.event.key);
+                Fault.requireEqual(
+                    "an unchanged list changes nothing",
+                    List.of(
+                        again.getInteger("orders"),
+                        again.getInteger("changed"),
+                        again.getInteger("known")),
+                    List.of(0, 0, 1));
               }
             });
   }

@@ -107,7 +107,20 @@ final class ScarceSales {
             "POST " + EVENT + "/orders",
             coded ? body.put("code", "FRIENDS") : body,
             event.key)
-        .map(shown -> Sales.opened(run, shown, cart.token(), tickets(run, event, shown, coded)));
+        .map(
+            shown -> {
+              List<Ticket> tickets = tickets(run, event, shown, coded);
+              Fault.require(
+                  "a ticket keeps the requested type if that pays for its seller",
+                  coded
+                      || tickets.stream().filter(ticket -> ticket.type.equals(Ticket.ADULT)).count()
+                          >= items.stream()
+                              .filter(item -> item.getString("ticketType").equals(Ticket.ADULT))
+                              .mapToInt(item -> item.getInteger("quantity"))
+                              .sum(),
+                  shown);
+              return Sales.opened(run, shown, cart.token(), tickets);
+            });
   }
 
   private static List<JsonObject> items(Run run, Cart cart) {

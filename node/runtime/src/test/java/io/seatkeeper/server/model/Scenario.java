@@ -27,6 +27,7 @@ record Scenario(Fixture fixture, List<Step> steps) {
       Map.ofEntries(
           Map.entry("booking", Collections.nCopies(5, "booking")),
           Map.entry("rename", Collections.nCopies(7, "rename")),
+          Map.entry("import again", List.of("guest")),
           Map.entry("authorise", List.of("order")),
           Map.entry("capture", List.of("order")),
           Map.entry("card", List.of("order")),

@@ -246,12 +246,20 @@ public final class NotificationService {
         byAddress.put(address, kept);
       } else if (order.openedWallMillis() <= untilWallMillis
           && (attends(order, event.number(), true)
-              || (kept.buyer().bought() && order.changedWallMillis() >= cancelledWallMillis))
+              || endedSince(order, kept.buyer(), cancelledWallMillis))
           && !OrderNotificationRule.awaitsConfirmation(order, kept.buyer())) {
         byAddress.putIfAbsent(address, kept);
       }
     }
     return List.copyOf(byAddress.values());
+  }
+
+  /** An order that ended earlier still changes when it is refunded. */
+  private static boolean endedSince(OrderView order, Buyer buyer, long wallMillis) {
+    BuyerMail told = buyer.mail(CANCELLED);
+    return buyer.bought()
+        && order.changedWallMillis() >= wallMillis
+        && (told == null || Instant.parse(told.at()).toEpochMilli() >= wallMillis);
   }
 
   /** Queues an email to buyers. A batch in which one has changed is left for the next call. */

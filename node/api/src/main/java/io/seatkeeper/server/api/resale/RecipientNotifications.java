@@ -36,6 +36,9 @@ final class RecipientNotifications implements ContactMails.Audience {
   static final String PASSED_ON = "passed-on";
   static final String LINKS = "lost" + ContactMails.REQUESTED;
 
+  /** Noted with the time at which the ticket was found to have ended. */
+  private static final String ENDED = "ended";
+
   private final PersonalDataStore people;
   private final TicketRecipientStore recipients;
   private final TransferService transfers;
@@ -94,7 +97,10 @@ final class RecipientNotifications implements ContactMails.Audience {
     return ticket != null
         ? ticket.place().event() == event.number()
         : recipient.event().equals(event.key())
-            && order.order().changedWallMillis() >= cancelledWallMillis;
+            && Math.min(
+                    order.order().changedWallMillis(),
+                    recipient.notified().getOrDefault(ENDED, Long.MAX_VALUE))
+                >= cancelledWallMillis;
   }
 
   private static String address(Stored stored) {
@@ -169,6 +175,9 @@ final class RecipientNotifications implements ContactMails.Audience {
         before.at(
             ticket == null ? before.event() : ticket.order().event().key(),
             accepted ? TransferService.placeOf(ticket) : before.place());
+    if (accepted && ticket == null && !before.place().isEmpty()) {
+      now = now.notified(ENDED, order.order().changedWallMillis());
+    }
     String kind = news(before, now, accepted, ticket != null);
     long ends =
         now.event().equals(before.event())

@@ -98,7 +98,7 @@ final class ResaleSettingsEndpoints {
               List<CategoryDemand> categories = categories(view, seen);
               return new ListDemand(
                   WaitingListEndpoints.state(current),
-                  blockedBy(seen, current, categories, payable),
+                  blockedBy(view, seen, current, categories, payable),
                   list.count(Status.WAITING),
                   list.count(Status.ALLOCATED) + list.count(Status.OFFERED),
                   list.count(Status.PURCHASED),
@@ -137,6 +137,7 @@ final class ResaleSettingsEndpoints {
   }
 
   private static @Nullable String blockedBy(
+      ShardView view,
       EventView event,
       ResalePolicy.Current current,
       List<CategoryDemand> categories,
@@ -144,7 +145,13 @@ final class ResaleSettingsEndpoints {
     WaitingListView list = event.waitingList();
     boolean onSale = payable && event.sale().state() == SaleState.ON_SALE;
     if (list.count(Status.ALLOCATED) > 0) {
-      return onSale ? "mail" : "not-on-sale";
+      boolean buyable =
+          list.offers().stream()
+              .anyMatch(
+                  entry ->
+                      entry.status() == Status.ALLOCATED
+                          && new OfferQuotes(view, event, entry.token()).quote() != null);
+      return onSale && buyable ? "mail" : "not-on-sale";
     }
     if (list.count(Status.WAITING) == 0) {
       return null;

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -31,6 +32,9 @@ final class ResaleTask {
   private static final long RETENTION_ROUNDS = 60;
   private static final int BATCH = 200;
 
+  /** A tier must have started by the clock of its shard's leader too. */
+  private static final long CLOCK_SKEW_MILLIS = 1000;
+
   private final ApiContext context;
   private final WaitingListService lists;
   private final WaitingContacts contacts;
@@ -39,6 +43,7 @@ final class ResaleTask {
   private final BuyerRetentionPolicy retention;
   private final OfferNotifications offers;
   private final ChangedOrders changedOrders = new ChangedOrders();
+  private final Map<Integer, Long> tierChanges = new HashMap<>();
   private Map<Integer, Instant> retainedUntil = new HashMap<>();
   private long rounds;
 
@@ -96,7 +101,9 @@ final class ResaleTask {
                                     .toList())
                         .stream())
             .toList();
-    offers.watchOnly(events.stream().map(Seen::number).collect(Collectors.toSet()));
+    Set<Integer> numbers = events.stream().map(Seen::number).collect(Collectors.toSet());
+    offers.watchOnly(numbers);
+    tierChanges.keySet().retainAll(numbers);
     for (Seen seen : events) {
       if (seen.hasList || !seen.returns.isEmpty()) {
         PeriodicTask.attempt(
@@ -128,7 +135,24 @@ final class ResaleTask {
     if (!seen.returns.isEmpty()) {
       returns.withdrawUnsellable(event, seen.returns);
     }
+    followTiers(event);
     offers.follow(event);
+  }
+
+  /** The engine does not notice that a tier has started or ended by its date. */
+  private void followTiers(EventMetadata event) throws InterruptedException {
+    long passed = context.time().millis() - CLOCK_SKEW_MILLIS;
+    long latest =
+        lists.read(event, (_, seen) -> seen.prices()).ticketTypes().stream()
+            .flatMapToLong(
+                type -> LongStream.of(type.tier().fromWallMillis(), type.tier().untilWallMillis()))
+            .filter(at -> at <= passed)
+            .max()
+            .orElse(0);
+    if (latest != tierChanges.getOrDefault(event.number(), 0L)) {
+      lists.reallocate(event);
+      tierChanges.put(event.number(), latest);
+    }
   }
 
   /** Keeps addresses for as long as buyers' data, also after the event is rescheduled. */

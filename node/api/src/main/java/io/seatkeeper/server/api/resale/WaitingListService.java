@@ -149,6 +149,17 @@ final class WaitingListService {
     }
   }
 
+  /** Makes the offers that have become possible without a command. */
+  void reallocate(EventMetadata event) throws InterruptedException {
+    if (read(
+        event,
+        (view, seen) ->
+            VersionedFeature.RETURN_CLAIMS.isIn(view.behaviourVersion())
+                && seen.waitingList().count(Status.WAITING) > 0)) {
+      send(event, new WaitingListCommand.HideTicketTypes(event.number(), codes.of(event).hidden()));
+    }
+  }
+
   private Mode mode(EventMetadata event) {
     Mode mode = policy.of(event).mode();
     return mode == Mode.OPEN && !canBePaid(event) ? Mode.PAUSED : mode;

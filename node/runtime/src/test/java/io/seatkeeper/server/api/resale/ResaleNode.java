@@ -54,8 +54,12 @@ record ResaleNode(TestServer server, TestPost post) implements AutoCloseable {
 
   /** Checks in the first ticket of an order. */
   void scan(TestResale resale, Opened order) {
+    scan(resale, order, resale.tickets(order).getFirst().getString("ticket"));
+  }
+
+  void scan(TestResale resale, Opened order, String ticket) {
     String event = resale.shop().event();
-    String[] name = resale.tickets(order).getFirst().getString("ticket").split("-", 2);
+    String[] name = ticket.split("-", 2);
     Scan scan =
         new Scan(
             Integer.parseInt(name[0]),

@@ -268,4 +268,23 @@ class ReturnTest {
     assertThat(node.server().get(resale.path(buyer, "/payment")).json("until"))
         .isEqualTo(starts.minus(Duration.ofHours(2)).toString());
   }
+
+  @Test
+  void shouldWithdrawAnOfferWhoseFormerCodeIsScanned() {
+    TestResale resale = node.open("former", 2);
+    Opened seller = resale.sell("seller@example.org", "A-1");
+    String former = resale.tickets(seller).getFirst().getString("ticket");
+    sound(
+        resale
+            .shop()
+            .step(
+                seller,
+                "corrections",
+                "{\"returned\":[{\"label\":\"A-1\"}],\"taken\":[{\"label\":\"A-2\"}]}"));
+    sound(resale.offerReturn(seller));
+
+    node.scan(resale, seller, former);
+
+    node.await("it is withdrawn", () -> resale.shop().orderOf("A-2").equals(seller.order()));
+  }
 }

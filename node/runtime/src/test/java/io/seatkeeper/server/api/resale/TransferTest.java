@@ -318,4 +318,31 @@ class TransferTest {
     assertThat(resale.transfer(resale.sell("sender@example.org", "A-1"), "    ").code())
         .isEqualTo("VALUE_INVALID");
   }
+
+  @Test
+  void shouldSendNoMessageAboutACancellationToThoseWhoLostTheirTicketsEarlier() {
+    TestResale resale = node.open("earlier", 2);
+    resale.sell("stayed@example.org", "A-2");
+    Opened sender = resale.sell("left@example.org", "A-1");
+    received(resale, sender, invite(resale, sender, "left-too@example.org"));
+    node.await(
+        "the ticket is sent", () -> node.post().lettersTo("left-too@example.org").size() == 2);
+    sound(resale.shop().step(sender, "cancellation", "{}"));
+    node.mail("left@example.org", "Order cancelled");
+    node.await(
+        "both are told",
+        () ->
+            node.post().lettersTo("left-too@example.org").size() == 3
+                && !node.server().get(resale.path(sender, "/buyer")).body().contains("waiting"));
+    sound(node.server().put("/v1/events/earlier/calling-off", "{\"returnMoney\":false}"));
+    sound(resale.shop().step(sender, "refunds", "{\"refund\":\"late\"}"));
+
+    Response message =
+        node.server()
+            .post(
+                "/v1/events/earlier/messages",
+                "{\"subject\":\"Sorry\",\"text\":\"A new date follows.\"}");
+
+    assertThat(sound(message).number("recipients")).isEqualTo(1);
+  }
 }

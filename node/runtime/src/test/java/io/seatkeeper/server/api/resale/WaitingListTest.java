@@ -15,6 +15,7 @@ import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -204,5 +205,27 @@ class WaitingListTest {
         assertThat(post.lettersTo("fan@example.org")).isNotEmpty();
       }
     }
+  }
+
+  @Test
+  void shouldMakeOffersWhenATierStartsByItsDate() {
+    TestResale resale = node.open("release", 2);
+    Instant from = node.server().time().instant().plusSeconds(600).truncatedTo(ChronoUnit.SECONDS);
+    sound(
+        node.server()
+            .put(
+                "/v1/events/release/prices",
+                """
+                {"currency":"EUR","feePerTicket":0,"feePerOrder":0,
+                 "ticketTypes":[{"key":"adult","name":"Adult","tier":{"from":"%s"}}],
+                 "prices":[{"category":"1","ticketType":"adult","amount":6500}]}
+                """
+                    .formatted(from)));
+    Link fan = resale.join("release@example.org", 1);
+    assertThat(status(resale, fan)).isEqualTo("waiting");
+
+    node.server().advance(Duration.ofSeconds(600));
+
+    node.await("the fan has an offer", () -> status(resale, fan).equals("offered"));
   }
 }
