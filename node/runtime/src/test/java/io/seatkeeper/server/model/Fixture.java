@@ -13,10 +13,18 @@ import java.util.SplittableRandom;
  * @param limitsByMail whether the popular event has a purchase limit by address
  * @param popular the position of the event that most fans want
  * @param days how far away the first date is; 0 if the events have no date
+ * @param staffAccess whether a person's access changes between steps; hashing passwords is slow
  */
-record Fixture(int early, int late, boolean asksAge, boolean limitsByMail, int popular, int days) {
+record Fixture(
+    int early,
+    int late,
+    boolean asksAge,
+    boolean limitsByMail,
+    int popular,
+    int days,
+    boolean staffAccess) {
 
-  static final Fixture PLAIN = new Fixture(0, 0, false, false, 0, 25);
+  static final Fixture PLAIN = new Fixture(0, 0, false, false, 0, 25, true);
   static final int PURCHASE_LIMIT = 2;
   static final String FLOOR = "Floor";
 
@@ -30,7 +38,8 @@ record Fixture(int early, int late, boolean asksAge, boolean limitsByMail, int p
         random.nextInt(3) == 0,
         random.nextInt(3) == 0,
         random.nextInt(3),
-        List.of(0, 25, 25, 200).get(random.nextInt(4)));
+        List.of(0, 25, 25, 200).get(random.nextInt(4)),
+        random.nextInt(3) == 0);
   }
 
   boolean hasTiers() {

@@ -52,7 +52,7 @@ final class StaffAccess {
 
   /** Has choices of its own, so that it does not change the other steps. */
   void step(Random random) {
-    if (random.nextInt(3) > 0) {
+    if (!run.fixture.staffAccess() || random.nextInt(3) > 0) {
       return;
     }
     Restoring.mark(run, "staff access");
