@@ -13,12 +13,14 @@ import io.seatkeeper.core.order.TierStatus;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.pricing.OrderPricer;
+import io.seatkeeper.core.pricing.TierBudget;
 import io.seatkeeper.core.state.EventState;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardState;
 import io.seatkeeper.core.version.VersionedFeature;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -61,17 +63,31 @@ final class AddedSeatPricer {
           old -> old.event() == item.event() && old.object() == item.object());
     }
 
-    Refused refused = null;
-    for (int at = 0; at < places.size() && refused == null; at++) {
+    List<Part> parts = new ArrayList<>();
+    for (int at = 0; at < places.size(); at++) {
       NewPlace place = places.get(at);
       int more = pair(place.item(), replaced.get(at), _ -> true);
-      for (OrderLine old : replaced.get(at)) {
-        refused = refused == null ? replace(old, place) : refused;
+      replaced.get(at).forEach(old -> parts.add(replacing(old, place)));
+      if (more > 0) {
+        parts.add(new Part(place, more, place.item().ticketType(), null));
       }
-      refused = refused == null && more > 0 ? add(place, more, place.item().ticketType()) : refused;
+    }
+
+    // Tickets without a type get the tiers that the others leave.
+    parts.forEach(part -> added.add(part.place.item().event(), part.type, part.quantity));
+    Refused refused = null;
+    for (Part part : parts) {
+      refused = refused == null ? add(part) : refused;
     }
     return refused;
   }
+
+  /**
+   * Some tickets of a place.
+   *
+   * @param kept the returned line whose price they keep; otherwise null
+   */
+  private record Part(NewPlace place, int quantity, String type, @Nullable OrderLine kept) {}
 
   /** Moves matching returned tickets to an item, and returns how many it still lacks. */
   private int pair(OrderItem item, List<OrderLine> paired, Predicate<OrderLine> matches) {
@@ -89,16 +105,16 @@ final class AddedSeatPricer {
   }
 
   /** Keeps the type that staff have not changed, and the price unless the list price differs. */
-  private @Nullable Refused replace(OrderLine old, NewPlace place) {
+  private Part replacing(OrderLine old, NewPlace place) {
     OrderItem item = place.item();
     if (!item.ticketType().isEmpty()) {
-      return add(place, old.quantity(), item.ticketType());
+      return new Part(place, old.quantity(), item.ticketType(), null);
     }
 
     EventState from = selectionCheck.event(old.event());
     EventState to = selectionCheck.event(item.event());
-    Price before = listPrice(from, old.object(), old.ticketType());
-    Price now = listPrice(to, item.object(), old.ticketType());
+    Price before = OrderPricer.listPrice(from.view(), old.object(), old.ticketType());
+    Price now = OrderPricer.listPrice(to.view(), item.object(), old.ticketType());
     boolean sameCategory =
         old.event() == item.event()
             && from.venue().object(old.object()).category()
@@ -108,25 +124,28 @@ final class AddedSeatPricer {
             && now != null
             && before.amount() == now.amount()
             && order.currency().equals(to.prices().currency());
-    if (place.price() != NewPlace.CURRENT || !(sameCategory || samePrice)) {
-      return add(place, old.quantity(), now == null ? "" : old.ticketType());
-    }
-
-    append(
-        new OrderLine(
-            item.event(),
-            item.object(),
-            old.quantity(),
-            old.ticketType(),
-            old.price(),
-            old.fee(),
-            old.typeName()));
-    return null;
+    return place.price() == NewPlace.CURRENT && (sameCategory || samePrice)
+        ? new Part(place, old.quantity(), old.ticketType(), old)
+        : new Part(place, old.quantity(), now == null ? "" : old.ticketType(), null);
   }
 
-  /** Tickets without a type get the current tier, as in the checkout. */
-  private @Nullable Refused add(NewPlace place, int quantity, String type) {
-    EventState event = selectionCheck.event(place.item().event());
+  private @Nullable Refused add(Part part) {
+    EventState event = selectionCheck.event(part.place.item().event());
+    int object = part.place.item().object();
+    OrderLine kept = part.kept;
+    if (kept != null) {
+      new OrderLine(
+              event.number(),
+              object,
+              part.quantity,
+              part.type,
+              kept.price(),
+              kept.fee(),
+              kept.typeName())
+          .appendTo(lines);
+      return null;
+    }
+
     Prices prices = event.prices();
     if (!prices.isFree()
         && !order.currency().isEmpty()
@@ -135,8 +154,9 @@ final class AddedSeatPricer {
     }
 
     List<OrderItem> items =
-        List.of(new OrderItem(event.number(), place.item().object(), quantity, type));
-    if (keepsTerms && !isComplimentary()) {
+        List.of(new OrderItem(event.number(), object, part.quantity, part.type));
+    long price = part.place.price();
+    if (part.type.isEmpty() && prices.hasTiers() && keepsTerms && !isComplimentary()) {
       items =
           new TierAllocation(
                   items,
@@ -144,16 +164,34 @@ final class AddedSeatPricer {
                   (number, key) -> ordered(number, key) + added.of(number, key),
                   state.wallMillis())
               .items();
+      items.forEach(item -> added.add(item.event(), item.ticketType(), item.quantity()));
+      if (price == NewPlace.CURRENT && isOutdated(event, items.getLast())) {
+        return Objects.requireNonNullElse(
+            atListPrices(items.subList(0, items.size() - 1)),
+            new Refused(Rejection.TICKET_TYPE_NOT_ON_SALE, items.getLast().ticketType()));
+      }
+    } else if (part.type.isEmpty() && prices.hasTiers()) {
+      added.add(event.number(), prices.ticketTypes().getFirst().key(), part.quantity);
     }
-    return place.price() == NewPlace.CURRENT
-        ? atListPrices(items)
-        : atPrice(event, items, place.price());
+    return price == NewPlace.CURRENT ? atListPrices(items) : atPrice(event, items, price);
+  }
+
+  /** Whether a default tier has ended while other types have not. Staff then choose one. */
+  private boolean isOutdated(EventState event, OrderItem item) {
+    List<String> current =
+        event.prices().ticketTypes().stream()
+            .filter(type -> !TierStatus.hasEnded(type.tier(), state.wallMillis()))
+            .map(TicketType::key)
+            .toList();
+    return !current.contains(item.ticketType())
+        && current.stream()
+            .anyMatch(type -> OrderPricer.listPrice(event.view(), item.object(), type) != null);
   }
 
   private @Nullable Refused atListPrices(List<OrderItem> items) {
     OrderPricer pricer = new OrderPricer(state.view());
     Refused refused = pricer.add(items);
-    pricer.quote().lines().forEach(this::append);
+    pricer.quote().lines().forEach(line -> line.appendTo(lines));
     return refused;
   }
 
@@ -167,17 +205,16 @@ final class AddedSeatPricer {
             Rejection.TICKET_TYPE_NOT_OFFERED, SelectionCheck.label(event, item.object()));
       }
       String name = OrderPricer.typeName(state.view(), item.event(), type);
-      append(new OrderLine(item.event(), item.object(), item.quantity(), type, price, 0, name));
+      new OrderLine(item.event(), item.object(), item.quantity(), type, price, 0, name)
+          .appendTo(lines);
     }
     return null;
   }
 
-  private void append(OrderLine line) {
-    line.appendTo(lines);
-    added.add(List.of(line));
-  }
-
-  /** Staff may exchange a ticket after its tier has ended, but not exceed a tier's quantity. */
+  /**
+   * Staff may exchange a ticket after its tier has ended, but not exceed its quantity or take an
+   * offer's ticket.
+   */
   @Nullable Refused checkTiers() {
     for (OrderLine line : isComplimentary() ? List.<OrderLine>of() : lines) {
       TicketType type = selectionCheck.event(line.event()).prices().ticketType(line.ticketType());
@@ -187,7 +224,9 @@ final class AddedSeatPricer {
         return new Refused(Rejection.TICKET_TYPE_SOLD_OUT, type.key());
       }
     }
-    return null;
+    return keepsTerms && !isComplimentary()
+        ? TierBudget.checkOffers(state.view(), 0, lines, added)
+        : null;
   }
 
   private int ordered(int event, String type) {
@@ -198,16 +237,10 @@ final class AddedSeatPricer {
     return order.code().equals(OrderCode.COMPLIMENTARY.code());
   }
 
-  private static @Nullable Price listPrice(EventState event, int object, String type) {
-    return event
-        .prices()
-        .price(event.venue().categories().get(event.venue().object(object).category()).key(), type);
-  }
-
   /** How much less a line cost than its places cost now: where prices stayed, by its code. */
   static long savedBy(OrderLine line, EventState event) {
     Prices prices = event.prices();
-    Price price = listPrice(event, line.object(), line.ticketType());
+    Price price = OrderPricer.listPrice(event.view(), line.object(), line.ticketType());
     if (price == null || price.amount() == 0) {
       return 0;
     }

@@ -49,7 +49,7 @@ public enum TierStatus {
     return tier.quantity() == 0 ? Integer.MAX_VALUE : Math.max(0, tier.quantity() - ordered);
   }
 
-  private static boolean hasEnded(Tier tier, long wallMillis) {
+  public static boolean hasEnded(Tier tier, long wallMillis) {
     return tier.untilWallMillis() != 0 && wallMillis >= tier.untilWallMillis();
   }
 }

@@ -3,9 +3,11 @@ package io.seatkeeper.core.pricing;
 import io.seatkeeper.core.command.OrderCode;
 import io.seatkeeper.core.command.OrderCommand.OpenOrder;
 import io.seatkeeper.core.command.OrderItem;
+import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.order.ReturnIndex.Offer;
 import io.seatkeeper.core.order.TicketChange;
+import io.seatkeeper.core.order.TicketCounts;
 import io.seatkeeper.core.order.TierAllocation;
 import io.seatkeeper.core.order.TierStatus;
 import io.seatkeeper.core.outcome.Outcome.Refused;
@@ -14,13 +16,12 @@ import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.version.VersionedFeature;
+import io.seatkeeper.core.waitinglist.WaitingListEntry;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.function.ToIntBiFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -39,6 +40,12 @@ public final class CheckoutPricer {
   private final int maxLines;
   private Quote quote = Quote.NOTHING;
   private List<Offer> claims = List.of();
+
+  /** The lines of the quote that take tickets from tiers. */
+  private List<OrderLine> tiered = List.of();
+
+  /** Whether the order is of a waiting list offer, and has no more places than that. */
+  private boolean ofOffer;
 
   /**
    * @param ordered the tickets of an event and type that count towards its tier
@@ -66,6 +73,10 @@ public final class CheckoutPricer {
         || (refused != null && !isOfTiers(refused))) {
       return refused;
     }
+    WaitingListEntry entry = event(command.event()).waitingList().offerOf(command.token());
+    ofOffer =
+        entry != null
+            && items.stream().mapToInt(OrderItem::quantity).sum() <= entry.demand().quantity();
     claims = returnsFor(items, false);
     Offer underpaid = refused == null ? underpaid(List.of()) : null;
     if (isComplimentary()) {
@@ -80,7 +91,7 @@ public final class CheckoutPricer {
     }
     if (refused == null
         && underpaid == null
-        && ((claims.isEmpty() && isOffer()) || takesPromised(items) == null)) {
+        && ((claims.isEmpty() && ofOffer) || takesPromised() == null)) {
       return null;
     }
     List<Offer> needed = claims;
@@ -103,10 +114,9 @@ public final class CheckoutPricer {
     claims = needed;
     for (Offer offer : candidates.reversed()) {
       List<Offer> fewer = returned.stream().filter(each -> !each.equals(offer)).toList();
-      List<OrderItem> others = without(items, fewer);
-      if (priceWith(others, fewer) == null
+      if (priceWith(without(items, fewer), fewer) == null
           && underpaid(fewer) == null
-          && takesPromised(others) == null) {
+          && takesPromised() == null) {
         returned = fewer;
       }
     }
@@ -123,24 +133,19 @@ public final class CheckoutPricer {
     return command.code().code().equals(OrderCode.COMPLIMENTARY.code());
   }
 
-  private boolean isOffer() {
-    return event(command.event()).waitingList().offerOf(command.token()) != null;
-  }
-
   private @Nullable Refused atSellersPrices(List<OrderItem> items, List<Offer> returned) {
-    List<OrderItem> others = without(items, returned);
-    Refused refused = priceWith(others, returned);
-    return refused != null || isOffer() ? refused : takesPromised(others);
+    Refused refused = priceWith(without(items, returned), returned);
+    return refused != null || ofOffer ? refused : takesPromised();
   }
 
-  private static List<OrderItem> without(List<OrderItem> items, List<Offer> returned) {
+  private List<OrderItem> without(List<OrderItem> items, List<Offer> returned) {
     List<OrderItem> others = new ArrayList<>(items);
     returned.forEach(offer -> removeOne(others, offer.ticket()));
     return others;
   }
 
-  /** Removes the last ticket of the place, with the seller's type if there is one. */
-  private static void removeOne(List<OrderItem> items, TicketChange ticket) {
+  /** Removes a ticket of the place: one of the seller's type, or else the cheapest. */
+  private void removeOne(List<OrderItem> items, TicketChange ticket) {
     int at =
         IntStream.range(0, items.size())
             .filter(
@@ -151,6 +156,7 @@ public final class CheckoutPricer {
             .max(
                 Comparator.comparing(
                         (Integer each) -> items.get(each).ticketType().equals(ticket.ticketType()))
+                    .thenComparingLong(each -> -listPrice(items.get(each)))
                     .thenComparing(Comparator.naturalOrder()))
             .orElseThrow();
     OrderItem item = items.remove(at);
@@ -158,6 +164,12 @@ public final class CheckoutPricer {
       items.add(
           at, new OrderItem(item.event(), item.object(), item.quantity() - 1, item.ticketType()));
     }
+  }
+
+  private long listPrice(OrderItem item) {
+    Prices.Price price =
+        OrderPricer.listPrice(event(item.event()), item.object(), item.ticketType());
+    return price == null ? 0 : price.amount();
   }
 
   private @Nullable Refused priceWith(List<OrderItem> items, List<Offer> returned) {
@@ -181,6 +193,7 @@ public final class CheckoutPricer {
     OrderPricer pricer =
         new OrderPricer(view, command.code(), command.event(), command.withoutFees());
     Refused refused = pricer.add(typed);
+    tiered = hasTiers(items) ? List.copyOf(pricer.quote().lines()) : List.of();
     for (Offer offer : returned) {
       refused =
           refused == null ? pricer.addReturned(soldLine(offer), seller(offer).currency()) : refused;
@@ -226,13 +239,9 @@ public final class CheckoutPricer {
     if (event.venue().areaOf(item.object()) < 0) {
       return 1;
     }
-    int wanted = offers - event.freeToAll(item.object());
-    if (beforeUnsold) {
-      wanted =
-          isOffer()
-              ? offers
-              : Math.max(wanted, new TierBudget(view, event, 0).returned(item.object()));
-    }
+    int unpromised = new TierBudget(view, event, command.token()).returned(item.object());
+    int wanted =
+        !beforeUnsold ? unpromised - event.freeToAll(item.object()) : ofOffer ? offers : unpromised;
     return Math.clamp(wanted, 0, event.heldInGeneral(item.object(), command.token()));
   }
 
@@ -276,24 +285,13 @@ public final class CheckoutPricer {
     return line.price() + (command.withoutFees() || line.price() == 0 ? 0 : line.fee());
   }
 
-  /** Rejects items that would leave too few tickets for the waiting list's offers. */
-  private @Nullable Refused takesPromised(List<OrderItem> items) {
-    Map<Integer, TierBudget> budgets = new TreeMap<>();
-    for (OrderItem item : items) {
-      EventView event = event(item.event());
-      if (event.prices().hasTiers()
-          && event.waitingList().header().joins() > 0
-          && !budgets
-              .computeIfAbsent(item.event(), _ -> new TierBudget(view, event, command.token()))
-              .take(item)) {
-        return new Refused(
-            Rejection.TICKET_TYPE_SOLD_OUT,
-            item.ticketType().isEmpty()
-                ? event.prices().ticketTypes().getFirst().key()
-                : item.ticketType());
-      }
+  private @Nullable Refused takesPromised() {
+    if (tiered.isEmpty()) {
+      return null;
     }
-    return null;
+    TicketCounts added = new TicketCounts();
+    added.add(tiered);
+    return TierBudget.checkOffers(view, command.token(), tiered, added);
   }
 
   private OrderLine soldLine(Offer offer) {

@@ -101,10 +101,10 @@ public final class OrderPricer {
     if (!currency.isEmpty() && !currency.equals(prices.currency())) {
       return new Refused(Rejection.CURRENCIES_DIFFER, event.key());
     }
-    int category = event.venue().object(item.object()).category();
+
     String type =
         item.ticketType().isEmpty() ? prices.ticketTypes().getFirst().key() : item.ticketType();
-    Price price = prices.price(event.venue().categories().get(category).key(), type);
+    Price price = listPrice(event, item.object(), type);
     if (price == null) {
       return notOffered(event, item);
     }
@@ -135,6 +135,12 @@ public final class OrderPricer {
             typeName(view, item.event(), type));
     lines.add(line);
     total += line.amount();
+  }
+
+  /** The price of a ticket type for an object; null if it has none. */
+  public static @Nullable Price listPrice(EventView event, int object, String type) {
+    int category = event.venue().object(object).category();
+    return event.prices().price(event.venue().categories().get(category).key(), type);
   }
 
   /** The name that an order keeps of a ticket type. */

@@ -1,10 +1,13 @@
 package io.seatkeeper.core.pricing;
 
-import io.seatkeeper.core.command.OrderItem;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.command.Prices.TicketType;
 import io.seatkeeper.core.command.Selection;
+import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.order.TicketCounts;
 import io.seatkeeper.core.order.TierStatus;
+import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.TokenView;
@@ -14,7 +17,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +33,8 @@ public final class TierBudget {
   private final ShardView view;
   private final EventView event;
   private final long ownToken;
-  private final Map<Integer, Integer> taken = new TreeMap<>();
+
+  private final Map<Integer, Integer> byCategory = new TreeMap<>();
   private @Nullable Map<Integer, Integer> promised;
 
   /**
@@ -58,24 +64,71 @@ public final class TierBudget {
    */
   public boolean isOverdrawn(int object) {
     int category = event.venue().object(object).category();
-    int onSale = onSale(category);
-    return onSale != UNLIMITED
-        && promised().getOrDefault(object, 0) > event.returns(object, false).size()
-        && (onSale == 0 || promisedIn(category) > onSale);
+    if (onSale(category) == UNLIMITED
+        || promised().getOrDefault(object, 0) <= event.returns(object, false).size()) {
+      return false;
+    }
+    List<TicketType> own = types(category);
+    return own.isEmpty()
+        || promisedByCategory().keySet().stream()
+            .map(this::types)
+            .anyMatch(pool -> pool.containsAll(own) && spare(pool) < 0);
   }
 
-  /** Counts an item, and returns whether every offer can still be bought. */
-  boolean take(OrderItem item) {
-    int category = event.venue().object(item.object()).category();
-    return isHidden(item.ticketType())
-        || taken.merge(category, item.quantity(), Integer::sum) <= unsold(category)
-        || promisedIn(category) == 0;
+  /**
+   * Rejects the first of some new lines that takes a ticket which an offer needs.
+   *
+   * @param added by how many tickets each type grows
+   */
+  public static @Nullable Refused checkOffers(
+      ShardView view, long ownToken, List<OrderLine> lines, TicketCounts added) {
+    Map<Integer, List<String>> exhausted = new TreeMap<>();
+    for (OrderLine line : lines) {
+      EventView event = Objects.requireNonNull(view.event(line.event()));
+      if (event.prices().hasTiers()
+          && event.waitingList().header().joins() > 0
+          && added.of(line.event(), line.ticketType()) > 0
+          && exhausted
+              .computeIfAbsent(
+                  line.event(), _ -> new TierBudget(view, event, ownToken).exhaustedBy(added))
+              .contains(line.ticketType())) {
+        return new Refused(Rejection.TICKET_TYPE_SOLD_OUT, line.ticketType());
+      }
+    }
+    return null;
+  }
+
+  /** The types of the categories whose offers would lack tickets, alone or together. */
+  private List<String> exhaustedBy(TicketCounts added) {
+    List<List<TicketType>> pools =
+        new ArrayList<>(promisedByCategory().keySet().stream().map(this::types).toList());
+    pools.add(pools.stream().flatMap(List::stream).distinct().toList());
+    return pools.stream()
+        .filter(
+            pool ->
+                pool.stream().mapToInt(type -> added.of(event.event(), type.key())).sum()
+                    > spare(pool))
+        .flatMap(List::stream)
+        .map(TicketType::key)
+        .toList();
+  }
+
+  /** The tickets of some types, less the places of offers that can have no other type. */
+  private long spare(List<TicketType> pool) {
+    return remaining(pool) - promisedWith(types -> !types.isEmpty() && pool.containsAll(types));
+  }
+
+  private long remaining(List<TicketType> types) {
+    return types.stream()
+        .mapToLong(type -> TierStatus.remaining(type.tier(), event.ticketsOrdered(type.key())))
+        .sum();
   }
 
   /** Counts places that were offered after this budget was first read. */
   public void promise(int object, int quantity) {
     if (promised != null) {
       promised.merge(object, quantity, Integer::sum);
+      byCategory.clear();
     }
   }
 
@@ -84,13 +137,7 @@ public final class TierBudget {
         || !VersionedFeature.RETURN_CLAIMS.isIn(view.behaviourVersion())) {
       return UNLIMITED;
     }
-    return (int)
-        Math.min(
-            UNLIMITED,
-            types(category).stream()
-                .mapToLong(
-                    type -> TierStatus.remaining(type.tier(), event.ticketsOrdered(type.key())))
-                .sum());
+    return (int) Math.min(UNLIMITED, remaining(types(category)));
   }
 
   /** The types on sale to everybody, with the tiers that open as those sell out. */
@@ -119,19 +166,30 @@ public final class TierBudget {
 
   /** The unsold places of offers in all categories that share a ticket type with this one. */
   private int promisedIn(int category) {
-    Map<Integer, Integer> byCategory = new TreeMap<>();
-    promised()
-        .forEach(
-            (object, places) ->
-                byCategory.merge(
-                    event.venue().object(object).category(),
-                    Math.max(0, places - event.returns(object, false).size()),
-                    Integer::sum));
     List<TicketType> own = types(category);
-    return byCategory.entrySet().stream()
-        .filter(each -> !Collections.disjoint(own, types(each.getKey())))
+    return promisedWith(types -> !Collections.disjoint(own, types));
+  }
+
+  private int promisedWith(Predicate<List<TicketType>> matches) {
+    return promisedByCategory().entrySet().stream()
+        .filter(each -> matches.test(types(each.getKey())))
         .mapToInt(Map.Entry::getValue)
         .sum();
+  }
+
+  /** The unsold places of offers. */
+  private Map<Integer, Integer> promisedByCategory() {
+    if (byCategory.isEmpty()) {
+      promised()
+          .forEach(
+              (object, places) -> {
+                int unsold = places - event.returns(object, false).size();
+                if (unsold > 0) {
+                  byCategory.merge(event.venue().object(object).category(), unsold, Integer::sum);
+                }
+              });
+    }
+    return byCategory;
   }
 
   /**

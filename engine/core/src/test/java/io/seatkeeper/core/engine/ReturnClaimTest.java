@@ -249,6 +249,15 @@ final class ReturnClaimTest {
   }
 
   @Test
+  void shouldKeepAReturnedStandingTicketForItsOfferInAFullArea() {
+    offerStandingOfSoldOutTier();
+    house.done(EngineFixture.bookFree("press", "", EngineFixture.area(event, 7)));
+    house.done(house.holdArea(9, event, 1));
+
+    house.refused(show.orders.open(event, "stranger", 9), Rejection.TICKET_TYPE_SOLD_OUT);
+  }
+
+  @Test
   void shouldLeaveAPlaceForEachOfferedStandingTicket() {
     show.openStanding("seller", 1);
     show.pay("seller");

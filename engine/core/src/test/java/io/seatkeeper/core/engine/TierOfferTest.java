@@ -298,4 +298,112 @@ final class TierOfferTest {
         .map(line -> line.object() + " " + line.ticketType())
         .toList();
   }
+
+  @Test
+  void shouldGiveAnAddedTicketTheTierThatAKeptOneLeaves() {
+    tiers(1, following(1, 0));
+    show.sell("first", 0);
+
+    house.done(exchange("first", 0, place(1, ""), place(0, "")));
+
+    assertThat(tickets("first")).containsExactly("1 late", "0 adult");
+  }
+
+  @Test
+  void shouldAskForATypeOnceTheDefaultTierHasEnded() {
+    show.sell("first", 0);
+    house.done(
+        new SetPrices(
+            event,
+            new Prices(
+                "EUR",
+                0,
+                0,
+                List.of(
+                    new TicketType("adult", "Early", new Tier(0, 0, 1, "")),
+                    new TicketType("floor", "Floor"),
+                    new TicketType("late", "Late")),
+                List.of(
+                    new Price("front", "adult", 800),
+                    new Price("back", "floor", 500),
+                    new Price("front", "late", 1200)))));
+
+    house.refused(
+        exchange("first", 0, place(1, ""), place(2, "")), Rejection.TICKET_TYPE_NOT_ON_SALE);
+  }
+
+  @Test
+  void shouldNotAddATicketThatAnOfferNeeds() {
+    offerTwoSeats();
+    show.sell("other", 3);
+
+    house.refused(exchange("other", 3, place(3, ""), place(2, "")), Rejection.TICKET_TYPE_SOLD_OUT);
+  }
+
+  @Test
+  void shouldNotLetAFanAddTheTicketOfAnotherOffer() {
+    offerTwoSeats();
+    tiers(1, following(1, 0));
+    show.join(2, 1);
+    tiers(1, following(2, 0));
+    house.done(show.starting(2, 60_000));
+    long token = show.entry(2).token();
+    house.done(house.hold(token, event, 3));
+
+    house.refused(show.orders.open(event, "greedy", token), Rejection.TICKET_TYPE_SOLD_OUT);
+  }
+
+  @Test
+  void shouldKeepASharedTierForAnOfferInAnotherCategory() {
+    house.done(
+        new SetPrices(
+            event,
+            new Prices(
+                "EUR",
+                0,
+                0,
+                List.of(
+                    new TicketType("adult", "Early", new Tier(1, 0, 0, "")),
+                    new TicketType("floor", "Floor")),
+                List.of(
+                    new Price("front", "adult", 800),
+                    new Price("back", "adult", 400),
+                    new Price("back", "floor", 500)))));
+    show.sell("first", 0);
+    show.join(1, 1);
+    house.done(OrderFixture.cancel(event, "first"));
+    house.done(house.holdArea(9, event, 1));
+
+    house.refused(
+        show.orders.open(event, "other", 9, item(AREA, "adult")), Rejection.TICKET_TYPE_SOLD_OUT);
+    house.done(show.orders.open(event, "other", 9, item(AREA, "floor")));
+  }
+
+  @Test
+  void shouldGiveTheSellersTypeToTheCheapestTicket() {
+    house.done(
+        new SetPrices(
+            event,
+            new Prices(
+                "EUR",
+                0,
+                0,
+                List.of(
+                    new TicketType("adult", "Adult"),
+                    new TicketType("child", "Child"),
+                    new TicketType("vip", "VIP")),
+                List.of(
+                    new Price("back", "adult", 500),
+                    new Price("back", "child", 200),
+                    new Price("back", "vip", 900)))));
+    show.openStanding("seller", 10);
+    show.pay("seller");
+    house.done(show.offering("seller", AREA));
+    house.done(show.change(TicketAction.OFFER_RETURN, "seller", AREA, 1, 0));
+    house.done(house.holdArea(9, event, 2));
+
+    house.done(show.orders.open(event, "buyer", 9, item(AREA, "child"), item(AREA, "vip")));
+
+    assertThat(show.order("buyer").total()).isEqualTo(1400);
+  }
 }

@@ -8,6 +8,7 @@ import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.simulation.resale.NaiveTierBudget;
 import io.seatkeeper.simulation.rule.ModelRejection;
 import java.util.ArrayList;
 import java.util.List;
@@ -138,6 +139,20 @@ final class TierRules {
       counted.add(new OrderItem(item.event(), item.object(), more, type.key()));
     }
     String type = current(item.event(), types(item.event()).getFirst(), counted);
+    NaiveEvent event = selectionRules.event(item.event());
+    String category =
+        event.venue.categories().get(event.venue.object(item.object()).category()).key();
+    ModelRejection.when(
+        place.price() == -1
+            && List.of("", event.prices.currency()).contains(order.currency())
+            && types(item.event()).stream()
+                .anyMatch(each -> each.key().equals(type) && hasEnded(each.tier()))
+            && types(item.event()).stream()
+                .anyMatch(
+                    each ->
+                        !hasEnded(each.tier()) && event.prices.price(category, each.key()) != null),
+        Rejection.TICKET_TYPE_NOT_ON_SALE,
+        type);
     return new NewPlace(new OrderItem(item.event(), item.object(), 1, type), place.price());
   }
 
@@ -154,6 +169,12 @@ final class TierRules {
             Rejection.TICKET_TYPE_SOLD_OUT,
             type.key());
       }
+    }
+    for (OrderLine line : order.code().equals(COMPLIMENTARY) ? List.<OrderLine>of() : taken) {
+      new NaiveTierBudget(shard, selectionRules.event(line.event()), 0)
+          .checkOffers(
+              line.ticketType(),
+              type -> inLines(taken, line.event(), type) - inLines(returned, line.event(), type));
     }
   }
 

@@ -2,16 +2,17 @@ package io.seatkeeper.simulation.resale;
 
 import io.seatkeeper.core.command.OrderCommand.OpenOrder;
 import io.seatkeeper.core.command.OrderItem;
+import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.order.ReturnIndex.Offer;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.waitinglist.WaitingListEntry;
 import io.seatkeeper.simulation.rule.ModelRejection;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -47,7 +48,7 @@ public record ClaimRules(
     try {
       List<OrderLine> lines = listPrices.apply(items);
       checkCovered(lines, needed, List.of());
-      checkPromises(complimentary ? List.of() : items);
+      checkPromises(complimentary ? List.of() : lines);
       return new Priced(lines, List.of(), needed);
     } catch (ModelRejection rejected) {
       if (complimentary
@@ -61,9 +62,9 @@ public record ClaimRules(
     }
     Priced priced;
     try {
-      priced = atSellersPrices(items, needed, !isOffer());
+      priced = atSellersPrices(items, needed, !isOffer(items));
     } catch (ModelRejection _) {
-      priced = atSellersPrices(items, claims(items, true), !isOffer());
+      priced = atSellersPrices(items, claims(items, true), !isOffer(items));
     }
     for (Offer offer : priced.claims.reversed()) {
       priced = atListPriceIfPossible(offer, priced, items, needed);
@@ -128,6 +129,7 @@ public record ClaimRules(
                   item ->
                       offer.ticket().event() == item.event()
                           && offer.ticket().object() == item.object())
+              .sorted(Comparator.comparingLong(this::listPrice))
               .toList();
       OrderItem item =
           there.stream()
@@ -152,27 +154,29 @@ public record ClaimRules(
       currencies.add(seller(offer).currency());
       ModelRejection.when(currencies.size() > 1, Rejection.CURRENCIES_DIFFER, event.key());
     }
-    checkPromises(sparesOffers ? others : List.of());
+    checkPromises(sparesOffers ? lines : List.of());
     return new Priced(lines, claims.stream().map(this::sold).toList(), claims);
   }
 
-  private void checkPromises(List<OrderItem> items) {
-    Map<List<Integer>, Integer> tickets = new HashMap<>();
-    for (OrderItem item : items) {
-      EventView event = event(item.event());
-      int category = event.venue().object(item.object()).category();
-      NaiveTierBudget budget = new NaiveTierBudget(view, event, command.token());
-      if (!event.waitingList().header().hiddenTypes().contains(item.ticketType())
-          && tickets.merge(List.of(item.event(), category), item.quantity(), Integer::sum)
-              > budget.unsold(category)
-          && budget.promised(category) > 0) {
-        throw ModelRejection.of(
-            Rejection.TICKET_TYPE_SOLD_OUT,
-            item.ticketType().isEmpty()
-                ? event.prices().ticketTypes().getFirst().key()
-                : item.ticketType());
-      }
+  private void checkPromises(List<OrderLine> lines) {
+    for (OrderLine line : lines) {
+      new NaiveTierBudget(view, event(line.event()), command.token())
+          .checkOffers(
+              line.ticketType(),
+              type ->
+                  lines.stream()
+                      .filter(
+                          each -> each.event() == line.event() && each.ticketType().equals(type))
+                      .mapToInt(OrderLine::quantity)
+                      .sum());
     }
+  }
+
+  private long listPrice(OrderItem item) {
+    EventView event = event(item.event());
+    Prices.Price price =
+        event.prices().price(ExchangeRules.category(event, item.object()), item.ticketType());
+    return price == null ? 0 : price.amount();
   }
 
   private List<Offer> claims(List<OrderItem> items, boolean beforeUnsold) {
@@ -186,16 +190,18 @@ public record ClaimRules(
           EventView event = event(place.getFirst());
           int object = place.getLast();
           List<Offer> left = new ArrayList<>(event.returns(object, false));
-          int unpromised =
-              isOffer() ? left.size() : new NaiveTierBudget(view, event, 0).returned(object);
+          int promised =
+              beforeUnsold && isOffer(items)
+                  ? 0
+                  : left.size()
+                      - new NaiveTierBudget(view, event, command.token()).returned(object);
           int most =
               event.venue().areaOf(object) < 0
                   ? 1
                   : Math.min(quantity, event.heldInGeneral(object, command.token()));
           for (int ticket = 0;
               ticket < most
-                  && (left.size() > event.freeToAll(object)
-                      || (beforeUnsold && ticket < unpromised));
+                  && left.size() > promised + (beforeUnsold ? 0 : event.freeToAll(object));
               ticket++) {
             claims.add(left.removeFirst());
           }
@@ -203,8 +209,10 @@ public record ClaimRules(
     return claims;
   }
 
-  private boolean isOffer() {
-    return event(command.event()).waitingList().offerOf(command.token()) != null;
+  private boolean isOffer(List<OrderItem> items) {
+    WaitingListEntry entry = event(command.event()).waitingList().offerOf(command.token());
+    return entry != null
+        && entry.demand().quantity() >= items.stream().mapToInt(OrderItem::quantity).sum();
   }
 
   private OrderLine sold(Offer offer) {

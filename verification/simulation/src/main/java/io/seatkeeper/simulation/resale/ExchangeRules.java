@@ -13,12 +13,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Model rules for the types and prices of exchanged tickets, one ticket at a time.
  *
- * @param pricer prices a place that replaces none, after the tickets taken so far, or throws the
- *     rejection
+ * @param pricer prices a place that replaces none, beside the tickets that have their types, or
+ *     throws the rejection
  */
 public record ExchangeRules(
     ShardView view, String currency, BiFunction<NewPlace, List<OrderLine>, OrderLine> pricer) {
@@ -39,22 +40,41 @@ public record ExchangeRules(
       staying.put(place, there);
     }
 
-    List<OrderLine> taken = new ArrayList<>();
+    List<Ticket> tickets = new ArrayList<>();
     for (NewPlace place : places) {
       moving.addAll(0, staying.getOrDefault(place, List.of()));
       for (int ticket = 0; ticket < place.item().quantity(); ticket++) {
         OrderLine replaced = moving.isEmpty() ? null : moving.removeFirst();
-        (replaced == null || !place.item().ticketType().isEmpty()
-                ? pricer.apply(place, taken)
-                : replacing(replaced, place, taken))
-            .of(1)
-            .appendTo(taken);
+        tickets.add(
+            replaced == null || !place.item().ticketType().isEmpty()
+                ? new Ticket(place, null)
+                : replacing(replaced, place));
       }
+    }
+    return priced(tickets);
+  }
+
+  /** One ticket, with its line if it keeps its price. */
+  private record Ticket(NewPlace place, @Nullable OrderLine kept) {
+    String type() {
+      return kept == null ? place.item().ticketType() : kept.ticketType();
+    }
+  }
+
+  private List<OrderLine> priced(List<Ticket> tickets) {
+    List<OrderLine> typed = new ArrayList<>();
+    tickets.forEach(
+        each -> typed.add(new OrderLine(each.place.item().event(), 0, 1, each.type(), 0, 0)));
+    List<OrderLine> taken = new ArrayList<>();
+    for (int at = 0; at < tickets.size(); at++) {
+      Ticket ticket = tickets.get(at);
+      typed.set(at, ticket.kept == null ? pricer.apply(ticket.place, typed).of(1) : ticket.kept);
+      typed.get(at).appendTo(taken);
     }
     return taken;
   }
 
-  private OrderLine replacing(OrderLine old, NewPlace place, List<OrderLine> taken) {
+  private Ticket replacing(OrderLine old, NewPlace place) {
     OrderItem item = place.item();
     EventView from = Objects.requireNonNull(view.event(old.event()));
     EventView to = Objects.requireNonNull(view.event(item.event()));
@@ -68,22 +88,24 @@ public record ExchangeRules(
                 && before.amount() == now.amount()
                 && to.prices().currency().equals(currency));
     return alike && place.price() == -1
-        ? new OrderLine(
-            item.event(),
-            item.object(),
-            1,
-            old.ticketType(),
-            old.price(),
-            old.fee(),
-            old.typeName())
-        : pricer.apply(
+        ? new Ticket(
+            place,
+            new OrderLine(
+                item.event(),
+                item.object(),
+                1,
+                old.ticketType(),
+                old.price(),
+                old.fee(),
+                old.typeName()))
+        : new Ticket(
             new NewPlace(
                 new OrderItem(item.event(), item.object(), 1, now == null ? "" : old.ticketType()),
                 place.price()),
-            taken);
+            null);
   }
 
-  private static String category(EventView event, int object) {
+  static String category(EventView event, int object) {
     return event.venue().categories().get(event.venue().object(object).category()).key();
   }
 }

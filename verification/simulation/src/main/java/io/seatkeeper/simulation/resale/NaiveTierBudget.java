@@ -2,9 +2,13 @@ package io.seatkeeper.simulation.resale;
 
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.command.Prices.TicketType;
+import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.simulation.rule.ModelRejection;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -20,8 +24,54 @@ public record NaiveTierBudget(ShardView view, EventView event, long ownToken) {
 
   public boolean isOverdrawn(int object) {
     int category = event.venue().object(object).category();
-    return inOffers(object) > event.returns(object, false).size()
-        && balance(category) < (types(category).isEmpty() ? 1 : 0);
+    List<TicketType> own = types(category);
+    return balance(category) != Long.MAX_VALUE
+        && inOffers(object) > event.returns(object, false).size()
+        && (own.isEmpty()
+            || choices().stream().anyMatch(pool -> pool.containsAll(own) && lacks(pool, _ -> 0)));
+  }
+
+  /** Rejects more tickets of a type if offers would then lack theirs. */
+  public void checkOffers(String type, ToIntFunction<String> added) {
+    if (view.behaviourVersion() < 24 || !event.prices().hasTiers() || added.applyAsInt(type) <= 0) {
+      return;
+    }
+    List<List<TicketType>> pools = choices();
+    pools.add(pools.stream().flatMap(List::stream).distinct().toList());
+    ModelRejection.when(
+        pools.stream()
+            .anyMatch(
+                pool ->
+                    pool.stream().anyMatch(each -> each.key().equals(type)) && lacks(pool, added)),
+        Rejection.TICKET_TYPE_SOLD_OUT,
+        type);
+  }
+
+  private boolean lacks(List<TicketType> pool, ToIntFunction<String> added) {
+    return pool.stream().allMatch(type -> type.tier().quantity() > 0)
+        && pool.stream()
+                .mapToLong(
+                    type ->
+                        type.tier().quantity()
+                            - event.ticketsOrdered(type.key())
+                            - added.applyAsInt(type.key()))
+                .sum()
+            < choices().stream()
+                .filter(types -> !types.isEmpty() && pool.containsAll(types))
+                .count();
+  }
+
+  /** The possible types of each unsold place in an offer. */
+  private List<List<TicketType>> choices() {
+    List<List<TicketType>> choices = new ArrayList<>();
+    for (int object = 0; object < event.venue().objectCount(); object++) {
+      for (int place = inOffers(object);
+          place > 0 && place > event.returns(object, false).size();
+          place--) {
+        choices.add(types(event.venue().object(object).category()));
+      }
+    }
+    return choices;
   }
 
   private long balance(int category) {
@@ -41,7 +91,7 @@ public record NaiveTierBudget(ShardView view, EventView event, long ownToken) {
     return Math.max(0, event.returns(object, false).size() - inOffers(object));
   }
 
-  int promised(int category) {
+  private int promised(int category) {
     return IntStream.range(0, event.venue().objectCount())
         .filter(
             object ->
