@@ -81,7 +81,10 @@ final class Audience {
       boolean cancelled = event.cancelled && order.cancelledWith.contains(event);
       boolean optional =
           order.is(Stage.AUTHORISED)
-              || (event.cancelled && !cancelled && order.events.contains(event));
+              || (event.cancelled
+                  && !cancelled
+                  && order.events.contains(event)
+                  && !(order.is(Stage.BOOKED) && order.movedFrom.contains(event)));
       if (!order.mail.isEmpty() && !optional) {
         Fault.requireEqual(
             "a message reaches each buyer of its event once, and nobody else",

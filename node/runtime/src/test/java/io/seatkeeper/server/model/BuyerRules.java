@@ -113,6 +113,14 @@ final class BuyerRules {
             order -> {
               run.eventually(() -> MailChecks.all(run));
               String mistyped = order.mail;
+              if (run.random.nextInt(3) == 0) {
+                run.changeOnce(
+                    order.event.workspace.browser(),
+                    "PUT " + ORDER + "/buyer",
+                    JsonObject.of("key", order.key, "name", "Buyer", "mail", ""),
+                    order.event.key,
+                    order.reference);
+              }
               order.mail = newAddress(run);
               order.counted = true;
               putBuyer(run, order, new JsonObject());

@@ -53,6 +53,9 @@ final class Corrections {
                                 ticket,
                                 event,
                                 JsonObject.of("taken", List.of(named(free))))) {
+                              if (order.is(Stage.BOOKED)) {
+                                order.movedFrom.add(ticket.event());
+                              }
                               ticket.moveTo(
                                   event,
                                   free.label(),

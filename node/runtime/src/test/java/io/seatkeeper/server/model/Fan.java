@@ -35,6 +35,7 @@ final class Fan {
   private final String entry;
   private final String key;
   private String status = "unconfirmed";
+  private int quantity;
   private Instant promisedUntil = Instant.MIN;
 
   private Fan(Event event, String mail, String text) {
@@ -170,6 +171,26 @@ final class Fan {
   /** Checks what a step has done to each entry. */
   static void followAll(Run run) {
     run.ledger.fans.forEach(fan -> fan.follow(run));
+    for (Event event : run.fixture.hasTiers() ? run.ledger.events : List.<Event>of()) {
+      long tickets =
+          run.fixture.scarceTypes().stream()
+                  .mapToLong(type -> SaleConditions.remaining(run, event, type))
+                  .sum()
+              + run.ledger
+                  .validTickets()
+                  .filter(ticket -> ticket.offered && ticket.event() == event)
+                  .count();
+      Fault.require(
+          "running offers do not outnumber the tickets",
+          run.ledger.fans.stream()
+                  .filter(
+                      fan ->
+                          fan.event == event && fan.status.equals("offered") && !fan.isPaying(run))
+                  .mapToInt(fan -> fan.quantity)
+                  .sum()
+              <= tickets,
+          event.key);
+    }
     run.ledger.fans.removeIf(fan -> !fan.status.matches("unconfirmed|waiting|allocated|offered"));
   }
 
@@ -214,6 +235,7 @@ final class Fan {
                 Map.of());
     JsonObject shown = new JsonObject(response.body());
     status = response.status() == 404 ? "erased" : shown.getString("status");
+    quantity = shown.getInteger("quantity", 0);
     promisedUntil =
         status.equals("offered")
             ? Instant.parse(shown.getJsonObject("offer").getString("expiresAt"))

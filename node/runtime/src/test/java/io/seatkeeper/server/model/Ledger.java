@@ -131,6 +131,9 @@ final class Ledger {
     /** The events whose cancellation took tickets from it. */
     final Set<Event> cancelledWith = new HashSet<>();
 
+    /** The events from which staff moved a paid ticket. */
+    final Set<Event> movedFrom = new HashSet<>();
+
     final boolean free;
     final long fee;
     Stage stage = Stage.OPEN;

@@ -81,6 +81,7 @@ final class ScarceSales {
 
   /** Orders an offer with the types of its price. */
   static Optional<Order> orderQuoted(Run run, Cart cart, JsonObject offer) {
+    Fault.require("a running offer has a price", offer.containsKey("price"), offer);
     List<JsonObject> items =
         objects(offer.getJsonObject("price"), "lines").stream()
             .map(

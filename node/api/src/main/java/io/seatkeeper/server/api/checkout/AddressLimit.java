@@ -18,6 +18,7 @@ import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.ticketing.personaldata.MailAddress;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
@@ -27,6 +28,8 @@ import java.util.stream.Stream;
  */
 final class AddressLimit {
   static final String KIND = "purchase";
+
+  private static final String REMOVED = "removed/";
 
   private static final JsonType<Purchase> PURCHASE = Json.lenient(Purchase.class);
 
@@ -145,17 +148,31 @@ final class AddressLimit {
             .toList());
   }
 
-  /** The order still counts, under the keyed hash of its address. */
-  void removeAddress(String workspace, String reference, String mail) throws InterruptedException {
-    for (PersonalDataRecord record : recordsOf(workspace, reference, mail)) {
+  /**
+   * An order still counts for an address that its buyer removes, so corrections and erasure must
+   * find it.
+   */
+  void noteRemoval(String workspace, String reference, String mail) throws InterruptedException {
+    OptionalLong ends =
+        recordsOf(workspace, reference, mail).stream()
+            .mapToLong(PersonalDataRecord::endsWallMillis)
+            .max();
+    if (ends.isPresent()) {
       people.store(
           workspace,
           KIND,
-          record.key(),
-          record.revision(),
-          record.endsWallMillis(),
-          PURCHASE.toJsonBytes(new Purchase("", reference)));
+          REMOVED + reference,
+          PersonalDataChange.ANY_REVISION,
+          ends.getAsLong(),
+          PURCHASE.toJsonBytes(new Purchase(mail, reference)));
     }
+  }
+
+  /** The address for which an order counts, given the one that its buyer has. */
+  String counted(String workspace, String reference, String mail) {
+    PersonalDataRecord removed =
+        mail.isEmpty() ? people.record(workspace, KIND, REMOVED + reference) : null;
+    return removed == null ? mail : PURCHASE.fromJson(removed.bytes().toArray()).mail;
   }
 
   /** Searches by address, because the order or its limit may be gone. */

@@ -120,13 +120,16 @@ public final class CheckoutGuard {
       return;
     }
     if (mail.isEmpty() && enforced) {
-      limit.removeAddress(order.event().workspace(), order.order().reference(), before);
+      limit.noteRemoval(order.event().workspace(), order.order().reference(), before);
       return;
     }
     for (AddressLimit.Limited event : mail.isEmpty() ? List.<AddressLimit.Limited>of() : limited) {
       limit.count(order, event, mail, enforced);
     }
-    forget(order.event().workspace(), order.order().reference(), before);
+    String earlier = limit.counted(order.event().workspace(), order.order().reference(), before);
+    if (!earlier.equalsIgnoreCase(mail)) {
+      limit.forget(order.event().workspace(), order.order().reference(), earlier);
+    }
   }
 
   /** Counts a booked order in the events that it has now. */
@@ -152,7 +155,7 @@ public final class CheckoutGuard {
 
   /** Erases that an address has placed an order. */
   public void forget(String workspace, String reference, String mail) throws InterruptedException {
-    limit.forget(workspace, reference, mail);
+    limit.forget(workspace, reference, limit.counted(workspace, reference, mail));
   }
 
   private @Nullable Buyer buyerOf(Found order) {

@@ -7,6 +7,8 @@ import io.seatkeeper.core.command.Command.SetSaleState;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.command.Selection;
+import io.seatkeeper.core.command.WaitingListCommand;
+import io.seatkeeper.core.command.WaitingListCommand.Mode;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.EventView.AreaShareView;
@@ -44,6 +46,10 @@ public final class EventDeleter {
       }
     }
     pause(event);
+    // A released offer would count as declined, and the list would hold its places again.
+    if (event.shard().read(view -> hasOpenList(view.event(event.number())))) {
+      send(event, new WaitingListCommand.SetWaitingList(event.number(), Mode.CLOSED));
+    }
     for (ReleaseObjects release : event.shard().read(view -> holds(view.event(event.number())))) {
       // A refusal means that the hold has ended meanwhile.
       var _ = dispatcher.ask(WorkspaceScope.of(event), event.key(), _ -> Request.unkeyed(release));
@@ -56,6 +62,10 @@ public final class EventDeleter {
     if (event.shard().read(view -> sells(view.event(event.number())))) {
       send(event, new SetSaleState(event.number(), SaleState.PAUSED));
     }
+  }
+
+  private static boolean hasOpenList(@Nullable EventView event) {
+    return event != null && event.waitingList().header().mode() != Mode.CLOSED;
   }
 
   private static boolean sells(@Nullable EventView event) {

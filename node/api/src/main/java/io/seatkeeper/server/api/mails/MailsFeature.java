@@ -52,7 +52,14 @@ public final class MailsFeature extends ApiFeature {
     abandoned = new AbandonedMails(context.restores(), people, book);
     desk =
         new NotificationService(
-            orders, people, book, feature.times, context.mail(), abandoned, contacts);
+            orders,
+            people,
+            book,
+            feature.times,
+            context.mail(),
+            abandoned,
+            contacts,
+            tickets.places);
     DocumentStore<Reminder> hours =
         context.documentStore("reminder/", Reminder.class, new Reminder(0));
     attach(hours);

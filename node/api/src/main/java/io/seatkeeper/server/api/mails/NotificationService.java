@@ -7,6 +7,7 @@ import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.orders.BuyerRetentionPolicy;
 import io.seatkeeper.server.api.orders.OrderService;
 import io.seatkeeper.server.api.orders.OrderService.Found;
+import io.seatkeeper.server.api.tickets.TicketPlaceLookup;
 import io.seatkeeper.server.mail.ActiveMailServer;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
@@ -24,7 +25,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +59,7 @@ public final class NotificationService {
   private final ActiveMailServer server;
   private final AbandonedMails abandoned;
   private final ContactMails contacts;
+  private final TicketPlaceLookup places;
 
   /**
    * @param server the mail server; without one nothing waits for it
@@ -67,7 +71,9 @@ public final class NotificationService {
       BuyerRetentionPolicy policy,
       ActiveMailServer server,
       AbandonedMails abandoned,
-      ContactMails contacts) {
+      ContactMails contacts,
+      TicketPlaceLookup places) {
+    this.places = places;
     this.contacts = contacts;
     this.abandoned = abandoned;
     this.orders = orders;
@@ -233,7 +239,9 @@ public final class NotificationService {
   public List<Kept> audience(
       EventMetadata event, String kind, long untilWallMillis, long cancelledWallMillis) {
     Map<String, Kept> byAddress = new LinkedHashMap<>();
-    for (OrderView order : event.shard().read(view -> view.orders(event.number()))) {
+    List<OrderView> all = event.shard().read(view -> view.orders(event.number()));
+    Set<String> leftEarlier = leftBefore(event, all, cancelledWallMillis);
+    for (OrderView order : all) {
       Kept kept =
           order.state().isPastCheckout()
               ? people.buyer(event.workspace(), event.group(), order.reference())
@@ -246,12 +254,30 @@ public final class NotificationService {
         byAddress.put(address, kept);
       } else if (order.openedWallMillis() <= untilWallMillis
           && (attends(order, event.number(), true)
-              || endedSince(order, kept.buyer(), cancelledWallMillis))
+              || (endedSince(order, kept.buyer(), cancelledWallMillis)
+                  && !leftEarlier.contains(order.reference())))
           && !OrderNotificationRule.awaitsConfirmation(order, kept.buyer())) {
         byAddress.putIfAbsent(address, kept);
       }
     }
     return List.copyOf(byAddress.values());
+  }
+
+  /** The orders that have changed since a time, but had only other dates by then. */
+  private Set<String> leftBefore(EventMetadata event, List<OrderView> all, long wallMillis) {
+    List<OrderView> gone =
+        all.stream()
+            .filter(
+                order ->
+                    order.changedWallMillis() >= wallMillis
+                        && order.lines().stream().noneMatch(line -> line.event() == event.number()))
+            .toList();
+    return places.of(event.shard(), gone).entrySet().stream()
+        .filter(
+            each ->
+                each.getValue().returnedWallMillis(event.number()).orElse(wallMillis) < wallMillis)
+        .map(Map.Entry::getKey)
+        .collect(Collectors.toSet());
   }
 
   /** An order that ended earlier still changes when it is refunded. */

@@ -75,6 +75,13 @@ final class OfferNotifications {
         lists.read(event, (_, seen) -> seen.waitingList().offers()).stream()
             .map(WaitingListEntry::id)
             .toList();
+    for (int left = offers.size(); left > 0; left--) {
+      long token = lists.read(event, OfferQuotes::overdrawn);
+      if (token == 0 || !sent(event, new WaitingListCommand.SuspendOffer(event.number(), token))) {
+        break;
+      }
+    }
+
     Set<Long> ids = new LinkedHashSet<>(offers);
     ids.addAll(
         before != null && before.cancelled == cancelled

@@ -3,9 +3,11 @@ package io.seatkeeper.server.api.resale;
 import io.seatkeeper.core.command.Caller;
 import io.seatkeeper.core.command.OrderCommand.OpenOrder;
 import io.seatkeeper.core.command.OrderItem;
+import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.engine.Limits;
 import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.order.TierStatus;
 import io.seatkeeper.core.pricing.CheckoutPricer;
 import io.seatkeeper.core.pricing.Quote;
 import io.seatkeeper.core.pricing.TierBudget;
@@ -13,8 +15,10 @@ import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.TokenView;
+import io.seatkeeper.core.waitinglist.WaitingListEntry;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -44,6 +48,27 @@ record OfferQuotes(ShardView view, EventView event, long token) {
     return isWithdrawn() || places().stream().anyMatch(place -> budget.isOverdrawn(place.object()));
   }
 
+  /**
+   * The next offer to end because the tiers have too few tickets for all: one to which its fan has
+   * added places, or else the last. 0 for none.
+   */
+  static long overdrawn(ShardView view, EventView event) {
+    TierBudget budget = new TierBudget(view, event, 0);
+    long last = 0;
+    for (WaitingListEntry entry :
+        event.prices().hasTiers() ? event.waitingList().offers() : List.<WaitingListEntry>of()) {
+      List<OrderItem> places = new OfferQuotes(view, event, entry.token()).places();
+      if (view.openOrders(entry.token()).isEmpty()
+          && places.stream().anyMatch(place -> budget.isOverdrawn(place.object()))) {
+        last = entry.token();
+        if (places.stream().mapToInt(OrderItem::quantity).sum() > entry.demand().quantity()) {
+          break;
+        }
+      }
+    }
+    return last;
+  }
+
   private boolean isWithdrawn() {
     return places().stream()
         .anyMatch(
@@ -65,7 +90,9 @@ record OfferQuotes(ShardView view, EventView event, long token) {
       return null;
     }
     Quote usual = price(places());
-    return usual != null && usual.lines().stream().noneMatch(line -> isHidden(line.ticketType()))
+    return usual != null
+            && usual.lines().stream()
+                .noneMatch(line -> isHidden(line.ticketType()) || isOver(line.ticketType()))
         ? usual
         : ticketByTicket();
   }
@@ -77,6 +104,7 @@ record OfferQuotes(ShardView view, EventView event, long token) {
         Optional<Quote> next =
             event.prices().ticketTypes().stream()
                 .filter(type -> !isHidden(type.key()))
+                .sorted(Comparator.comparing(type -> isOver(type.key())))
                 .map(type -> new OrderItem(place.event(), place.object(), 1, type.key()))
                 .flatMap(
                     item ->
@@ -107,6 +135,17 @@ record OfferQuotes(ShardView view, EventView event, long token) {
                         Collections.frequency(items, item),
                         item.ticketType()))
             .toList());
+  }
+
+  /**
+   * The checkout proposes such a type only for a returned place, and only if no other is on sale.
+   */
+  private boolean isOver(String key) {
+    Prices.TicketType type = event.prices().ticketType(key);
+    return type != null
+        && List.of(TierStatus.ENDED, TierStatus.SOLD_OUT)
+            .contains(
+                TierStatus.of(type, event.prices(), event::ticketsOrdered, view.wallMillis()));
   }
 
   private boolean isHidden(String type) {

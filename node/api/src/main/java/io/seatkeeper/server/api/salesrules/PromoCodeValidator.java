@@ -5,6 +5,7 @@ import io.seatkeeper.core.command.OrderCode;
 import io.seatkeeper.core.command.OrderItem;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.command.Selection;
+import io.seatkeeper.core.order.TierAllocation;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.TokenView;
@@ -19,6 +20,8 @@ import io.seatkeeper.server.problem.ProblemCode;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -213,19 +216,27 @@ public final class PromoCodeValidator {
   }
 
   private static List<Wanted> wanted(ShardView view, HoldToken token, List<OrderItem> items) {
-    List<Wanted> wanted = new ArrayList<>();
-    for (OrderItem item : items) {
-      wanted.add(wanted(view, item.event(), item.ticketType(), item.quantity()));
-    }
+    List<OrderItem> wanted = new ArrayList<>(items);
     TokenView held = items.isEmpty() ? view.token(token.lease().token()) : null;
     for (Selection selection : held == null ? List.<Selection>of() : held.selections()) {
       EventView event = view.event(selection.event());
       for (int at = 0; event != null && at < selection.size(); at++) {
         boolean area = event.venue().areaOf(selection.object(at)) >= 0;
-        wanted.add(wanted(view, selection.event(), "", area ? selection.quantity(at) : 1));
+        wanted.add(
+            new OrderItem(
+                selection.event(), selection.object(at), area ? selection.quantity(at) : 1, ""));
       }
     }
-    return wanted;
+
+    IntFunction<EventView> events = number -> Objects.requireNonNull(view.event(number));
+    return new TierAllocation(
+            wanted,
+            number -> view.event(number) == null ? Prices.FREE : events.apply(number).prices(),
+            (number, type) -> events.apply(number).ticketsOrdered(type),
+            view.wallMillis())
+        .items().stream()
+            .map(item -> wanted(view, item.event(), item.ticketType(), item.quantity()))
+            .toList();
   }
 
   /** A ticket of which no type is said is of the event's first. */

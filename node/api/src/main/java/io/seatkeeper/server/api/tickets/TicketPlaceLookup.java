@@ -61,7 +61,7 @@ public final class TicketPlaceLookup {
   }
 
   /** The places of many orders that were changed, by reference: their trail is read once. */
-  Map<String, TicketPlaces> of(Shard home, List<OrderView> changed) {
+  public Map<String, TicketPlaces> of(Shard home, List<OrderView> changed) {
     Map<String, TicketPlaces> places = new HashMap<>();
     List<OrderView> unknown = new ArrayList<>();
     for (OrderView order : changed) {

@@ -91,6 +91,20 @@ class CheckoutTest {
   }
 
   @Test
+  void shouldForgetARemovedAddressOnceItIsCorrected() {
+    TestShop shop = limitedToTwo("replaced");
+    Opened first = shop.order("Stalls-A-1", "Stalls-A-2");
+    sound(pay(shop, first, "{'mail':'removed@example.org'}"));
+    JsonObject body = JsonObject.of("key", first.key(), "name", "Ada", "mail", "");
+    sound(server.send("PUT", buyerOf(shop, first), server.publicKey(), body.encode(), Map.of()));
+
+    sound(server.put(buyerOf(shop, first), body.put("mail", "new@example.org").encode()));
+
+    assertThat(pay(shop, shop.order("Stalls-A-3"), "{'mail':'removed@example.org'}").status())
+        .isEqualTo(200);
+  }
+
+  @Test
   void shouldNotCountACancelledOrderTowardsTheLimit() {
     TestShop shop = limitedToTwo("again");
     Opened first = shop.order("Stalls-A-1", "Stalls-A-2");

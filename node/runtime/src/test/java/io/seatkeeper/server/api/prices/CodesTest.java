@@ -348,4 +348,20 @@ class CodesTest {
           .isEqualTo("CODE_UNKNOWN");
     }
   }
+
+  @Test
+  void shouldNotMoveABuyerWithoutItsCodeIntoAHiddenTier() {
+    TestShop shop = shop("following");
+    sound(
+        put(
+            shop,
+            "/prices",
+            MEMBERS
+                .replace("\"Adult\"", "\"Adult\",\"tier\":{\"quantity\":1}")
+                .replace("true", "true,\"tier\":{\"after\":\"adult\"}")));
+    String body = "{\"holdToken\":\"%s\"}".formatted(shop.holding("Stalls-A-1", "Stalls-A-2"));
+
+    assertThat(server.post(shop.path("/orders"), body, server.publicKey()).code())
+        .isEqualTo("TICKET_TYPE_NEEDS_CODE");
+  }
 }

@@ -16,6 +16,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -211,21 +213,66 @@ class WaitingListTest {
   void shouldMakeOffersWhenATierStartsByItsDate() {
     TestResale resale = node.open("release", 2);
     Instant from = node.server().time().instant().plusSeconds(600).truncatedTo(ChronoUnit.SECONDS);
-    sound(
-        node.server()
-            .put(
-                "/v1/events/release/prices",
-                """
-                {"currency":"EUR","feePerTicket":0,"feePerOrder":0,
-                 "ticketTypes":[{"key":"adult","name":"Adult","tier":{"from":"%s"}}],
-                 "prices":[{"category":"1","ticketType":"adult","amount":6500}]}
-                """
-                    .formatted(from)));
+    tiers(resale, JsonObject.of("from", from.toString()));
     Link fan = resale.join("release@example.org", 1);
     assertThat(status(resale, fan)).isEqualTo("waiting");
 
     node.server().advance(Duration.ofSeconds(600));
 
     node.await("the fan has an offer", () -> status(resale, fan).equals("offered"));
+  }
+
+  @Test
+  void shouldEndTheLastOfferWhenATierShrinks() {
+    TestResale resale = node.open("shrunk", 2);
+    Opened sold = resale.sell("buyer@example.org", "A-1", "A-2");
+    Link first = resale.join("first-in@example.org", 1);
+    Link second = resale.join("second-in@example.org", 1);
+    cancel(resale, sold);
+    node.await(
+        "both have offers",
+        () -> status(resale, first).equals("offered") && status(resale, second).equals("offered"));
+
+    tiers(resale, JsonObject.of("quantity", 1));
+
+    node.await("the second waits again", () -> status(resale, second).equals("waiting"));
+    assertThat(status(resale, first)).isEqualTo("offered");
+  }
+
+  @Test
+  void shouldQuoteAReturnedSeatAtTheTierThatIsOnSale() {
+    TestResale resale = node.open("dated", 1);
+    Opened seller = resale.sell("buyer@example.org", "A-1");
+    tiers(resale, JsonObject.of("until", "2020-01-01T00:00:00Z"), new JsonObject());
+    Link fan = resale.join("dated@example.org", 1);
+
+    sound(resale.offerReturn(seller));
+
+    assertThat(resale.entry(fan).getJsonObject("offer").getJsonObject("price").getLong("total"))
+        .isEqualTo(13_000);
+  }
+
+  /** The first costs 65.00, and the second twice as much. */
+  private static void tiers(TestResale resale, JsonObject... tiers) {
+    List<JsonObject> types = new ArrayList<>();
+    List<JsonObject> prices = new ArrayList<>();
+    for (JsonObject tier : tiers) {
+      String key = types.isEmpty() ? "adult" : "late";
+      types.add(JsonObject.of("key", key, "name", key, "tier", tier));
+      prices.add(JsonObject.of("category", "1", "ticketType", key, "amount", 6500 * types.size()));
+    }
+    JsonObject body =
+        JsonObject.of(
+            "currency",
+            "EUR",
+            "feePerTicket",
+            0,
+            "feePerOrder",
+            0,
+            "ticketTypes",
+            types,
+            "prices",
+            prices);
+    sound(node.server().put(resale.shop().path("/prices"), body.encode()));
   }
 }

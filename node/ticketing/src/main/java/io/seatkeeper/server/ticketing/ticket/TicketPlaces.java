@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,10 +28,19 @@ public record TicketPlaces(
     List<TicketPlace> places,
     List<Integer> numbers,
     Map<Integer, Integer> resold,
-    List<Former> former) {
+    List<Former> former,
+    List<Exchange> exchanges) {
   public TicketPlaces {
     places = List.copyOf(places);
     former = List.copyOf(former);
+  }
+
+  /** When the paid order last gave back a ticket of an event; empty if it never did. */
+  public OptionalLong returnedWallMillis(int event) {
+    return exchanges.stream()
+        .filter(each -> each.returned.stream().anyMatch(line -> line.event() == event))
+        .mapToLong(Exchange::wallMillis)
+        .max();
   }
 
   /** What an order gave back, and got for it. */
@@ -61,7 +71,11 @@ public record TicketPlaces(
   public static TicketPlaces of(List<OrderLine> lines) {
     List<TicketPlace> places = TicketPlace.of(lines);
     return new TicketPlaces(
-        places, IntStream.rangeClosed(1, places.size()).boxed().toList(), Map.of(), List.of());
+        places,
+        IntStream.rangeClosed(1, places.size()).boxed().toList(),
+        Map.of(),
+        List.of(),
+        List.of());
   }
 
   /**
@@ -117,7 +131,11 @@ public record TicketPlaces(
       former.addAll(reused(lines, places, exchanges.getLast().wallMillis()));
     }
     return new TicketPlaces(
-        places, holders.stream().map(holder -> holder.number).toList(), past.resold, former);
+        places,
+        holders.stream().map(holder -> holder.number).toList(),
+        past.resold,
+        former,
+        exchanges);
   }
 
   /** The names that earlier releases gave to the same places, where no ticket has them now. */
