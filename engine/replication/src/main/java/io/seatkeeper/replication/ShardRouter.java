@@ -2,13 +2,16 @@ package io.seatkeeper.replication;
 
 import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.PlacementGroupView;
 import io.seatkeeper.core.state.ShardView;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -99,9 +102,18 @@ public final class ShardRouter {
    * left it on two. Null when none has it.
    */
   public @Nullable Shard having(String event) {
+    return having(view -> view.eventByKey(event));
+  }
+
+  /** The same by the event's number, which also finds a deleted event. */
+  public @Nullable Shard having(int event) {
+    return having(view -> view.event(event));
+  }
+
+  private @Nullable Shard having(Function<ShardView, @Nullable EventView> event) {
     Shard having = null;
     for (Shard shard : ofEvents()) {
-      GroupState state = shard.read(view -> stateOf(view, event));
+      GroupState state = shard.read(view -> stateOf(view, event.apply(view)));
       if (state == GroupState.ACTIVE) {
         return shard;
       }
@@ -113,17 +125,35 @@ public final class ShardRouter {
   /** The shards that have an event, as far as this node has heard: two during a move. */
   public List<Shard> allHaving(String event) {
     return ofEvents().stream()
-        .filter(shard -> shard.read(view -> stateOf(view, event) != null))
+        .filter(shard -> shard.read(view -> stateOf(view, view.eventByKey(event)) != null))
         .toList();
+  }
+
+  /** The groups of which a shard has only an outdated copy, which a move leaves for a moment. */
+  public Set<String> groupsThatLeft(Shard shard) {
+    return shard.read(ShardView::groups).stream()
+        .filter(this::hasArrived)
+        .map(PlacementGroupView::group)
+        .collect(Collectors.toSet());
+  }
+
+  private boolean hasArrived(PlacementGroupView frozen) {
+    String target = frozen.toShard();
+    Shard to = frozen.state() == GroupState.FROZEN && target != null ? named(target) : null;
+    return to != null
+        && to.read(
+            view ->
+                view.group(frozen.group()).state() == GroupState.ACTIVE
+                    && view.indexes().eventsWithPrefix(frozen.group()).stream()
+                        .anyMatch(event -> event.group().equals(frozen.group())));
   }
 
   /** Whether an event is on a shard and not frozen for a move. */
   public static boolean isActiveOn(Shard shard, String event) {
-    return shard.read(view -> stateOf(view, event) == GroupState.ACTIVE);
+    return shard.read(view -> stateOf(view, view.eventByKey(event)) == GroupState.ACTIVE);
   }
 
-  private static @Nullable GroupState stateOf(ShardView view, String key) {
-    EventView event = view.eventByKey(key);
+  private static @Nullable GroupState stateOf(ShardView view, @Nullable EventView event) {
     return event == null ? null : view.group(event.group()).state();
   }
 

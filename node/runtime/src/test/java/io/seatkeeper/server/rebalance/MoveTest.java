@@ -9,6 +9,7 @@ import io.seatkeeper.replication.peer.PeerRefusedException;
 import io.seatkeeper.server.http.MovingNode;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.testsupport.Until;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -140,6 +141,28 @@ class MoveTest {
     // The group sells at its new place a moment before the catalogue says so.
     moving.join();
     assertThat(node.selling("concert")).containsExactly(node.placement("concert").shard());
+  }
+
+  @Test
+  void shouldReportNothingFromTheCopyThatAMoveLeavesBehind() {
+    TestShop shop = TestShop.open(server, "reported");
+    TestShop.Opened order = shop.order("Stalls-A-1");
+    TestShop.sound(shop.step(order, "payments", "{\"payment\":\"charge\"}"));
+    TestShop.sound(shop.step(order, "cancellation", "{}"));
+    node.holdAfter(PlacementGroupMoveStep.ACTIVATED);
+    CompletableFuture<Void> moving =
+        CompletableFuture.runAsync(() -> move("reported"), Thread::startVirtualThread);
+    Until.holds("the group is on both shards", node::isHeld);
+
+    try {
+      assertThat(server.get("/v1/refunds-due").body()).contains(order.order());
+      TestShop.sound(shop.step(order, "refunds", "{\"refund\":\"back\"}"));
+
+      assertThat(server.get("/v1/refunds-due").list("items")).isEmpty();
+    } finally {
+      node.goOn();
+      moving.join();
+    }
   }
 
   @Test

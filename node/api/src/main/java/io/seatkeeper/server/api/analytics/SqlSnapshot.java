@@ -133,7 +133,7 @@ final class SqlSnapshot {
 
   /** Null if the event was purged meanwhile, and had no orders. */
   private @Nullable Read read(int number) {
-    for (Shard shard : context.shards().ofEvents()) {
+    for (Shard shard : context.archive().homeFirst(number).toList()) {
       Read read =
           shard.read(
               view -> {

@@ -208,10 +208,18 @@ public final class EventArchive {
    */
   public <T> @Nullable T living(@Nullable Shard likely, int event, Function<EventView, T> wanted) {
     Reader<T> reader = (seen, _) -> wanted.apply(seen);
-    return Stream.concat(Stream.ofNullable(likely), shards.ofEvents().stream())
-        .flatMap(shard -> Stream.ofNullable(living(shard, event, reader)))
-        .findFirst()
-        .orElse(null);
+    T read = likely == null ? null : living(likely, event, reader);
+    return read != null
+        ? read
+        : homeFirst(event)
+            .flatMap(shard -> Stream.ofNullable(living(shard, event, reader)))
+            .findFirst()
+            .orElse(null);
+  }
+
+  /** The shards in which to look for an event. A move leaves an outdated copy for a moment. */
+  public Stream<Shard> homeFirst(int event) {
+    return Stream.concat(Stream.ofNullable(shards.having(event)), shards.ofEvents().stream());
   }
 
   private static <T> @Nullable T living(Shard shard, int event, Reader<T> reader) {
@@ -246,8 +254,8 @@ public final class EventArchive {
 
   /** An order of a deleted event as it stands now, where it has something of another event. */
   public OrderView latest(OrderView order) {
-    for (Shard shard : shards.ofEvents()) {
-      for (int event : order.events()) {
+    for (int event : order.events()) {
+      for (Shard shard : homeFirst(event).toList()) {
         OrderView now = shard.read(view -> view.order(event, order.reference()));
         if (now != null) {
           return now;

@@ -3,7 +3,6 @@ package io.seatkeeper.server.api.orders;
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
 
-import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Shard;
@@ -37,6 +36,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -152,12 +152,13 @@ public final class OrderLists {
     SortedMap<String, Order> found = new TreeMap<>();
     Map<String, OrderView> views = new HashMap<>();
     for (Shard shard : shards.ofEvents()) {
+      Set<String> left = shards.groupsThatLeft(shard);
       List<OrderView> due =
           shard.read(
               view ->
                   view.refundsDue(workspace).stream()
                       .filter(order -> after == null || place(order).compareTo(after) > 0)
-                      .filter(order -> view.group(order.group()).state() != GroupState.MOVED)
+                      .filter(order -> !left.contains(order.group()))
                       .sorted((one, other) -> place(one).compareTo(place(other)))
                       .limit(limit + 1L)
                       .toList());

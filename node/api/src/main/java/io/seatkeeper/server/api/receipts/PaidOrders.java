@@ -1,6 +1,5 @@
 package io.seatkeeper.server.api.receipts;
 
-import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.EventView;
@@ -103,17 +102,12 @@ public final class PaidOrders {
   }
 
   private @Nullable Source source(int event) {
-    for (Shard shard : shards.ofEvents()) {
-      if (shard.read(view -> isHere(view, view.event(event)))) {
-        return source(shard, event);
-      }
+    Shard home = shards.having(event);
+    if (home != null) {
+      return source(home, event);
     }
     EventArchive.Past past = archive.purged(event);
     return past == null ? null : source(past);
-  }
-
-  private static boolean isHere(ShardView view, @Nullable EventView event) {
-    return event != null && view.group(event.group()).state() != GroupState.MOVED;
   }
 
   private static Source source(Shard shard, int event) {
@@ -181,7 +175,8 @@ public final class PaidOrders {
       all.add(source(event));
     }
     for (Shard shard : shards.ofEvents()) {
-      for (int event : shard.read(view -> eventsHere(view, workspace))) {
+      Set<String> left = shards.groupsThatLeft(shard);
+      for (int event : shard.read(view -> eventsHere(view, workspace, left))) {
         if (listed.add(event)) {
           all.add(source(shard, event));
         }
@@ -190,9 +185,9 @@ public final class PaidOrders {
     return all;
   }
 
-  private static List<Integer> eventsHere(ShardView view, String workspace) {
+  private static List<Integer> eventsHere(ShardView view, String workspace, Set<String> left) {
     return view.events(workspace).stream()
-        .filter(event -> isHere(view, event))
+        .filter(event -> !left.contains(event.group()))
         .map(EventView::event)
         .toList();
   }
