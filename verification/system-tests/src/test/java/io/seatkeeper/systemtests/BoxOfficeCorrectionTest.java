@@ -147,6 +147,8 @@ class BoxOfficeCorrectionTest {
     clerk.awaitMap().find("seatkeeper-map").scrollIntoViewIfNeeded();
     clerk.clickSeat("S-C-3");
     clerk.find("#new-seats").getByText("row C, seat 3").waitFor();
+    assertThat(clerk.find("#outcome").innerText()).doesNotContain("€10.00");
+    clerk.find("#new-price").selectOption("now");
     clerk.find("#outcome").getByText("The buyer still has to pay €10.00.").waitFor();
     clerk.click("#correct");
     clerk.awaitText(order + " has been updated. €10.00 is still to be paid.");
