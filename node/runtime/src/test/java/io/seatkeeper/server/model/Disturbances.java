@@ -133,7 +133,9 @@ final class Disturbances {
   private static void pass(Run run, Duration time, Stage... ending) {
     // A jump in time fails what waits for the log, so a mail under way would be sent again.
     run.eventually(() -> MailChecks.all(run));
-    run.node.server().advance(time);
+    // An added shard's backup must begin before its first snapshot, or earlier points are lost.
+    run.node.server().advance(ModelNode.BACKUP_INTERVAL);
+    run.node.server().advance(time.minus(ModelNode.BACKUP_INTERVAL));
     run.ledger.carts.clear();
     run.ledger.orders.stream().filter(order -> order.is(ending)).forEach(Order::end);
     run.eventually(() -> OrderChecks.orders(run));

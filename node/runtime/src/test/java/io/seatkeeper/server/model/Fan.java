@@ -170,28 +170,33 @@ final class Fan {
 
   /** Checks what a step has done to each entry. */
   static void followAll(Run run) {
-    run.ledger.fans.forEach(fan -> fan.follow(run));
-    for (Event event : run.fixture.hasTiers() ? run.ledger.events : List.<Event>of()) {
-      long tickets =
-          run.fixture.scarceTypes().stream()
-                  .mapToLong(type -> SaleConditions.remaining(run, event, type))
-                  .sum()
-              + run.ledger
-                  .validTickets()
-                  .filter(ticket -> ticket.offered && ticket.event() == event)
-                  .count();
-      Fault.require(
-          "running offers do not outnumber the tickets",
-          run.ledger.fans.stream()
-                  .filter(
-                      fan ->
-                          fan.event == event && fan.status.equals("offered") && !fan.isPaying(run))
-                  .mapToInt(fan -> fan.quantity)
-                  .sum()
-              <= tickets,
-          event.key);
+    if (run.ledger.events.stream().anyMatch(event -> hasTooManyOffers(run, event))) {
+      run.awaitTasks();
     }
+    run.ledger.fans.forEach(fan -> fan.follow(run));
+    run.ledger.events.forEach(
+        event ->
+            Fault.require(
+                "running offers do not outnumber the tickets",
+                !hasTooManyOffers(run, event),
+                event.key));
     run.ledger.fans.removeIf(fan -> !fan.status.matches("unconfirmed|waiting|allocated|offered"));
+  }
+
+  private static boolean hasTooManyOffers(Run run, Event event) {
+    long tickets =
+        run.fixture.scarceTypes().stream()
+                .mapToLong(type -> SaleConditions.remaining(run, event, type))
+                .sum()
+            + run.ledger
+                .validTickets()
+                .filter(ticket -> ticket.offered && ticket.event() == event)
+                .count();
+    return run.ledger.fans.stream()
+            .filter(fan -> fan.event == event && fan.status.equals("offered") && !fan.isPaying(run))
+            .mapToInt(fan -> fan.quantity)
+            .sum()
+        > tickets;
   }
 
   private void follow(Run run) {

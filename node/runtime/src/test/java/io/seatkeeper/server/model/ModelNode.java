@@ -47,6 +47,8 @@ final class ModelNode implements AutoCloseable {
   /** More than a webhook's retry queue holds. */
   static final int SPARE_SEATS = 110;
 
+  static final Duration BACKUP_INTERVAL = Duration.ofMinutes(2);
+
   private static final int MAX_RUNS = 40;
 
   final List<Workspace> workspaces = new ArrayList<>();
@@ -222,12 +224,13 @@ final class ModelNode implements AutoCloseable {
     passMailHandover();
   }
 
-  /** Copies when the node starts and stops. */
   private void backUp() {
     try {
       Path folder = Files.createDirectories(directory.resolve("backup-" + restores));
       long year = Duration.ofDays(365).toMillis();
-      server.server().backUp(new BackupSettings(folder, year, 100 * year), "n1");
+      server
+          .server()
+          .backUp(new BackupSettings(folder, BACKUP_INTERVAL.toMillis(), 100 * year), "n1");
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

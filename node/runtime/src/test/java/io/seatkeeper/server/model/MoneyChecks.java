@@ -127,7 +127,7 @@ final class MoneyChecks {
     Fault.require(
         "a sale and its till are on the same day",
         settlement.contains(till.id) && settlement.contains(order.event.key),
-        day + " at " + zone + ": " + settlement);
+        day + " at " + zone);
   }
 
   static boolean hasReceipt(Run run, Order order) {

@@ -60,6 +60,8 @@ final class Returns {
                   "only an order prevents a withdrawal",
                   !ticket.offered || !buyers(run, ticket).isEmpty(),
                   ticket);
+              // An offer that needed this ticket ends in the next round.
+              run.awaitTasks();
             });
   }
 
@@ -105,7 +107,11 @@ final class Returns {
         HeldTicket.all(run).stream()
             .filter(held -> held.ticket().offered && !held.ticket().event().cancelled)
             .toList();
-    List<HeldTicket> resold = offered.stream().filter(Returns::isGone).toList();
+    List<HeldTicket> resold =
+        offered.stream()
+            .filter(Returns::isGone)
+            .sorted(Comparator.comparing(Returns::isInLines))
+            .toList();
     List<Ticket> unmatched = new ArrayList<>(paid);
     long balance = 0;
     for (HeldTicket held : resold) {
@@ -131,6 +137,16 @@ final class Returns {
                     && (held.ticket().scanned
                         || !SaleConditions.takesReturns(run, held.ticket().event())))
         .forEach(Returns::lapse);
+  }
+
+  /** An order keeps the line of the ticket that was resold last. */
+  private static boolean isInLines(HeldTicket held) {
+    Ticket ticket = held.ticket();
+    return Run.objects(held.run().read(held.order(), ""), "lines").stream()
+        .anyMatch(
+            line ->
+                line.getString("label").equals(ticket.label())
+                    && line.getString("ticketType").equals(ticket.type));
   }
 
   private static boolean isGone(HeldTicket held) {

@@ -228,6 +228,15 @@ final class Run {
   Response send(
       String method, String path, String key, @Nullable String body, Map<String, String> headers) {
     Response response = node.server().send(method, path, key, body, headers);
+    if (response.status() == 503 && response.code().equals("GROUP_FROZEN")) {
+      // As the response asks: a move leaves a frozen copy behind for a moment.
+      Until.holds(
+          "no group is frozen",
+          () ->
+              node.server().router().ofEvents().stream()
+                  .allMatch(shard -> node.server().router().groupsThatLeft(shard).isEmpty()));
+      response = node.server().send(method, path, key, body, headers);
+    }
     String shown = body == null ? "" : body.substring(0, Math.min(body.length(), 160));
     log.add("  %s %s %s -> %d".formatted(method, path, shown, response.status()));
     return response;
