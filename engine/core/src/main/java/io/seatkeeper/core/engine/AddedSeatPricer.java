@@ -7,6 +7,7 @@ import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.command.Prices.Price;
 import io.seatkeeper.core.command.Prices.TicketType;
 import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.order.ReturnIndex;
 import io.seatkeeper.core.order.TicketCounts;
 import io.seatkeeper.core.order.TierAllocation;
 import io.seatkeeper.core.order.TierStatus;
@@ -30,6 +31,7 @@ final class AddedSeatPricer {
   private final SelectionCheck selectionCheck;
   private final OrderView order;
   private final boolean keepsTerms;
+  private final List<OrderLine> returned;
   private final List<OrderLine> unpaired;
   private final List<OrderLine> lines = new ArrayList<>();
   private final TicketCounts added = new TicketCounts();
@@ -40,6 +42,7 @@ final class AddedSeatPricer {
     this.selectionCheck = selectionCheck;
     this.order = order;
     this.keepsTerms = VersionedFeature.EXCHANGE_TERMS.isIn(state.behaviourVersion());
+    this.returned = returned;
     this.unpaired = new ArrayList<>(keepsTerms ? returned : List.of());
     added.subtract(returned);
   }
@@ -218,15 +221,29 @@ final class AddedSeatPricer {
   @Nullable Refused checkTiers() {
     for (OrderLine line : isComplimentary() ? List.<OrderLine>of() : lines) {
       TicketType type = selectionCheck.event(line.event()).prices().ticketType(line.ticketType());
-      if (type != null
-          && added.of(line.event(), type.key())
-              > TierStatus.remaining(type.tier(), ordered(line.event(), type.key()))) {
-        return new Refused(Rejection.TICKET_TYPE_SOLD_OUT, type.key());
+      int quantity = type == null ? 0 : type.tier().quantity();
+      int more = added.of(line.event(), line.ticketType());
+      if (quantity > 0
+          && ordered(line.event(), line.ticketType()) + more > quantity
+          && (more > 0 || leavesClaim(line))) {
+        return new Refused(Rejection.TICKET_TYPE_SOLD_OUT, line.ticketType());
       }
     }
     return keepsTerms && !isComplimentary()
         ? TierBudget.checkOffers(state.view(), 0, lines, added)
         : null;
+  }
+
+  /** An unpaid order has a seller's room in a tier only together with that seller's place. */
+  private boolean leavesClaim(OrderLine line) {
+    return keepsTerms
+        && state.view().claimedBy(order).stream()
+            .map(ReturnIndex.Offer::ticket)
+            .anyMatch(
+                ticket ->
+                    !ticket.isIn(line)
+                        && ticket.ticketType().equals(line.ticketType())
+                        && returned.stream().anyMatch(ticket::isIn));
   }
 
   private int ordered(int event, String type) {

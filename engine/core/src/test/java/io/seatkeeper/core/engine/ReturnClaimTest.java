@@ -169,17 +169,32 @@ final class ReturnClaimTest {
     show.sell("second", 1);
     house.done(new SetPrices(event, OrderFixture.PRICES));
 
-    house.done(
-        new CorrectOrder(
-            event,
-            "second",
-            0,
-            List.of(OrderFixture.seat(event, 1, "")),
-            List.of(new NewPlace(OrderFixture.seat(event, 2, ""), NewPlace.CURRENT)),
-            0,
-            0));
+    house.done(moving("second", 1, 2));
 
     assertThat(ticket("second")).isEqualTo("late 1200");
+  }
+
+  @Test
+  void shouldNotMoveAReservationWithItsSellersTierToAnotherSeat() {
+    tiers(1, 1);
+    offerSeat();
+    show.sell("last", 1);
+    show.open("buyer", 0);
+    house.done(OrderFixture.confirm(event, "buyer"));
+
+    house.refused(moving("buyer", 0, 2), Rejection.TICKET_TYPE_SOLD_OUT);
+    house.done(moving("buyer", 0, 0));
+  }
+
+  private CorrectOrder moving(String order, int from, int to) {
+    return new CorrectOrder(
+        event,
+        order,
+        0,
+        List.of(OrderFixture.seat(event, from, "")),
+        List.of(new NewPlace(OrderFixture.seat(event, to, ""), NewPlace.CURRENT)),
+        0,
+        0);
   }
 
   private void offerStandingOfSoldOutTier() {

@@ -96,8 +96,17 @@ final class Corrections {
           run.seller(to), "POST " + ORDER + "/corrections", body, order.event.key, order.reference);
       return false;
     }
-    run.step(order, "corrections", body);
-    return true;
+    boolean claims =
+        order.is(Stage.RESERVED)
+            && run.ledger.validTickets().anyMatch(other -> other.offered && other.isLike(ticket));
+    return run.changeUnless(
+            claims ? "TICKET_TYPE_SOLD_OUT" : "",
+            run.seller(order.event),
+            "POST " + ORDER + "/corrections",
+            body,
+            order.event.key,
+            order.reference)
+        .isPresent();
   }
 
   private static JsonObject named(Ticket ticket) {

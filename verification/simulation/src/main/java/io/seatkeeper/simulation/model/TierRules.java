@@ -163,7 +163,19 @@ final class TierRules {
       for (TicketType type : types(event)) {
         int more = inLines(taken, event, type.key()) - inLines(returned, event, type.key());
         int quantity = type.tier().quantity();
-        boolean exceeds = quantity > 0 && more > 0 && ordered(event, type.key()) + more > quantity;
+        boolean borrowed =
+            shard.behaviourVersion >= 24
+                && shard.claimedBy(order).stream()
+                    .anyMatch(
+                        offer ->
+                            !offer.ticket().isIn(line)
+                                && returned.stream()
+                                    .anyMatch(
+                                        back ->
+                                            offer.ticket().isIn(back)
+                                                && back.ticketType().equals(type.key())));
+        boolean exceeds =
+            quantity > 0 && (more > 0 || borrowed) && ordered(event, type.key()) + more > quantity;
         ModelRejection.when(
             exceeds && type.key().equals(line.ticketType()) && !order.code().equals(COMPLIMENTARY),
             Rejection.TICKET_TYPE_SOLD_OUT,
