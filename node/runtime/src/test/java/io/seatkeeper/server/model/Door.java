@@ -64,7 +64,7 @@ final class Door {
   static void revokePasses(Run run) {
     Event event = run.pick(run.ledger.events);
     JsonObject old = JsonObject.of("pass", pass(run, event), "event", event.key);
-    run.change(event.workspace.owner(), "DELETE " + EVENT + "/door-passes", null, event.key);
+    run.changeOnce(event.workspace.door(), "DELETE " + EVENT + "/door-passes", null, event.key);
     run.refused(event.workspace.door(), "POST /v1/door/places", old);
   }
 

@@ -75,7 +75,10 @@ final class OrderChecks {
     long sum = 0;
     for (JsonObject receipt : objects(all, "receipts")) {
       receipt.put("seller", all.getValue("seller")).put("taxIncluded", all.getValue("taxIncluded"));
-      JsonObject first = run.receipts.computeIfAbsent(receipt.getString("number"), _ -> receipt);
+      String number = receipt.getString("number");
+      // Each workspace counts its own short numbers.
+      String scope = number.matches("E\\d+/.*") ? order.event.workspace.name() : "";
+      JsonObject first = run.receipts.computeIfAbsent(scope + number, _ -> receipt);
       for (String field : List.of("seller", "taxIncluded", "date", "taxes", "lines", "total")) {
         Fault.require(
             "an issued receipt keeps its " + field,

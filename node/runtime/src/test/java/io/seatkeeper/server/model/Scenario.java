@@ -193,7 +193,7 @@ record Scenario(Fixture fixture, List<Step> steps) {
       FINAL_CHECKS.forEach(check -> attempt(run, check, faults));
     }
     run.access.tearDown();
-    Organiser.tearDown(run);
+    attempt(run, Organiser::tearDown, faults);
     return faults;
   }
 

@@ -9,6 +9,7 @@ import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.quarantine.LaterSale;
 import io.seatkeeper.server.api.quarantine.LaterSale.LaterOrder;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,7 +58,7 @@ final class Reconciliation {
   Reconciliation(ApiContext context, boolean apply, List<LaterSale> pending) {
     this.context = context;
     this.apply = apply;
-    this.shard = home(context.shards().ofEvents(), pending);
+    this.shard = home(context.shards(), pending);
     for (LaterSale sale : pending) {
       for (LaterPlace place : sale.places()) {
         if (shard.read(
@@ -69,13 +71,11 @@ final class Reconciliation {
     }
   }
 
-  private static Shard home(List<Shard> shards, List<LaterSale> sales) {
-    Set<Integer> events = sales.stream().map(LaterSale::event).collect(Collectors.toSet());
-    return shards.stream()
-        .filter(
-            each -> each.read(view -> events.stream().anyMatch(event -> view.event(event) != null)))
+  private static Shard home(ShardRouter shards, List<LaterSale> sales) {
+    return sales.stream()
+        .flatMap(sale -> Stream.ofNullable(shards.having(sale.event())))
         .findFirst()
-        .orElse(shards.getFirst());
+        .orElse(shards.ofEvents().getFirst());
   }
 
   /** Decides the sales, and returns the reasons for those that stay pending, by their keys. */

@@ -2,12 +2,10 @@ package io.seatkeeper.server.api.setup;
 
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.DeleteEvent;
-import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.CommandDispatcher;
@@ -20,7 +18,6 @@ import io.seatkeeper.server.api.receipts.TaxStore;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import java.time.Duration;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Turns the test workspace's events into drafts in the live workspace, keeping their keys. */
 final class GoLiveEventMover {
@@ -57,23 +54,15 @@ final class GoLiveEventMover {
 
   /** Repeats harmlessly: a deleted event still has all that the new one is made of. */
   void move(String trial, int number, String real) throws InterruptedException {
-    for (Shard shard : context.shards().ofEvents()) {
-      String key = shard.read(view -> keyOf(view, number));
-      if (key != null) {
-        if (numberOf(shard, trial, key) == number) {
-          end(context.events().find(WorkspaceScope.of(trial), key));
-        }
-        int draft = events.copier.remake(shard, number, real, numberOf(shard, real, key));
-        taxes.hand(trial, number, real, draft);
+    Shard shard = context.shards().having(number);
+    String key = context.archive().living(shard, number, EventView::key);
+    if (shard != null && key != null) {
+      if (numberOf(shard, trial, key) == number) {
+        end(context.events().find(WorkspaceScope.of(trial), key));
       }
+      int draft = events.copier.remake(shard, number, real, numberOf(shard, real, key));
+      taxes.hand(trial, number, real, draft);
     }
-  }
-
-  private static @Nullable String keyOf(ShardView view, int number) {
-    EventView event = view.event(number);
-    return event == null || view.group(event.group()).state() == GroupState.MOVED
-        ? null
-        : event.key();
   }
 
   /** The workspace's event that has a key now; 0 for none. */
