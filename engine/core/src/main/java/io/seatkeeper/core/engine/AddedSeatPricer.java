@@ -8,6 +8,7 @@ import io.seatkeeper.core.command.Prices.Price;
 import io.seatkeeper.core.command.Prices.TicketType;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.order.ReturnIndex;
+import io.seatkeeper.core.order.TicketChange;
 import io.seatkeeper.core.order.TicketCounts;
 import io.seatkeeper.core.order.TierAllocation;
 import io.seatkeeper.core.order.TierStatus;
@@ -31,7 +32,7 @@ final class AddedSeatPricer {
   private final SelectionCheck selectionCheck;
   private final OrderView order;
   private final boolean keepsTerms;
-  private final List<OrderLine> returned;
+
   private final List<OrderLine> unpaired;
   private final List<OrderLine> lines = new ArrayList<>();
   private final TicketCounts added = new TicketCounts();
@@ -42,7 +43,7 @@ final class AddedSeatPricer {
     this.selectionCheck = selectionCheck;
     this.order = order;
     this.keepsTerms = VersionedFeature.EXCHANGE_TERMS.isIn(state.behaviourVersion());
-    this.returned = returned;
+
     this.unpaired = new ArrayList<>(keepsTerms ? returned : List.of());
     added.subtract(returned);
   }
@@ -56,6 +57,7 @@ final class AddedSeatPricer {
    * else the next one, as its holder does.
    */
   @Nullable Refused price(List<NewPlace> places) {
+    countLostClaims(places);
     List<List<OrderLine>> replaced = new ArrayList<>();
     for (NewPlace place : places) {
       OrderItem item = place.item();
@@ -221,11 +223,9 @@ final class AddedSeatPricer {
   @Nullable Refused checkTiers() {
     for (OrderLine line : isComplimentary() ? List.<OrderLine>of() : lines) {
       TicketType type = selectionCheck.event(line.event()).prices().ticketType(line.ticketType());
-      int quantity = type == null ? 0 : type.tier().quantity();
-      int more = added.of(line.event(), line.ticketType());
-      if (quantity > 0
-          && ordered(line.event(), line.ticketType()) + more > quantity
-          && (more > 0 || leavesClaim(line))) {
+      if (type != null
+          && added.of(line.event(), type.key())
+              > TierStatus.remaining(type.tier(), ordered(line.event(), type.key()))) {
         return new Refused(Rejection.TICKET_TYPE_SOLD_OUT, line.ticketType());
       }
     }
@@ -235,15 +235,17 @@ final class AddedSeatPricer {
   }
 
   /** An unpaid order has a seller's room in a tier only together with that seller's place. */
-  private boolean leavesClaim(OrderLine line) {
-    return keepsTerms
-        && state.view().claimedBy(order).stream()
-            .map(ReturnIndex.Offer::ticket)
-            .anyMatch(
-                ticket ->
-                    !ticket.isIn(line)
-                        && ticket.ticketType().equals(line.ticketType())
-                        && returned.stream().anyMatch(ticket::isIn));
+  private void countLostClaims(List<NewPlace> places) {
+    for (ReturnIndex.Offer claim : state.view().claimedBy(order)) {
+      TicketChange ticket = claim.ticket();
+      if (unpaired.stream().anyMatch(ticket::isIn)
+          && places.stream()
+              .map(NewPlace::item)
+              .noneMatch(
+                  item -> item.event() == ticket.event() && item.object() == ticket.object())) {
+        added.add(ticket.event(), ticket.ticketType(), 1);
+      }
+    }
   }
 
   private int ordered(int event, String type) {

@@ -4,6 +4,7 @@ import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.command.OrderCode;
 import io.seatkeeper.core.hash.StateHash;
 import io.seatkeeper.core.log.ChangeJournal;
+import io.seatkeeper.core.order.ClaimedTickets;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.order.PromoCodeUsage;
 import io.seatkeeper.core.order.ReturnIndex;
@@ -45,6 +46,7 @@ public final class OrderTable {
   private final PromoCodeUsageTable codes = new PromoCodeUsageTable();
   private final TicketCounts tickets = new TicketCounts();
   private final TicketCounts offered = new TicketCounts();
+  private final ClaimedTickets claimed = new ClaimedTickets(this::tieredLinesOf);
   private final ReturnIndex returns = new ReturnIndex();
   private final Receipts receipts = new Receipts();
   private final TreeMap<String, TreeSet<OrderView>> baskets = new TreeMap<>();
@@ -157,13 +159,15 @@ public final class OrderTable {
 
   /** The tickets of an event and type that count towards its tier. */
   public int ticketsOrdered(int event, String ticketType) {
-    return tickets.of(event, ticketType);
+    return tickets.of(event, ticketType) - claimed.of(event, ticketType);
   }
 
   /** The same by the rules of a feature version: earlier ones leave out offered tickets. */
   public int ticketsOrdered(int event, String ticketType, int version) {
     return tickets.of(event, ticketType)
-        - (VersionedFeature.RETURN_CLAIMS.isIn(version) ? 0 : offered.of(event, ticketType));
+        - (VersionedFeature.RETURN_CLAIMS.isIn(version)
+            ? claimed.of(event, ticketType)
+            : offered.of(event, ticketType));
   }
 
   private void countOffered(OrderView order, int sign) {
@@ -172,7 +176,13 @@ public final class OrderTable {
             ? List.<TicketChange>of()
             : order.marks().tickets().offered()) {
       offered.add(ticket.event(), ticket.ticketType(), sign);
+      claimed.update(order.group(), ticket, sign > 0);
     }
+  }
+
+  private List<OrderLine> tieredLinesOf(String group, String reference) {
+    OrderView order = find(group, reference);
+    return order == null ? List.of() : tieredLines(order);
   }
 
   /** The lines that count towards their tiers. */
@@ -312,6 +322,7 @@ public final class OrderTable {
     }
     codes.enter(order);
     tickets.add(tieredLines(order));
+    claimed.recount(order.group(), order.reference());
     if (order.state().isBooked()) {
       countOffered(order, 1);
       returns.add(order.reference(), order.buyer(), order.marks().tickets());

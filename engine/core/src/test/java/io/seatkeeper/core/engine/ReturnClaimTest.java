@@ -84,6 +84,19 @@ final class ReturnClaimTest {
   }
 
   @Test
+  void shouldCountAClaimedTicketAndItsSuccessorOnce() {
+    tiers(2, 1);
+    offerSeat();
+    show.open("buyer", 0);
+
+    show.open("other", 1);
+    assertThat(ticket("other")).isEqualTo("adult 800");
+
+    house.done(OrderFixture.cancel(event, "buyer"));
+    assertThat(house.view(event).ticketsOrdered("adult")).isEqualTo(2);
+  }
+
+  @Test
   void shouldNotSellAReturnedSeatForLessThanItsSellerPaid() {
     offerSeat();
     house.done(house.hold(9, event, 0));

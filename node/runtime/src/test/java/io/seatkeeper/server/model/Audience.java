@@ -127,15 +127,31 @@ final class Audience {
   static void checkTiers(Run run) {
     for (Event event : run.ledger.events.stream().filter(Audience::hasTier).toList()) {
       JsonObject prices = run.read(event.workspace.owner(), "/v1/events/" + event.key + "/prices");
-      Fault.requireEqual(
+      List<Ticket> adults =
+          run.ledger
+              .tickets(order -> !order.is(Stage.ENDED) && !isGuest(order))
+              .filter(seat -> seat.event() == event && seat.type.equals(Ticket.ADULT))
+              .toList();
+      // An offered ticket and its successor count once. In an area, the node chooses whether it has
+      // one.
+      List<Ticket> claimed =
+          adults.stream()
+              .filter(
+                  seat ->
+                      seat.offered
+                          && run.ledger
+                              .tickets(order -> order.is(Stage.AUTHORISED, Stage.RESERVED))
+                              .anyMatch(seat::isLike))
+              .toList();
+      long once =
+          objects(prices, "availability").getFirst().getLong("remaining")
+              - (TIER_QUANTITY - adults.size());
+      Fault.require(
           "a tier has left what no order has",
-          objects(prices, "availability").getFirst().getLong("remaining"),
-          TIER_QUANTITY
-              - run.ledger.orders.stream()
-                  .filter(order -> !order.is(Stage.ENDED) && !isGuest(order))
-                  .flatMap(order -> order.seats.stream())
-                  .filter(seat -> seat.event() == event && seat.type.equals(Ticket.ADULT))
-                  .count());
+          once <= claimed.size()
+              && once
+                  >= claimed.stream().filter(seat -> !seat.label().equals(Fixture.FLOOR)).count(),
+          prices);
     }
   }
 

@@ -83,12 +83,13 @@ final class CorrectionRules {
     List<OrderLine> left = new ArrayList<>(order.lines());
     List<OrderLine> returned = new ArrayList<>();
     command.returned().forEach(item -> giveBack(item, left, returned));
+    List<OrderLine> freed = new TierRules(shard).freed(order, returned, command.taken());
     List<OrderLine> taken =
         new ExchangeRules(
                 shard,
                 order.currency(),
                 (place, before) ->
-                    line(new TierRules(shard).typed(place, order, returned, before), order))
+                    line(new TierRules(shard).typed(place, order, freed, before), order))
             .taken(command.taken(), returned);
     ModelRejection.when(left.size() + taken.size() > 100, Rejection.TOO_MANY_OBJECTS, 100);
 
@@ -97,7 +98,7 @@ final class CorrectionRules {
       value += cost(line);
     }
     String reference = order.reference();
-    new TierRules(shard).checkCorrection(order, returned, taken);
+    new TierRules(shard).checkCorrection(order, freed, taken);
     boolean last = left.isEmpty() && taken.isEmpty();
     ModelRejection.when(
         command.kept() > value || (last && command.allowance() > 0),

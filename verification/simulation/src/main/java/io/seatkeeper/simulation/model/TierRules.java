@@ -5,12 +5,14 @@ import io.seatkeeper.core.command.OrderItem;
 import io.seatkeeper.core.command.Prices.TicketType;
 import io.seatkeeper.core.command.Prices.Tier;
 import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.order.ReturnIndex;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.simulation.resale.NaiveTierBudget;
 import io.seatkeeper.simulation.rule.ModelRejection;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /** Model rules for price tiers. Every count is taken anew from all orders. */
@@ -43,9 +45,61 @@ final class TierRules {
                 withOffered ? order.lines() : order.marks().tickets().withoutOffered(order.lines()),
                 event,
                 type);
+        tickets -= withOffered ? claimedAlike(order, event, type) : 0;
       }
     }
     return tickets;
+  }
+
+  /** An order's tickets that will replace offered ones of the same type. */
+  private int claimedAlike(OrderView buyer, int event, String type) {
+    if ((buyer.state() != OrderState.OPEN && !buyer.awaitsPayment())
+        || inLines(buyer.lines(), event, type) == 0) {
+      return 0;
+    }
+    List<Integer> claimed = new ArrayList<>();
+    for (OrderView seller : shard.orders) {
+      if (seller.state().isBooked() && !seller.code().equals(COMPLIMENTARY)) {
+        seller.marks().tickets().offered().stream()
+            .filter(
+                ticket ->
+                    ticket.event() == event
+                        && ticket.ticketType().equals(type)
+                        && ticket.buyerOrder().equals(buyer.reference()))
+            .forEach(ticket -> claimed.add(ticket.object()));
+      }
+    }
+    return claimed.stream()
+        .distinct()
+        .mapToInt(
+            object ->
+                Math.min(
+                    Collections.frequency(claimed, object),
+                    inLines(
+                        buyer.lines().stream().filter(line -> line.object() == object).toList(),
+                        event,
+                        type)))
+        .sum();
+  }
+
+  /** The room that returned tickets leave in their tiers: none for a claim that is given up. */
+  List<OrderLine> freed(OrderView order, List<OrderLine> returned, List<NewPlace> taken) {
+    List<OrderLine> freed = new ArrayList<>(returned);
+    for (ReturnIndex.Offer offer :
+        shard.behaviourVersion < 24 ? List.<ReturnIndex.Offer>of() : shard.claimedBy(order)) {
+      returned.stream()
+          .filter(offer.ticket()::isIn)
+          .filter(
+              line ->
+                  taken.stream()
+                      .noneMatch(
+                          place ->
+                              place.item().event() == line.event()
+                                  && place.item().object() == line.object()))
+          .findFirst()
+          .ifPresent(line -> freed.add(line.of(-1)));
+    }
+    return freed;
   }
 
   /** The name that a new line keeps of its type. */
@@ -163,19 +217,7 @@ final class TierRules {
       for (TicketType type : types(event)) {
         int more = inLines(taken, event, type.key()) - inLines(returned, event, type.key());
         int quantity = type.tier().quantity();
-        boolean borrowed =
-            shard.behaviourVersion >= 24
-                && shard.claimedBy(order).stream()
-                    .anyMatch(
-                        offer ->
-                            !offer.ticket().isIn(line)
-                                && returned.stream()
-                                    .anyMatch(
-                                        back ->
-                                            offer.ticket().isIn(back)
-                                                && back.ticketType().equals(type.key())));
-        boolean exceeds =
-            quantity > 0 && (more > 0 || borrowed) && ordered(event, type.key()) + more > quantity;
+        boolean exceeds = quantity > 0 && more > 0 && ordered(event, type.key()) + more > quantity;
         ModelRejection.when(
             exceeds && type.key().equals(line.ticketType()) && !order.code().equals(COMPLIMENTARY),
             Rejection.TICKET_TYPE_SOLD_OUT,
