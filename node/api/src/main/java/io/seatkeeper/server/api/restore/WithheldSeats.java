@@ -66,11 +66,15 @@ final class WithheldSeats {
     return event != null && event.venue().areaOf(place.object()) >= 0;
   }
 
-  /** Blocks the seats that a sale needs, unless they are blocked for another reason. */
+  /**
+   * Blocks the seats that a sale needs, unless they are blocked for another reason. Also blocks an
+   * area whose last places are returned ones, which a booking would resell.
+   */
   static List<UpdateObjects> block(ShardView shard, LaterSale sale) {
     return updates(
         sale.places().stream()
-            .filter(place -> !isArea(shard, place) && missing(shard, sale, place) > 0)
+            .filter(place -> missing(shard, sale, place) > 0)
+            .filter(place -> !isArea(shard, place) || free(shard, place) > 0)
             .filter(place -> isBlockedFor(shard, place, "")),
         sale.blockReason());
   }

@@ -254,4 +254,21 @@ class ResaleRestoreTest {
     assertThat(resale.tickets(seller)).hasSize(1);
     assertThat(resale.tickets(buyer)).hasSize(1);
   }
+
+  @Test
+  void shouldKeepAReturnedStandingPlaceForItsLaterUnpaidOrder() throws Exception {
+    resale = TestResale.openStanding(scene.server, "gig", 1);
+    seller = resale.sell("seller@example.org", "Floor");
+    Link fan = resale.join("fan@example.org", 1);
+    Link next = resale.join("next@example.org", 1);
+    sound(resale.offerReturn(seller));
+    scene.mark();
+    sound(resale.shop().step(resale.claim(fan), "confirmation", "{\"payment\":\"auth\"}"));
+
+    restore();
+    promote();
+
+    assertThat(resale.tickets(seller)).hasSize(1);
+    assertThat(status(next)).isEqualTo("waiting");
+  }
 }
