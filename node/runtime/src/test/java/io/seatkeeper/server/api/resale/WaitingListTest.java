@@ -217,7 +217,7 @@ class WaitingListTest {
     Link fan = resale.join("release@example.org", 1);
     assertThat(status(resale, fan)).isEqualTo("waiting");
 
-    node.server().advance(Duration.ofSeconds(600));
+    node.server().advance(Duration.ofMinutes(10));
 
     node.await("the fan has an offer", () -> status(resale, fan).equals("offered"));
   }
