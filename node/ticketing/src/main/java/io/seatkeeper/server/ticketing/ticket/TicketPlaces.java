@@ -6,6 +6,7 @@ import io.seatkeeper.core.order.TicketChange;
 import io.seatkeeper.core.order.TicketHistory;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -111,6 +112,16 @@ public record TicketPlaces(
     // The audit log does not have the order of the first lines.
     TicketPlace.of(numberedAt == 0 && done == 0 ? history.numberedLines() : first)
         .forEach(past::give);
+    if (numberedAt >= 0 && numberedAt < done) {
+      // The recorded lines were changed before the payment, so tickets are numbered by place.
+      past.number(
+          first.stream()
+              .sorted(
+                  Comparator.comparingInt(OrderLine::event)
+                      .thenComparingInt(OrderLine::object)
+                      .thenComparing(OrderLine::ticketType))
+              .toList());
+    }
     for (Exchange exchange : exchanges) {
       if (done == numberedAt) {
         past.number(history.numberedLines());

@@ -168,4 +168,20 @@ class TicketPlacesTest {
 
     assertThat(places.places()).containsExactly(place(FLOOR, TicketHistory.HIGHEST_ORDINAL, ""));
   }
+
+  @Test
+  void shouldKeepTheNumbersOfAnOrderThatWasChangedBeforeItsPayment() {
+    OrderLine kept = new OrderLine(1, 2, 1, "adult", 0, 0);
+    OrderLine moved = new OrderLine(1, 7, 1, "adult", 0, 0);
+    TicketHistory history =
+        TicketHistory.NONE.numbering(List.of(new OrderLine(1, 1, 1, "adult", 0, 0), kept), 0);
+    List<OrderLine> paid = List.of(kept, moved);
+    List<Exchange> returning = List.of(new Exchange(1, List.of(moved), List.of()));
+
+    TicketPlaces before = TicketPlaces.of(paid, List.of(), paid, (_, _) -> false, history, 1);
+    TicketPlaces after =
+        TicketPlaces.of(paid.reversed(), returning, List.of(kept), (_, _) -> false, history, 2);
+
+    assertThat(after.numbers()).containsExactly(before.numbers().getFirst());
+  }
 }
