@@ -23,7 +23,7 @@ import io.seatkeeper.server.api.payments.DisputeBodies;
 import io.seatkeeper.server.api.payments.PaymentMethodRequests;
 import io.seatkeeper.server.api.payments.PaymentWebhookEndpoint;
 import io.seatkeeper.server.api.payments.TillRequests;
-import io.seatkeeper.server.api.receipts.SellerRequests;
+import io.seatkeeper.server.api.shows.SellerRequests;
 import io.seatkeeper.server.api.resale.ResaleBodies;
 import io.seatkeeper.server.api.restore.RestoreBodies;
 import io.seatkeeper.server.api.salesrules.CheckoutBodies;

@@ -7,7 +7,7 @@ import io.seatkeeper.server.api.cluster.BackupResponses;
 import io.seatkeeper.server.api.cluster.ClusterResponses;
 import io.seatkeeper.server.api.events.DeletionBodies;
 import io.seatkeeper.server.api.events.EventRequests;
-import io.seatkeeper.server.api.receipts.SellerRequests;
+import io.seatkeeper.server.api.shows.SellerRequests;
 import io.seatkeeper.server.api.restore.RestoreBodies;
 import io.seatkeeper.server.api.salesrules.SaleRequests;
 import io.seatkeeper.server.api.seats.SeatRequests;

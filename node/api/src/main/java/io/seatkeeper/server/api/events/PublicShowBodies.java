@@ -1,7 +1,7 @@
 package io.seatkeeper.server.api.events;
 
 import io.avaje.jsonb.Json;
-import io.seatkeeper.server.api.receipts.SellerRequests.Seller;
+import io.seatkeeper.server.api.shows.SellerRequests.Seller;
 import io.seatkeeper.server.api.shows.EventDetailsBodies.FurtherDate;
 import io.seatkeeper.server.api.shows.EventDetailsBodies.Show;
 import io.seatkeeper.server.json.ApiDoc;

@@ -4,7 +4,7 @@ import io.seatkeeper.core.command.Command.StorePaper;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.server.api.context.DocumentStore;
-import io.seatkeeper.server.api.receipts.SellerRequests.Seller;
+import io.seatkeeper.server.api.shows.SellerRequests.Seller;
 import io.seatkeeper.server.api.shows.EventDetailsBodies.Show;
 import io.seatkeeper.server.api.shows.EventDetailsStore;
 import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.ReceiptSeller;

@@ -6,7 +6,7 @@ import static io.seatkeeper.core.command.KeyRole.READER;
 import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.context.DocumentStore;
-import io.seatkeeper.server.api.receipts.SellerRequests.Seller;
+import io.seatkeeper.server.api.shows.SellerRequests.Seller;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;

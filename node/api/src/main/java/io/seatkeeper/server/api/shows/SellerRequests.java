@@ -1,7 +1,6 @@
-package io.seatkeeper.server.api.receipts;
+package io.seatkeeper.server.api.shows;
 
 import io.avaje.jsonb.Json;
-import io.seatkeeper.server.api.shows.EventDetailsBodies;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
 import org.jspecify.annotations.Nullable;
