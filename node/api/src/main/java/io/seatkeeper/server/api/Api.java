@@ -14,6 +14,7 @@ import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.events.EventsFeature;
 import io.seatkeeper.server.api.imports.ListImportsFeature;
+import io.seatkeeper.server.api.kinds.StoredData;
 import io.seatkeeper.server.api.mails.MailsFeature;
 import io.seatkeeper.server.api.messages.MessagesFeature;
 import io.seatkeeper.server.api.orders.OrdersFeature;
@@ -78,7 +79,7 @@ public final class Api implements AutoCloseable {
     SalesRulesFeature terms = with(new SalesRulesFeature(context));
     with(new SeatsFeature(context, terms));
     ChartsFeature houses = with(new ChartsFeature(context));
-    shows = with(new EventDetailsFeature(context, terms));
+    shows = with(new EventDetailsFeature(context, terms, StoredData.KINDS));
     with(new PricesFeature(context, terms));
     texts = with(new CustomTextsFeature(context));
     with(new WaitingRoomFeature(context, terms, shows, texts, outside.webhooks()));
@@ -107,8 +108,15 @@ public final class Api implements AutoCloseable {
     EventsFeature events =
         with(
             new EventsFeature(
-                context, terms, shows, orders, receipts, tickets.resale, List.copyOf(parts)));
-    with(new ArchiveFeature(context, shows, List.copyOf(parts)));
+                context,
+                terms,
+                shows,
+                orders,
+                receipts,
+                tickets.resale,
+                money.tills,
+                StoredData.KINDS));
+    with(new ArchiveFeature(context, shows, StoredData.KINDS));
     with(new AnalyticsFeature(context, shows, money, tickets));
     with(new SeatsioFeature(context, houses, seatsio, events));
     setup =
@@ -122,7 +130,8 @@ public final class Api implements AutoCloseable {
                 events,
                 keys,
                 outside,
-                changes::carryOver));
+                changes::carryOver,
+                StoredData.KINDS));
     with(new RestoreFeature(context, orders, mails, keys));
     StaffFeature staff = with(new StaffFeature(context, shows, texts, keys, mails.guard));
     with(new NodeFeature(context, keys, condition, staff.login));

@@ -24,6 +24,12 @@ import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.exchange.Route.Replay;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import io.seatkeeper.server.seatsio.SeatsioWire;
@@ -48,9 +54,20 @@ import org.slf4j.LoggerFactory;
  * node and without running the endpoint again. Responses are stored as documents in the catalogue,
  * or for a step of a purchase in the event's shard (ADR 0056).
  */
-final class IdempotencyCache {
+public final class IdempotencyCache {
+
+  public static final DocumentKind<Bytes> KIND =
+      new DocumentKind<>(
+          "response/",
+          Bytes.class,
+          Bytes.EMPTY,
+          new DocumentOwner.Workspace(),
+          OnGoLive.SKIP,
+          OnRestore.ROLL_BACK,
+          Archiving.NEVER,
+          QuotaClass.NORMAL);
+
   private static final Logger LOG = LoggerFactory.getLogger(IdempotencyCache.class);
-  private static final String FOLDER = "response/";
   private static final Duration CATCH_UP = Duration.ofSeconds(2);
   private static final long EVICT_EVERY_MILLIS = 10_000;
   private static final int EVICTED_AT_ONCE = 200;
@@ -167,7 +184,7 @@ final class IdempotencyCache {
         new Slot(
             shard,
             caller.workspace(),
-            FOLDER + HexFormat.of().formatHex(keys.derive(context + " name"), 0, 16),
+            KIND.prefix() + HexFormat.of().formatHex(keys.derive(context + " name"), 0, 16),
             Bytes.copyOf(keys.derive(context + " secret")));
     // A response stays where it is when its event moves.
     StoredDocument stored =
@@ -235,7 +252,7 @@ final class IdempotencyCache {
   }
 
   private void evictFrom(Shard shard) {
-    List<StoredDocument> all = DocumentMirror.list(shard, FOLDER);
+    List<StoredDocument> all = DocumentMirror.list(shard, KIND.prefix());
     for (List<StoredDocument> some :
         evicted(all, oldestWallMillis(), BOUNDS).stream()
             .gather(Gatherers.windowFixed(EVICTED_AT_ONCE))

@@ -30,6 +30,12 @@ import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.JsonBody;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
@@ -43,13 +49,23 @@ import org.slf4j.LoggerFactory;
  * Endpoints that manage a workspace's API keys. Several can be valid at once, so a key can be
  * rotated during a sale.
  */
-final class KeyEndpoints {
+public final class KeyEndpoints {
+
+  /** The names of revoked keys, by their hashes. */
+  public static final DocumentKind<Bytes> REVOKED =
+      new DocumentKind<>(
+          "revoked/",
+          Bytes.class,
+          Bytes.EMPTY,
+          new DocumentOwner.Workspace(),
+          OnGoLive.SKIP_KEYS,
+          OnRestore.KEEP_LATEST,
+          Archiving.NEVER,
+          QuotaClass.ESSENTIAL);
+
   private static final Logger LOG = LoggerFactory.getLogger(KeyEndpoints.class);
   private static final String SECRET = "secret";
   private static final String PUBLIC = "public";
-
-  /** What papers about revoked keys are called, before the key's hash. */
-  private static final String REVOKED = "revoked/";
 
   private static final JsonBody<KeyRequests.NewKey> NEW_KEY = JsonBody.of(KeyRequests.NewKey.class);
 
@@ -144,7 +160,7 @@ final class KeyEndpoints {
   }
 
   private boolean isRevoked(WorkspaceView workspace, String key) {
-    String paper = REVOKED + WorkspaceKeys.hash(key);
+    String paper = REVOKED.prefix() + WorkspaceKeys.hash(key);
     return shards.catalogue().read(view -> view.paper(workspace.workspace(), paper)) != null;
   }
 
@@ -178,7 +194,8 @@ final class KeyEndpoints {
   private void noteRevoked(WorkspaceView workspace, WorkspaceKey key) throws InterruptedException {
     Bytes name = Bytes.copyOf(key.name().getBytes(UTF_8));
     StorePaper paper =
-        new StorePaper(workspace.workspace(), REVOKED + key.hash(), StorePaper.ANY_REVISION, name);
+        new StorePaper(
+            workspace.workspace(), REVOKED.prefix() + key.hash(), StorePaper.ANY_REVISION, name);
     try {
       change(Request.unkeyed(paper));
     } catch (ProblemException e) {

@@ -118,7 +118,7 @@ public final class ApiKeyCache {
     return catalogue.workspaces().stream()
         .flatMap(
             workspace ->
-                Stream.of(RevokedSessions.PAPER, StaffGrants.FOLDER + StaffGrants.NAME)
+                Stream.of(RevokedSessions.PAPER, StaffGrants.KIND.prefix() + StaffGrants.NAME)
                     .flatMap(
                         name -> Stream.ofNullable(catalogue.paper(workspace.workspace(), name))))
         .toList();
@@ -184,7 +184,7 @@ public final class ApiKeyCache {
         byHash.put(key.hash(), credentials.of(key.hash(), key.secret(), key.role(), key.name()));
       }
       for (StaffGrants.Grant grant :
-          StaffGrants.of(read.document(workspace, StaffGrants.FOLDER + StaffGrants.NAME))
+          StaffGrants.of(read.document(workspace, StaffGrants.KIND.prefix() + StaffGrants.NAME))
               .grants()) {
         String hash = grant.keyHash(workspace);
         Credential credential =

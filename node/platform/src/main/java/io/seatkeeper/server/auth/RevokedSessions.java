@@ -5,6 +5,12 @@ import io.avaje.jsonb.Json;
 import io.avaje.jsonb.JsonType;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.state.StoredDocument;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.OnGoLive;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -19,12 +25,23 @@ import org.jspecify.annotations.Nullable;
  */
 @Json
 public record RevokedSessions(List<Ended> sessions, long allBeforeMillis) {
-  /** What the paper is called. */
-  public static final String PAPER = "sessions/ended";
 
   private static final JsonType<RevokedSessions> TYPE =
       io.seatkeeper.server.json.Json.lenient(RevokedSessions.class);
   private static final RevokedSessions NONE = new RevokedSessions(List.of(), 0);
+
+  public static final DocumentKind<RevokedSessions> KIND =
+      new DocumentKind<>(
+          "sessions/",
+          RevokedSessions.class,
+          NONE,
+          new DocumentOwner.Workspace(),
+          OnGoLive.SKIP_KEYS,
+          OnRestore.KEEP_LATEST,
+          Archiving.NEVER,
+          QuotaClass.ESSENTIAL);
+
+  public static final String PAPER = KIND.prefix() + "ended";
 
   public RevokedSessions {
     sessions = List.copyOf(sessions);

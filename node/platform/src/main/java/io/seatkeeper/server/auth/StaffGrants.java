@@ -6,6 +6,12 @@ import io.avaje.jsonb.Json;
 import io.avaje.jsonb.JsonType;
 import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.core.workspace.WorkspaceView;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.OnGoLive;
 import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -16,9 +22,19 @@ import org.jspecify.annotations.Nullable;
  */
 @Json
 public record StaffGrants(List<Grant> grants) {
-  public static final String FOLDER = "staff/";
   public static final String NAME = "grants";
   public static final StaffGrants NONE = new StaffGrants(List.of());
+
+  public static final DocumentKind<StaffGrants> KIND =
+      new DocumentKind<>(
+          "staff/",
+          StaffGrants.class,
+          NONE,
+          new DocumentOwner.Workspace(),
+          OnGoLive.COPY,
+          OnRestore.CUSTOM,
+          Archiving.NEVER,
+          QuotaClass.NORMAL);
 
   /** Begins a staff credential's name. No API key's name has a colon. */
   private static final String PREFIX = "staff:";

@@ -52,13 +52,13 @@ public final class TestArchives {
         "the pictures are archived",
         () -> {
           List<StoredDocument> resident =
-              DocumentMirror.list(server.shard(), PictureStore.PICTURES);
+              DocumentMirror.list(server.shard(), PictureStore.KIND.prefix());
           for (StoredDocument picture : resident) {
             String subject = ArchiveDocuments.subjectOf(picture.name());
             archive(
                 server.shard(),
                 new ArchiveDocuments(
-                    picture.workspace(), subject, List.of(PictureStore.PICTURES), 0));
+                    picture.workspace(), subject, List.of(PictureStore.KIND.prefix()), 0));
           }
           return resident.isEmpty();
         });

@@ -6,8 +6,8 @@ import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.ApiFeature;
-import io.seatkeeper.server.api.context.EventAttachedData;
 import io.seatkeeper.server.api.shows.EventDetailsFeature;
+import io.seatkeeper.server.lifecycle.DataKinds;
 import io.seatkeeper.server.metrics.HeapUsage;
 import io.seatkeeper.server.metrics.LimitUsage;
 import io.seatkeeper.server.scheduling.PeriodicTask;
@@ -28,22 +28,11 @@ public final class ArchiveFeature extends ApiFeature {
   private final FinishedGroups groups;
   private final FinishedDocuments documents;
 
-  /**
-   * @param others the features that attach documents to events
-   */
-  public ArchiveFeature(ApiContext context, EventDetailsFeature shows, List<ApiFeature> others) {
+  public ArchiveFeature(ApiContext context, EventDetailsFeature shows, DataKinds kinds) {
     this.context = context;
     this.heap = new HeapUsage(context.shards());
     this.groups = new FinishedGroups(shows.book);
-    this.documents =
-        new FinishedDocuments(
-            context.shards(),
-            others.stream()
-                .flatMap(feature -> feature.papers().stream())
-                .map(EventAttachedData::folder)
-                // A cancellation is enforced for as long as its event exists.
-                .filter(folder -> !folder.isEmpty() && !folder.equals(shows.calledOff.folder()))
-                .toList());
+    this.documents = new FinishedDocuments(context.shards(), kinds);
     schedule(scheduler -> PeriodicTask.every(scheduler, EVERY_MILLIS, "archive", this::run));
   }
 

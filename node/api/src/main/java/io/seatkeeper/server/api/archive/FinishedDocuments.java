@@ -7,7 +7,9 @@ import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.index.DocumentMirror;
-import io.seatkeeper.server.api.shows.PictureStore;
+import io.seatkeeper.server.lifecycle.DataKinds;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -22,32 +24,33 @@ import java.util.stream.Stream;
 final class FinishedDocuments {
   private static final Pattern NUMBER = Pattern.compile("[0-9]{1,10}");
 
-  /** Tax rates and receipt wording are named by the number of their event. */
-  private static final List<String> BY_NUMBER = List.of("taxes/", "wording/");
-
-  /** Named by an event's key like the attached documents, but not deleted with it. */
-  private static final String SCANNER_SERIES = "doors/";
-
   private final ShardRouter shards;
+  private final List<String> immediate;
   private final List<String> byKey;
   private final List<String> byKeyOrNumber;
 
-  /**
-   * @param attached the folders whose documents are named by the key of their event
-   */
-  FinishedDocuments(ShardRouter shards, List<String> attached) {
+  FinishedDocuments(ShardRouter shards, DataKinds kinds) {
     this.shards = shards;
-    this.byKey = Stream.concat(attached.stream(), Stream.of(SCANNER_SERIES)).distinct().toList();
-    this.byKeyOrNumber = Stream.concat(byKey.stream(), BY_NUMBER.stream()).toList();
+    this.immediate = prefixes(kinds.documents(), Archiving.IMMEDIATELY);
+    this.byKey = prefixes(kinds.ofEventKey(_ -> true), Archiving.WITH_EVENT);
+    this.byKeyOrNumber = prefixes(kinds.documents(), Archiving.WITH_EVENT);
+  }
+
+  private static List<String> prefixes(List<DocumentKind<?>> kinds, Archiving archiving) {
+    return kinds.stream()
+        .filter(kind -> kind.archiving() == archiving)
+        .map(DocumentKind::prefix)
+        .toList();
   }
 
   /** The commands that archive them. */
   List<Drop> find(ArchiveDelays delays, Instant now) {
     List<Drop> due = new ArrayList<>();
-    for (StoredDocument picture : DocumentMirror.list(shards.catalogue(), PictureStore.PICTURES)) {
-      String subject = ArchiveDocuments.subjectOf(picture.name());
-      due.add(
-          new ArchiveDocuments(picture.workspace(), subject, List.of(PictureStore.PICTURES), 0));
+    for (String prefix : immediate) {
+      for (StoredDocument document : DocumentMirror.list(shards.catalogue(), prefix)) {
+        String subject = ArchiveDocuments.subjectOf(document.name());
+        due.add(new ArchiveDocuments(document.workspace(), subject, immediate, 0));
+      }
     }
     Set<String> inUse = residentSubjects();
     long changedBefore = now.minus(delays.afterChange()).toEpochMilli();

@@ -106,8 +106,8 @@ public final class BuyerRetentionTask {
     long revision = before == null || !before.rule.equals(now.rule) ? 0 : before.revision;
     Set<String> events = new TreeSet<>(people.index().eventsStoredAfter(workspace, revision));
     for (DocumentKey key : changed) {
-      if (key.workspace().equals(workspace) && key.name().startsWith(EventDetailsStore.FOLDER)) {
-        events.add(key.name().substring(EventDetailsStore.FOLDER.length()));
+      if (key.workspace().equals(workspace) && EventDetailsStore.KIND.matches(key.name())) {
+        events.add(EventDetailsStore.KIND.stripPrefix(key.name()));
       }
     }
     for (String event : events) {

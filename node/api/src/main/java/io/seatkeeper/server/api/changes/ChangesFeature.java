@@ -19,8 +19,7 @@ public final class ChangesFeature extends ApiFeature {
     ChangeFeed feed =
         new ChangeFeed(
             context,
-            new DocumentChangeSource.Books(
-                context.catalogue(), context.events(), shows.book, shows.calledOff, tickets.scans),
+            new DocumentChangeSource.Books(context.catalogue(), context.events()),
             new ChangeMapper(context.archive(), context.auditLog()));
     ChangeEndpoints changes = new ChangeEndpoints(feed, context.events(), context.time());
     onClose(changes::close);

@@ -46,22 +46,20 @@ final class DocumentChangeSource implements ChangeSource {
   private Position position;
 
   /** Where such papers are. */
-  record Books(
-      Shard catalogue,
-      EventDirectory events,
-      EventDetailsStore shows,
-      EventCancellationStore calledOff,
-      ScanStore scans) {
+  record Books(Shard catalogue, EventDirectory events) {
     List<String> folders() {
-      return List.of(shows.folder(), calledOff.folder(), scans.folder());
+      return List.of(
+          EventDetailsStore.KIND.prefix(),
+          EventCancellationStore.KIND.prefix(),
+          ScanStore.KIND.prefix());
     }
 
     /** The prefix of the types of a document's changes. */
     String type(String name) {
-      if (name.startsWith(scans.folder())) {
+      if (ScanStore.KIND.matches(name)) {
         return "scan.";
       }
-      return name.startsWith(shows.folder()) ? "event.show-changed" : "event.called-off";
+      return EventDetailsStore.KIND.matches(name) ? "event.show-changed" : "event.called-off";
     }
   }
 
@@ -100,7 +98,7 @@ final class DocumentChangeSource implements ChangeSource {
     String name = document.name();
     String type = books.type(name);
     long wallMillis = document.storedWallMillis();
-    if (!name.startsWith(books.scans.folder())) {
+    if (!ScanStore.KIND.matches(name)) {
       String event = name.substring(name.indexOf('/') + 1);
       add(new Entry(new Position(document.revision(), 0, 1), wallMillis, event, type, null));
       return;

@@ -20,7 +20,7 @@ public record RestoredWebhooks(ShardView restored, ShardView later) {
   /** Gives each webhook its latest secret, and pauses those that were deleted later. */
   public List<StorePaper> updates(String workspace, Consumer<String> notices) {
     List<StorePaper> updates = new ArrayList<>();
-    for (StoredDocument document : restored.papers(workspace, WebhookStore.FOLDER)) {
+    for (StoredDocument document : restored.papers(workspace, WebhookStore.WEBHOOKS.prefix())) {
       String name = document.name();
       Hook hook = Objects.requireNonNull(DocumentStore.read(restored, workspace, name, Hook.class));
       Hook last = DocumentStore.read(later, workspace, name, Hook.class);
@@ -41,7 +41,7 @@ public record RestoredWebhooks(ShardView restored, ShardView later) {
         updates.add(DocumentStore.replace(workspace, name, Hook.class, updated));
       }
     }
-    for (StoredDocument document : later.papers(workspace, WebhookStore.FOLDER)) {
+    for (StoredDocument document : later.papers(workspace, WebhookStore.WEBHOOKS.prefix())) {
       if (restored.paper(workspace, document.name()) == null) {
         notices.accept(
             "The %s was created after the restore point, and is not restored."
@@ -52,6 +52,6 @@ public record RestoredWebhooks(ShardView restored, ShardView later) {
   }
 
   private static String shown(String document) {
-    return "webhook " + document.substring(WebhookStore.FOLDER.length());
+    return "webhook " + document.substring(WebhookStore.WEBHOOKS.prefix().length());
   }
 }

@@ -13,6 +13,12 @@ import io.seatkeeper.server.api.context.DocumentStore.Kept;
 import io.seatkeeper.server.api.orders.OrderOperations;
 import io.seatkeeper.server.auth.HoldTokenSigner;
 import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.webhook.WebhookClient;
 import io.seatkeeper.server.webhook.WebhookSecret;
@@ -26,8 +32,29 @@ import org.jspecify.annotations.Nullable;
  * Stores the webhooks of all workspaces and their progress, as two documents under each webhook's
  * name.
  */
-final class WebhookStore {
-  static final String FOLDER = "webhook/";
+public final class WebhookStore {
+
+  public static final DocumentKind<Hook> WEBHOOKS =
+      new DocumentKind<>(
+          "webhook/",
+          Hook.class,
+          Hook.NONE,
+          new DocumentOwner.Workspace(),
+          OnGoLive.CUSTOM,
+          OnRestore.CUSTOM,
+          Archiving.NEVER,
+          QuotaClass.NORMAL);
+
+  public static final DocumentKind<WebhookProgress> DELIVERIES =
+      new DocumentKind<>(
+          "deliveries/",
+          WebhookProgress.class,
+          WebhookProgress.NONE,
+          new DocumentOwner.Workspace(),
+          OnGoLive.SKIP,
+          OnRestore.ROLL_BACK,
+          Archiving.NEVER,
+          QuotaClass.ESSENTIAL);
 
   private final TimeSource time;
   private final Shard catalogue;
@@ -65,9 +92,8 @@ final class WebhookStore {
     this.time = context.time();
     this.catalogue = context.catalogue();
     this.webhookClient = webhookClient;
-    this.hooks = context.documentStore(FOLDER, Hook.class, Hook.NONE);
-    this.progress =
-        context.documentStore("deliveries/", WebhookProgress.class, WebhookProgress.NONE);
+    this.hooks = context.stores().of(WEBHOOKS);
+    this.progress = context.stores().of(DELIVERIES);
   }
 
   /** It follows from the workspace's secret: nothing more has to be kept safe. */

@@ -7,12 +7,30 @@ import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.DocumentStore;
 import io.seatkeeper.server.chartdetails.ChartDetails;
 import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.OnGoLive;
 
 /**
  * Stores the details of each chart's latest Seats.io drawing, and the order in which charts were
  * created.
  */
 public final class ChartDetailsStore {
+
+  public static final DocumentKind<ChartDetails> KIND =
+      new DocumentKind<>(
+          "chartdetails/",
+          ChartDetails.class,
+          ChartDetails.NONE,
+          new DocumentOwner.Chart(),
+          OnGoLive.COPY,
+          OnRestore.ROLL_BACK,
+          Archiving.NEVER,
+          QuotaClass.NORMAL);
+
   /** Below the default maximum size of a log entry. */
   private static final int MAX_BYTES = 1_000_000;
 
@@ -21,7 +39,7 @@ public final class ChartDetailsStore {
 
   ChartDetailsStore(ApiContext context) {
     this.context = context;
-    this.documents = context.documentStore("chartdetails/", ChartDetails.class, ChartDetails.NONE);
+    this.documents = context.stores().of(KIND);
   }
 
   public DocumentStore.Kept<ChartDetails> of(String workspace, String chart) {

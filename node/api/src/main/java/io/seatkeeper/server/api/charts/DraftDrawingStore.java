@@ -17,6 +17,12 @@ import io.seatkeeper.server.api.charts.ChartResponses.DrawingItem;
 import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.charts.DraftDrawingReader;
 import io.seatkeeper.server.charts.DraftDrawingReader.Draft;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
@@ -33,7 +39,17 @@ import org.jspecify.annotations.Nullable;
 
 /** Stores draft drawings in the catalogue, gzipped. */
 public final class DraftDrawingStore {
-  private static final String DRAWINGS = "drawing/";
+
+  public static final DocumentKind<Bytes> KIND =
+      new DocumentKind<>(
+          "drawing/",
+          Bytes.class,
+          Bytes.EMPTY,
+          new DocumentOwner.Chart(),
+          OnGoLive.COPY,
+          OnRestore.ROLL_BACK,
+          Archiving.NEVER,
+          QuotaClass.BULKY);
 
   private final Shard catalogue;
   private final CommandDispatcher dispatcher;
@@ -49,15 +65,15 @@ public final class DraftDrawingStore {
 
   /** What a chart's drawing is now; null when nobody has saved one. */
   @Nullable StoredDocument paper(String workspace, String chart) {
-    return catalogue.read(view -> view.paper(workspace, DRAWINGS + chart));
+    return catalogue.read(view -> view.paper(workspace, KIND.prefix() + chart));
   }
 
   /** All that were saved, by the keys of their charts. */
   List<DrawingItem> list(String workspace) {
-    List<StoredDocument> papers = catalogue.read(view -> view.papers(workspace, DRAWINGS));
+    List<StoredDocument> papers = catalogue.read(view -> view.papers(workspace, KIND.prefix()));
     List<DrawingItem> items = new ArrayList<>();
     for (StoredDocument document : papers) {
-      String chart = document.name().substring(DRAWINGS.length());
+      String chart = KIND.stripPrefix(document.name());
       ChartView sold = catalogue.read(view -> view.chart(workspace, chart));
       Draft draft = drafts.computeIfAbsent(savedAs(document), _ -> draft(document));
       items.add(
@@ -111,7 +127,7 @@ public final class DraftDrawingStore {
       throws InterruptedException {
     Bytes bytes = Bytes.copyOf(packed);
     try {
-      Reply reply = change(new StorePaper(workspace, DRAWINGS + chart, revision, bytes));
+      Reply reply = change(new StorePaper(workspace, KIND.prefix() + chart, revision, bytes));
       return ((PaperStored) reply.outcome()).revision();
     } catch (ProblemException refused) {
       StoredDocument there = paper(workspace, chart);
@@ -127,7 +143,7 @@ public final class DraftDrawingStore {
   /** Forgets a drawing that its author has seen. */
   void forget(String workspace, String chart, long revision) throws InterruptedException {
     try {
-      change(new RemovePaper(workspace, DRAWINGS + chart, revision));
+      change(new RemovePaper(workspace, KIND.prefix() + chart, revision));
     } catch (ProblemException refused) {
       throw refused.problem().is(Rejection.PAPER_CHANGED) ? changed() : refused;
     }

@@ -1,6 +1,5 @@
 package io.seatkeeper.server.api.checkout;
 
-import io.avaje.jsonb.JsonType;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Rejection;
@@ -12,7 +11,9 @@ import io.seatkeeper.server.api.orders.BuyerRetentionPolicy;
 import io.seatkeeper.server.api.orders.OrderOperations;
 import io.seatkeeper.server.api.orders.OrderService;
 import io.seatkeeper.server.api.orders.OrderService.Found;
-import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.lifecycle.OnGoLive;
+import io.seatkeeper.server.lifecycle.PersonalDataKind;
+import io.seatkeeper.server.lifecycle.PersonalDataKind.BelongsTo;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.ticketing.personaldata.MailAddress;
@@ -26,12 +27,12 @@ import java.util.stream.Stream;
  * the next numbered record of its address in the personal data log. Of two concurrent orders only
  * one gets a number; the other counts again. Whether an order still counts is read from the engine.
  */
-final class AddressLimit {
-  static final String KIND = "purchase";
+public final class AddressLimit {
+
+  public static final PersonalDataKind<Purchase> KIND =
+      new PersonalDataKind<>("purchase", Purchase.class, BelongsTo.ORDER, OnGoLive.SKIP_SALES);
 
   private static final String REMOVED = "removed/";
-
-  private static final JsonType<Purchase> PURCHASE = Json.lenient(Purchase.class);
 
   private final OrderService orders;
   private final PersonalDataStore people;
@@ -90,7 +91,7 @@ final class AddressLimit {
     String workspace = order.event().workspace();
     String reference = order.order().reference();
     String prefix = prefix(order.event(), event, mail);
-    byte[] purchase = PURCHASE.toJsonBytes(new Purchase(mail, reference));
+    Purchase purchase = new Purchase(mail, reference);
     long ends = retention.endWallMillis(workspace, event.key, true);
     while (true) {
       List<PersonalDataRecord> records = people.records(workspace, KIND, prefix);
@@ -141,10 +142,7 @@ final class AddressLimit {
   void forget(String workspace, String reference, String mail) throws InterruptedException {
     people.change(
         recordsOf(workspace, reference, mail).stream()
-            .map(
-                record ->
-                    PersonalDataChange.forget(
-                        workspace, KIND, record.key(), PersonalDataChange.ANY_REVISION))
+            .map(record -> KIND.erase(workspace, record.key()))
             .toList());
   }
 
@@ -164,7 +162,7 @@ final class AddressLimit {
           REMOVED + reference,
           PersonalDataChange.ANY_REVISION,
           ends.getAsLong(),
-          PURCHASE.toJsonBytes(new Purchase(mail, reference)));
+          new Purchase(mail, reference));
     }
   }
 
@@ -172,7 +170,7 @@ final class AddressLimit {
   String counted(String workspace, String reference, String mail) {
     PersonalDataRecord removed =
         mail.isEmpty() ? people.record(workspace, KIND, REMOVED + reference) : null;
-    return removed == null ? mail : PURCHASE.fromJson(removed.bytes().toArray()).mail;
+    return removed == null ? mail : KIND.parse(removed).mail;
   }
 
   /** Searches by address, because the order or its limit may be gone. */
@@ -180,7 +178,7 @@ final class AddressLimit {
     return mail.isEmpty()
         ? List.of()
         : people.index().about(workspace, mail).stream()
-            .filter(record -> record.kind().equals(KIND) && referenceIn(record).equals(reference))
+            .filter(record -> KIND.matches(record) && referenceIn(record).equals(reference))
             .toList();
   }
 
@@ -190,7 +188,7 @@ final class AddressLimit {
   }
 
   private static String referenceIn(PersonalDataRecord record) {
-    return PURCHASE.fromJson(record.bytes().toArray()).reference;
+    return KIND.parse(record).reference;
   }
 
   /** A restore can remove an order. */

@@ -39,7 +39,6 @@ final class CheckoutEndpoints {
     return new DocumentEndpoint<>(
             context.events(),
             store,
-            CheckoutSettings.class,
             this::checked,
             (_, _, kept) -> ApiResponse.json(200, Json.type(CheckoutSettings.class), kept.record()),
             context.time())

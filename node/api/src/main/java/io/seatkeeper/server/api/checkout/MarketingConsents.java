@@ -1,6 +1,5 @@
 package io.seatkeeper.server.api.checkout;
 
-import io.avaje.jsonb.JsonType;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
@@ -16,7 +15,9 @@ import io.seatkeeper.server.api.orders.OrderOperations;
 import io.seatkeeper.server.api.orders.OrderService.Found;
 import io.seatkeeper.server.api.orders.OrdersFeature;
 import io.seatkeeper.server.api.shows.OrganiserProfileStore;
-import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.lifecycle.OnGoLive;
+import io.seatkeeper.server.lifecycle.PersonalDataKind;
+import io.seatkeeper.server.lifecycle.PersonalDataKind.BelongsTo;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import io.seatkeeper.server.ticketing.page.EmailTexts;
 import io.seatkeeper.server.ticketing.page.PageTexts;
@@ -34,12 +35,13 @@ import org.jspecify.annotations.Nullable;
  * withdrawn or erased.
  */
 public final class MarketingConsents {
-  static final String KIND = "consent";
+
+  public static final PersonalDataKind<Consent> KIND =
+      new PersonalDataKind<>("consent", Consent.class, BelongsTo.WORKSPACE, OnGoLive.SKIP_SALES);
 
   private static final String PENDING = "pending/";
   private static final String GIVEN = "given/";
   private static final long EVERY_MILLIS = 60_000;
-  private static final JsonType<Consent> CONSENT = Json.lenient(Consent.class);
 
   private final ApiContext context;
   private final PersonalDataStore people;
@@ -116,7 +118,7 @@ public final class MarketingConsents {
           PENDING + buyer.order() + "/" + event.group(),
           PersonalDataChange.ANY_REVISION,
           orders.times.endWallMillis(workspace, event.key(), false),
-          CONSENT.toJsonBytes(consent));
+          consent);
     }
   }
 
@@ -138,7 +140,7 @@ public final class MarketingConsents {
   int withdraw(String workspace, String mail) throws InterruptedException {
     List<PersonalDataChange> removals =
         people.index().about(workspace, mail).stream()
-            .filter(record -> record.kind().equals(KIND))
+            .filter(KIND::matches)
             .map(record -> removal(workspace, record.key()))
             .toList();
     people.change(removals);
@@ -196,17 +198,17 @@ public final class MarketingConsents {
           : List.of(
               PersonalDataChange.store(
                   workspace,
-                  KIND,
+                  KIND.name(),
                   pending.key(),
                   pending.revision(),
                   kept.endsWallMillis(),
                   bytes));
     }
     return List.of(
-        PersonalDataChange.forget(workspace, KIND, pending.key(), pending.revision()),
+        KIND.erase(workspace, pending.key(), pending.revision()),
         PersonalDataChange.store(
             workspace,
-            KIND,
+            KIND.name(),
             GIVEN + pending.key().substring(PENDING.length()),
             PersonalDataChange.ANY_REVISION,
             Long.MAX_VALUE,
@@ -223,10 +225,10 @@ public final class MarketingConsents {
   }
 
   private static PersonalDataChange removal(String workspace, String key) {
-    return PersonalDataChange.forget(workspace, KIND, key, PersonalDataChange.ANY_REVISION);
+    return KIND.erase(workspace, key);
   }
 
   private static Consent parse(PersonalDataRecord record) {
-    return CONSENT.fromJson(record.bytes().toArray());
+    return KIND.parse(record);
   }
 }

@@ -46,6 +46,7 @@ public record ApiContext(
     EventAuditLog auditLog,
     Restores restores,
     CommandDispatcher dispatcher,
+    DocumentStores stores,
     TokenLeaseConverter leases,
     TrustedProxies proxies,
     AllowedOrigins origins,
@@ -77,6 +78,7 @@ public record ApiContext(
             () -> shards.catalogue().status().incarnation(),
             background.share("index"),
             scheduler.time());
+    CommandDispatcher dispatcher = new CommandDispatcher(events, metrics, scheduler.time());
     return new ApiContext(
         shards,
         readModel,
@@ -91,7 +93,8 @@ public record ApiContext(
         new EventArchive(shards, events),
         new EventAuditLog(shards),
         new Restores(shards.catalogue()),
-        new CommandDispatcher(events, metrics, scheduler.time()),
+        dispatcher,
+        new DocumentStores(shards.catalogue(), dispatcher),
         new TokenLeaseConverter(shards),
         proxies,
         origins,
@@ -108,13 +111,6 @@ public record ApiContext(
 
   public Shard catalogue() {
     return shards.catalogue();
-  }
-
-  /**
-   * Opens the store for one kind of document, each a record under an event's key or another name.
-   */
-  public <T extends Record> DocumentStore<T> documentStore(String folder, Class<T> type, T none) {
-    return new DocumentStore<>(catalogue(), dispatcher, folder, type, none);
   }
 
   /** Whether groups may move by themselves: neither around a rush, nor in a quarantined cluster. */

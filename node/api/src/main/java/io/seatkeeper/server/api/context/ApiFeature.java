@@ -15,7 +15,6 @@ import java.util.function.Function;
  */
 public abstract class ApiFeature implements AutoCloseable {
   private final List<Route> routes = new ArrayList<>();
-  private final List<EventAttachedData> papers = new ArrayList<>();
   private final List<LiveAnnouncement> announcements = new ArrayList<>();
   private final List<Consumer<Scheduler>> starts = new ArrayList<>();
   private final List<Runnable> ends = new ArrayList<>();
@@ -26,11 +25,6 @@ public abstract class ApiFeature implements AutoCloseable {
 
   protected final void addRoutes(List<Route> more) {
     routes.addAll(more);
-  }
-
-  /** Keeps something about events beside their sales, which goes with them. */
-  protected final void attach(EventAttachedData kind) {
-    papers.add(kind);
   }
 
   /** Those who watch an event are told of it, besides its map. */
@@ -54,10 +48,6 @@ public abstract class ApiFeature implements AutoCloseable {
 
   public final List<Route> routes() {
     return List.copyOf(routes);
-  }
-
-  public final List<EventAttachedData> papers() {
-    return List.copyOf(papers);
   }
 
   public final List<LiveAnnouncement> announcements() {

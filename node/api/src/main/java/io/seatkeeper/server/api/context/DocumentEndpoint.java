@@ -47,14 +47,13 @@ public final class DocumentEndpoint<T extends Record> {
   public DocumentEndpoint(
       EventDirectory events,
       DocumentStore<T> folder,
-      Class<T> type,
       Check<T> check,
       View<T> view,
       TimeSource time) {
     this.time = time;
     this.events = events;
     this.folder = folder;
-    this.body = JsonBody.of(type);
+    this.body = JsonBody.of(folder.kind().type());
     this.check = check;
     this.view = view;
   }

@@ -15,6 +15,12 @@ import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.index.DocumentMirror;
 import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.problem.ProblemException;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +33,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Stores JSON documents of one kind in the catalogue, by workspace and name. */
-public final class DocumentStore<T extends Record> implements EventAttachedData {
+public final class DocumentStore<T> {
+
+  /** The documents of deleted events, each of which keeps the type of its original kind. */
+  public static final DocumentKind<Bytes> DELETED =
+      new DocumentKind<>(
+          "deleted/",
+          Bytes.class,
+          Bytes.EMPTY,
+          new DocumentOwner.EventNumber(),
+          OnGoLive.SKIP_ENDED_EVENTS,
+          OnRestore.ROLL_BACK,
+          Archiving.NEVER,
+          QuotaClass.NORMAL);
+
   private static final Logger LOG = LoggerFactory.getLogger(DocumentStore.class);
 
   private static final int MAX_TRIES = 10;
@@ -35,28 +54,19 @@ public final class DocumentStore<T extends Record> implements EventAttachedData 
 
   private final Shard catalogue;
   private final CommandDispatcher dispatcher;
-  private final String folder;
+  private final DocumentKind<T> kind;
   private final JsonType<T> written;
   private final JsonType<T> lenient;
-  private final T none;
   private final Map<String, Kept<T>> parsed = new ConcurrentHashMap<>();
   private final AtomicLong stores = new AtomicLong();
   private volatile int sweepAbove = MIN_SWEEP;
 
-  /**
-   * A folder in the catalogue.
-   *
-   * @param folder what the papers' names begin with
-   * @param none stands for a paper that is not there
-   */
-  public DocumentStore(
-      Shard catalogue, CommandDispatcher dispatcher, String folder, Class<T> type, T none) {
+  DocumentStore(Shard catalogue, CommandDispatcher dispatcher, DocumentKind<T> kind) {
     this.catalogue = catalogue;
     this.dispatcher = dispatcher;
-    this.folder = folder;
-    this.written = Json.type(type);
-    this.lenient = Json.lenient(type);
-    this.none = none;
+    this.kind = kind;
+    this.written = Json.type(kind.type());
+    this.lenient = Json.lenient(kind.type());
   }
 
   /**
@@ -75,21 +85,21 @@ public final class DocumentStore<T extends Record> implements EventAttachedData 
 
   /** The record with a name. */
   public Kept<T> of(String workspace, String name) {
-    StoredDocument document = catalogue.read(view -> view.paper(workspace, folder + name));
-    return document == null ? new Kept<>(workspace, name, 0, 0, none) : read(document);
+    StoredDocument document = catalogue.read(view -> view.paper(workspace, kind.prefix() + name));
+    return document == null ? new Kept<>(workspace, name, 0, 0, kind.absent()) : read(document);
   }
 
   /** The record that waits with a deleted event. */
   public T ofDeleted(String workspace, int event) {
-    String name = DeletedEventDocuments.aside(event, folder.substring(0, folder.length() - 1));
+    String name = nameAfterDeletion(kind, event);
     StoredDocument document = catalogue.read(view -> view.paper(workspace, name));
-    return document == null ? none : parse(document);
+    return document == null ? kind.absent() : parse(document);
   }
 
   /** All of a workspace, by their names. */
   public Map<String, Kept<T>> all(String workspace) {
     Map<String, Kept<T>> all = new TreeMap<>();
-    for (StoredDocument document : catalogue.read(view -> view.papers(workspace, folder))) {
+    for (StoredDocument document : catalogue.read(view -> view.papers(workspace, kind.prefix()))) {
       all.put(nameOf(document), read(document));
     }
     return all;
@@ -97,14 +107,14 @@ public final class DocumentStore<T extends Record> implements EventAttachedData 
 
   /** The names in a workspace that begin with a text. */
   public List<String> names(String workspace, String beginning) {
-    return catalogue.read(view -> view.papers(workspace, folder + beginning)).stream()
+    return catalogue.read(view -> view.papers(workspace, kind.prefix() + beginning)).stream()
         .map(this::nameOf)
         .toList();
   }
 
   /** All of every workspace, without the archived ones. */
   public List<Kept<T>> all() {
-    List<StoredDocument> papers = DocumentMirror.list(catalogue, folder);
+    List<StoredDocument> papers = DocumentMirror.list(catalogue, kind.prefix());
     return papers.stream().map(this::read).toList();
   }
 
@@ -127,7 +137,7 @@ public final class DocumentStore<T extends Record> implements EventAttachedData 
   }
 
   private String nameOf(StoredDocument document) {
-    return document.name().substring(folder.length());
+    return kind.stripPrefix(document.name());
   }
 
   /**
@@ -163,7 +173,7 @@ public final class DocumentStore<T extends Record> implements EventAttachedData 
             kept ->
                 catalogue.read(
                     view ->
-                        view.indexes().residentDocument(kept.workspace, folder + kept.name)
+                        view.indexes().residentDocument(kept.workspace, kind.prefix() + kept.name)
                             == null));
     sweepAbove = Math.max(MIN_SWEEP, 2 * parsed.size());
   }
@@ -174,7 +184,7 @@ public final class DocumentStore<T extends Record> implements EventAttachedData 
       return lenient.fromJson(document.bytes().toArray());
     } catch (JsonException | IllegalStateException e) {
       LOG.warn("Could not read stored document {}", document.name(), e);
-      return none;
+      return kind.absent();
     }
   }
 
@@ -191,7 +201,7 @@ public final class DocumentStore<T extends Record> implements EventAttachedData 
         dispatcher.sendAndWait(
             catalogue,
             null,
-            Request.unkeyed(new StorePaper(workspace, folder + name, revision, bytes)));
+            Request.unkeyed(new StorePaper(workspace, kind.prefix() + name, revision, bytes)));
     stores.incrementAndGet();
     return reply;
   }
@@ -232,29 +242,29 @@ public final class DocumentStore<T extends Record> implements EventAttachedData 
   /** Removes a record, if there is one. */
   public void forget(String workspace, String name) throws InterruptedException {
     if (of(workspace, name).revision != 0) {
-      parsed.remove(workspace + "/" + folder + name);
+      parsed.remove(workspace + "/" + kind.prefix() + name);
       dispatcher.sendAndWait(
           catalogue,
           null,
-          Request.unkeyed(new RemovePaper(workspace, folder + name, PaperCommand.ANY_REVISION)));
+          Request.unkeyed(
+              new RemovePaper(workspace, kind.prefix() + name, PaperCommand.ANY_REVISION)));
     }
   }
 
-  @Override
-  public String folder() {
-    return folder;
+  public DocumentKind<T> kind() {
+    return kind;
   }
 
-  @Override
-  public void copy(EventMetadata event, NewDate date) throws InterruptedException {
-    Kept<T> kept = of(event.workspace(), event.key());
+  /** Copies a document, if it exists, to another name. */
+  public void copy(String workspace, String from, String to) throws InterruptedException {
+    Kept<T> kept = of(workspace, from);
     if (kept.revision != 0) {
-      store(event.workspace(), date.key(), PaperCommand.ANY_REVISION, kept.record);
+      store(workspace, to, PaperCommand.ANY_REVISION, kept.record);
     }
   }
 
-  @Override
-  public void forget(EventMetadata event) throws InterruptedException {
-    forget(event.workspace(), event.key());
+  /** For example, {@code show/gala} of event 17 becomes {@code deleted/17.show}. */
+  public static String nameAfterDeletion(DocumentKind<?> kind, int event) {
+    return DELETED.prefix() + event + "." + kind.prefix().replace("/", "");
   }
 }

@@ -23,11 +23,12 @@ import io.seatkeeper.core.state.EventView.AllotmentView;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.context.CommandDispatcher;
-import io.seatkeeper.server.api.context.EventAttachedData;
-import io.seatkeeper.server.api.context.EventAttachedData.NewDate;
+import io.seatkeeper.server.api.context.DocumentStore;
+import io.seatkeeper.server.api.context.DocumentStores;
 import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.SetupListener;
+import io.seatkeeper.server.api.receipts.TaxStore;
 import io.seatkeeper.server.api.salesrules.EventPromoCodes;
 import io.seatkeeper.server.api.salesrules.PromoCodeStore;
 import io.seatkeeper.server.api.salesrules.SaleScheduleBuilder;
@@ -38,6 +39,8 @@ import io.seatkeeper.server.api.shows.EventDetailsBodies.CopyDate;
 import io.seatkeeper.server.api.shows.EventDetailsStore;
 import io.seatkeeper.server.api.shows.ShowTimeParser;
 import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.lifecycle.DataKinds;
+import io.seatkeeper.server.lifecycle.DocumentOwner.OnNewDate;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
@@ -75,7 +78,8 @@ public final class EventCopier {
   private final SetupListener setups;
   private final EventDetailsStore shows;
   private final PromoCodeStore codes;
-  private final List<EventAttachedData> papers;
+  private final TaxStore taxes;
+  private final List<DocumentStore<?>> copiedUnchanged;
 
   EventCopier(
       EventShardAssigner assigner,
@@ -83,13 +87,19 @@ public final class EventCopier {
       SetupListener setups,
       EventDetailsStore shows,
       PromoCodeStore codes,
-      List<EventAttachedData> papers) {
+      TaxStore taxes,
+      DocumentStores stores,
+      DataKinds kinds) {
     this.assigner = assigner;
     this.dispatcher = dispatcher;
     this.setups = setups;
     this.shows = shows;
     this.codes = codes;
-    this.papers = papers;
+    this.taxes = taxes;
+    this.copiedUnchanged =
+        kinds.ofEventKey(owner -> owner.onNewDate() == OnNewDate.COPY).stream()
+            .<DocumentStore<?>>map(stores::of)
+            .toList();
   }
 
   /** What is copied of an event. */
@@ -217,10 +227,11 @@ public final class EventCopier {
               date.getKey(),
               coded,
               sameSale && original.isSelling());
-      NewDate made = new NewDate(date.getKey(), number, date.getValue());
-      for (EventAttachedData kind : papers) {
-        kind.copy(event, made);
+      for (DocumentStore<?> store : copiedUnchanged) {
+        store.copy(event.workspace(), event.key(), date.getKey());
       }
+      shows.copyToDate(event, date.getKey(), date.getValue());
+      taxes.hand(event.workspace(), event.number(), event.workspace(), number);
       copies.add(new CopiedEvent(date.getKey(), date.getValue().toString()));
     }
     return new Copied(copies);

@@ -9,7 +9,6 @@ import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.events.PublicShowBodies.KeptShow;
 import io.seatkeeper.server.api.receipts.SellerEndpoints;
-import io.seatkeeper.server.api.shows.SellerRequests.Seller;
 import io.seatkeeper.server.api.salesrules.SalesRulesFeature;
 import io.seatkeeper.server.api.shows.EventCancellationBodies.CalledOff;
 import io.seatkeeper.server.api.shows.EventCancellationStore;
@@ -23,6 +22,7 @@ import io.seatkeeper.server.api.shows.EventListingCache;
 import io.seatkeeper.server.api.shows.OffsetTimeZone;
 import io.seatkeeper.server.api.shows.OrganiserProfileStore;
 import io.seatkeeper.server.api.shows.PictureStore;
+import io.seatkeeper.server.api.shows.SellerRequests.Seller;
 import io.seatkeeper.server.api.shows.ShowTimeParser;
 import io.seatkeeper.server.api.tickets.ResalePolicy;
 import io.seatkeeper.server.exchange.ApiResponse;
@@ -82,8 +82,7 @@ public final class EventDetailsEndpoints {
   public List<Route> routes() {
     List<Route> routes =
         new ArrayList<>(
-            new DocumentEndpoint<>(
-                    events, book.papers(), Show.class, this::checked, this::shown, time)
+            new DocumentEndpoint<>(events, book.papers(), this::checked, this::shown, time)
                 .routes("/v1/events/{event}/show", RouteAccess.OPEN));
     routes.add(
         Route.change(

@@ -15,7 +15,6 @@ import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.charts.EventChartUpdater;
 import io.seatkeeper.server.api.context.CommandDispatcher;
-import io.seatkeeper.server.api.context.DeletedEventDocuments;
 import io.seatkeeper.server.api.context.DocumentStore;
 import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.EventMetadata;

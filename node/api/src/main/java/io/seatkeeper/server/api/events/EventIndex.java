@@ -90,7 +90,7 @@ final class EventIndex implements Mirror {
     DocumentMirror documents = new DocumentMirror(context.catalogue());
     documents.add(
         new DocumentProjection(
-            shows.folder(),
+            EventDetailsStore.KIND.prefix(),
             DATES,
             (sql, id, key, document) -> {
               String startsAt = shows.papers().parse(document).startsAt();

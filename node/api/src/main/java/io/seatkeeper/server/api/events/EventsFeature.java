@@ -4,25 +4,21 @@ import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.ApiFeature;
 import io.seatkeeper.server.api.context.CommandDispatcher;
-import io.seatkeeper.server.api.context.DeletedEventDocuments;
-import io.seatkeeper.server.api.context.EventAttachedData;
 import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.SetupListener;
 import io.seatkeeper.server.api.orders.OrdersFeature;
+import io.seatkeeper.server.api.payments.TillStore;
 import io.seatkeeper.server.api.receipts.ReceiptsFeature;
 import io.seatkeeper.server.api.salesrules.SalesRulesFeature;
 import io.seatkeeper.server.api.shows.EventDetailsFeature;
 import io.seatkeeper.server.api.tickets.ResalePolicy;
-import java.util.List;
+import io.seatkeeper.server.lifecycle.DataKinds;
 
 /** The routes for events as a whole, including the data that other features attach to them. */
 public final class EventsFeature extends ApiFeature {
   public final EventCopier copier;
   public final DeletedEventDocuments deleted;
 
-  /**
-   * @param others all parts below: what they keep about events is copied and goes with them
-   */
   public EventsFeature(
       ApiContext context,
       SalesRulesFeature terms,
@@ -30,16 +26,15 @@ public final class EventsFeature extends ApiFeature {
       OrdersFeature feature,
       ReceiptsFeature receipts,
       ResalePolicy resale,
-      List<ApiFeature> others) {
+      TillStore tills,
+      DataKinds kinds) {
     ShardRouter shards = context.shards();
     EventDirectory events = context.events();
     CommandDispatcher dispatcher = context.dispatcher();
     SetupListener setups = context.setups();
-    List<EventAttachedData> papers =
-        others.stream().flatMap(each -> each.papers().stream()).toList();
-    deleted = new DeletedEventDocuments(shards, events, dispatcher, papers);
+    deleted = new DeletedEventDocuments(shards, events, dispatcher, tills, kinds);
     schedule(deleted::start);
-    dispatcher.listen(new DocumentQuota());
+    dispatcher.listen(new DocumentQuota(kinds));
     EventEndpoints endpoints =
         new EventEndpoints(
             shards,
@@ -65,7 +60,9 @@ public final class EventsFeature extends ApiFeature {
             setups,
             shows.book,
             terms.codes,
-            papers);
+            receipts.taxes,
+            context.stores(),
+            kinds);
     addRoutes(
         new EventDetailsEndpoints(
                 events, shows, terms, receipts.sellers, copier, resale, context.time())

@@ -1,9 +1,9 @@
 package io.seatkeeper.server.api.events;
 
 import io.avaje.jsonb.Json;
-import io.seatkeeper.server.api.shows.SellerRequests.Seller;
 import io.seatkeeper.server.api.shows.EventDetailsBodies.FurtherDate;
 import io.seatkeeper.server.api.shows.EventDetailsBodies.Show;
+import io.seatkeeper.server.api.shows.SellerRequests.Seller;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.ResponseSchema;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.seatkeeper.server.api.mails;
 
 import io.seatkeeper.server.api.receipts.SellerEndpoints;
-import io.seatkeeper.server.api.shows.SellerRequests.Seller;
 import io.seatkeeper.server.api.shows.OrganiserProfileStore;
+import io.seatkeeper.server.api.shows.SellerRequests.Seller;
 import io.seatkeeper.server.mail.EmailBody;
 import io.seatkeeper.server.text.Letterhead;
 import io.seatkeeper.server.ticketing.page.EmailTexts;

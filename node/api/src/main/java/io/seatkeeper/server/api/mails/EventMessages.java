@@ -6,10 +6,17 @@ import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.DocumentStore;
-import io.seatkeeper.server.api.context.EventAttachedData;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.orders.OrderService.Found;
 import io.seatkeeper.server.api.tickets.OrderEventDetails;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.DocumentOwner.OnDeletion;
+import io.seatkeeper.server.lifecycle.DocumentOwner.OnNewDate;
+import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.mail.EmailBody;
 import io.seatkeeper.server.mail.GreetingName;
 import io.seatkeeper.server.ticketing.page.EmailTexts;
@@ -22,8 +29,18 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The organiser's messages to the buyers of events, and their emails. */
-public final class EventMessages implements EventAttachedData {
-  public static final String FOLDER = "message/";
+public final class EventMessages {
+
+  public static final DocumentKind<Stored> MESSAGES =
+      new DocumentKind<>(
+          "message/",
+          Stored.class,
+          new Stored(List.of()),
+          new DocumentOwner.EventKey(OnNewDate.SKIP, OnDeletion.DELETE),
+          OnGoLive.SKIP_SALES,
+          OnRestore.ROLL_BACK,
+          Archiving.WITH_EVENT,
+          QuotaClass.NORMAL);
 
   /** Begins the kind of a message's emails; its id follows. */
   private static final String KIND = "message-";
@@ -66,7 +83,7 @@ public final class EventMessages implements EventAttachedData {
   public record Delivery(int recipients, int sent, int failed) {}
 
   EventMessages(ApiContext context, EmailBranding branding, PageTexts texts) {
-    this.store = context.documentStore(FOLDER, Stored.class, new Stored(List.of()));
+    this.store = context.stores().of(MESSAGES);
     this.branding = branding;
     this.texts = texts;
   }
@@ -148,15 +165,5 @@ public final class EventMessages implements EventAttachedData {
     EmailBody body = new EmailBody().title(event).paragraph(words.greeting(GreetingName.of(buyer)));
     BLANK_LINE.splitAsStream(text.replace("\r\n", "\n")).forEach(body::paragraph);
     return body.button(words.confirmOpen(), link).footer(words.messageReason(event));
-  }
-
-  @Override
-  public String folder() {
-    return store.folder();
-  }
-
-  @Override
-  public void forget(EventMetadata event) throws InterruptedException {
-    store.forget(event);
   }
 }

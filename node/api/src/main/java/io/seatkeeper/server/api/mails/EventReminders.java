@@ -1,6 +1,5 @@
 package io.seatkeeper.server.api.mails;
 
-import io.avaje.jsonb.JsonType;
 import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.replication.personaldata.PersonalDataRecord;
@@ -12,7 +11,15 @@ import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.shows.EventCancellationStore;
 import io.seatkeeper.server.api.shows.EventDetailsBodies.Show;
 import io.seatkeeper.server.api.shows.EventSchedule;
-import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.DocumentOwner.OnDeletion;
+import io.seatkeeper.server.lifecycle.DocumentOwner.OnNewDate;
+import io.seatkeeper.server.lifecycle.OnGoLive;
+import io.seatkeeper.server.lifecycle.PersonalDataKind;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
 import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
@@ -24,9 +31,21 @@ import java.time.OffsetDateTime;
 
 /** Sends buyers a reminder some hours before their event, if the organiser has enabled it. */
 public final class EventReminders {
-  private static final String KIND = "rules";
+
+  public static final DocumentKind<Reminder> OVERRIDES =
+      new DocumentKind<>(
+          "reminder/",
+          Reminder.class,
+          new Reminder(0),
+          new DocumentOwner.EventKey(OnNewDate.COPY, OnDeletion.DELETE),
+          OnGoLive.COPY,
+          OnRestore.ROLL_BACK,
+          Archiving.WITH_EVENT,
+          QuotaClass.NORMAL);
+
+  private static final PersonalDataKind<Reminder> KIND =
+      PersonalDataStore.RULES.withType(Reminder.class);
   private static final String KEY = "reminder";
-  private static final JsonType<Reminder> RULE = Json.lenient(Reminder.class);
 
   private final TimeSource time;
   private final EventDirectory events;
@@ -59,17 +78,11 @@ public final class EventReminders {
   /** How many hours before shows their buyers are reminded; 0 for not at all. */
   int hours(String workspace) {
     PersonalDataRecord record = people.record(workspace, KIND, KEY);
-    return record == null ? 0 : RULE.fromJson(record.bytes().toArray()).hours();
+    return record == null ? 0 : KIND.parse(record).hours();
   }
 
   void setHours(String workspace, Reminder reminder) throws InterruptedException {
-    people.store(
-        workspace,
-        KIND,
-        KEY,
-        PersonalDataChange.ANY_REVISION,
-        Long.MAX_VALUE,
-        RULE.toJsonBytes(reminder));
+    people.store(workspace, KIND, KEY, PersonalDataChange.ANY_REVISION, Long.MAX_VALUE, reminder);
   }
 
   /** The hours that count for one show. */
@@ -89,7 +102,7 @@ public final class EventReminders {
 
   /** From now on the hours of all shows count for this one, too. */
   void forgetHours(EventMetadata metadata) throws InterruptedException {
-    own.forget(metadata);
+    own.forget(metadata.workspace(), metadata.key());
   }
 
   /** Writes to the buyers of the shows that begin soon, once for each beginning. */

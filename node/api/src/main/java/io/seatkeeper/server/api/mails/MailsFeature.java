@@ -60,9 +60,7 @@ public final class MailsFeature extends ApiFeature {
             abandoned,
             contacts,
             tickets.places);
-    DocumentStore<Reminder> hours =
-        context.documentStore("reminder/", Reminder.class, new Reminder(0));
-    attach(hours);
+    DocumentStore<Reminder> hours = context.stores().of(EventReminders.OVERRIDES);
     EventReminders reminders =
         new EventReminders(
             context.events(), shows.schedule, shows.calledOff, people, desk, hours, context.time());
@@ -71,7 +69,6 @@ public final class MailsFeature extends ApiFeature {
     lost = new OrderLinkRecovery(context.shards(), orders, people, book, contacts, context.time());
     EmailBranding branding = new EmailBranding(shows.profiles, receipts.sellers);
     messages = new EventMessages(context, branding, texts.texts.pages());
-    attach(messages);
     MailTransport transport =
         new MailTransport(
             context.mail(),

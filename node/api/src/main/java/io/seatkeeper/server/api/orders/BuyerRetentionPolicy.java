@@ -1,6 +1,5 @@
 package io.seatkeeper.server.api.orders;
 
-import io.avaje.jsonb.JsonType;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.replication.personaldata.PersonalDataRecord;
 import io.seatkeeper.replication.time.TimeSource;
@@ -8,7 +7,6 @@ import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.orders.OrderService.Found;
 import io.seatkeeper.server.api.shows.EventDetailsBodies.Show;
 import io.seatkeeper.server.api.shows.EventDetailsStore;
-import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.KeepingRule;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
@@ -30,9 +28,7 @@ public final class BuyerRetentionPolicy {
   private static final Duration WITHOUT_DATE = Duration.ofDays(180);
 
   private static final KeepingRule USUAL = new KeepingRule(30);
-  private static final String KIND = "rules";
   private static final String KEY = "keep";
-  private static final JsonType<KeepingRule> RULE = Json.lenient(KeepingRule.class);
 
   private final TimeSource time;
   private final PersonalDataStore people;
@@ -45,18 +41,18 @@ public final class BuyerRetentionPolicy {
   }
 
   public KeepingRule rule(String workspace) {
-    PersonalDataRecord record = people.record(workspace, KIND, KEY);
-    return record == null ? USUAL : RULE.fromJson(record.bytes().toArray());
+    PersonalDataRecord record = people.record(workspace, PersonalDataStore.RULES, KEY);
+    return record == null ? USUAL : PersonalDataStore.RULES.parse(record);
   }
 
   public void setRule(String workspace, KeepingRule rule) throws InterruptedException {
     people.store(
         workspace,
-        KIND,
+        PersonalDataStore.RULES,
         KEY,
         PersonalDataChange.ANY_REVISION,
         Long.MAX_VALUE,
-        RULE.toJsonBytes(rule));
+        rule);
   }
 
   /** Until when the buyers of an event are kept; null when the show does not say when it is. */

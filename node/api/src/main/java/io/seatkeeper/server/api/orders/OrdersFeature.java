@@ -7,6 +7,7 @@ import io.seatkeeper.server.api.salesrules.SalesRulesFeature;
 import io.seatkeeper.server.api.shows.EventDetailsFeature;
 import io.seatkeeper.server.payment.PaymentProcessor;
 import io.seatkeeper.server.payment.ProviderPollTrigger;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.AskedOfBuyers;
 
 /** The routes for orders and their payment steps. */
@@ -38,8 +39,7 @@ public final class OrdersFeature extends ApiFeature {
     onClose(payments::close);
     operations = new OrderOperations(orders, payments);
     times = new BuyerRetentionPolicy(context.personalData(), shows.book, context.time());
-    asked = context.documentStore("asked/", AskedOfBuyers.class, AskedOfBuyers.USUAL);
-    attach(asked);
+    asked = context.stores().of(PersonalDataRequests.REQUIRED_DETAILS);
     OrderOpener opener = new OrderOpener(orders, terms.codeDesk);
     addRoutes(
         new OrderEndpoints(orders, opener, operations, new PaymentQueueStatus(payments)).routes());

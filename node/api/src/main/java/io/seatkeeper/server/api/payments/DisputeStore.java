@@ -7,9 +7,9 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.context.DocumentStore;
 import io.seatkeeper.server.api.context.DocumentStore.Kept;
+import io.seatkeeper.server.api.context.DocumentStores;
 import io.seatkeeper.server.api.context.EventArchive;
 import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.WorkspaceScope;
@@ -23,6 +23,12 @@ import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.payment.Dispute;
 import io.seatkeeper.server.payment.OrderName;
 import io.seatkeeper.server.payment.ProviderEventHandler.DisputeDesk;
@@ -44,6 +50,18 @@ import org.slf4j.LoggerFactory;
  * after it. A dispute never releases seats automatically.
  */
 public final class DisputeStore implements DisputeDesk {
+
+  public static final DocumentKind<KeptDispute> KIND =
+      new DocumentKind<>(
+          "dispute/",
+          KeptDispute.class,
+          KeptDispute.NONE,
+          new DocumentOwner.Workspace(),
+          OnGoLive.SKIP_SALES,
+          OnRestore.KEEP_LATEST,
+          Archiving.NEVER,
+          QuotaClass.NORMAL);
+
   private static final Logger LOG = LoggerFactory.getLogger(DisputeStore.class);
 
   /** A dispute takes some months; nobody needs an old one. */
@@ -65,14 +83,13 @@ public final class DisputeStore implements DisputeDesk {
       ShardRouter shards,
       EventDirectory events,
       EventArchive archive,
-      CommandDispatcher dispatcher,
+      DocumentStores stores,
       TimeSource time) {
     this.time = time;
     this.catalogue = shards.catalogue();
     this.events = events;
     this.archive = archive;
-    this.documents =
-        new DocumentStore<>(catalogue, dispatcher, "dispute/", KeptDispute.class, KeptDispute.NONE);
+    this.documents = stores.of(KIND);
   }
 
   public Route route() {

@@ -62,7 +62,6 @@ public final class PaymentMethodEndpoints {
             new DocumentEndpoint<>(
                     orderService.events(),
                     methods.folder(),
-                    Ways.class,
                     (_, typed) -> checked(typed),
                     this::shown,
                     time)

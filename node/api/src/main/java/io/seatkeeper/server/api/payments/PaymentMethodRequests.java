@@ -1,8 +1,8 @@
 package io.seatkeeper.server.api.payments;
 
 import io.avaje.jsonb.Json;
-import io.seatkeeper.server.api.shows.SellerRequests.Seller;
 import io.seatkeeper.server.api.shows.EventDetailsBodies;
+import io.seatkeeper.server.api.shows.SellerRequests.Seller;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.json.ResponseSchema;

@@ -14,6 +14,14 @@ import io.seatkeeper.server.api.salesrules.PriceBodies;
 import io.seatkeeper.server.api.shows.EventDetailsStore;
 import io.seatkeeper.server.api.shows.ShowTimeParser;
 import io.seatkeeper.server.auth.PagePublicApiKey;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.DocumentOwner.OnDeletion;
+import io.seatkeeper.server.lifecycle.DocumentOwner.OnNewDate;
+import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.payment.OfflinePayment;
 import io.seatkeeper.server.payment.OfflinePayment.Way;
 import io.seatkeeper.server.payment.PageSalePolicy;
@@ -30,6 +38,18 @@ import org.jspecify.annotations.Nullable;
  * available.
  */
 public final class PaymentMethods {
+
+  public static final DocumentKind<Ways> KIND =
+      new DocumentKind<>(
+          "ways/",
+          Ways.class,
+          Ways.NONE,
+          new DocumentOwner.EventKey(OnNewDate.COPY, OnDeletion.DELETE),
+          OnGoLive.COPY,
+          OnRestore.ROLL_BACK,
+          Archiving.WITH_EVENT,
+          QuotaClass.NORMAL);
+
   private static final String CARD = "card";
   private static final LocalTime LAST_MINUTE = LocalTime.of(23, 59);
 

@@ -5,7 +5,6 @@ import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.ApiFeature;
 import io.seatkeeper.server.api.orders.OrderService;
 import io.seatkeeper.server.api.orders.OrdersFeature;
-import io.seatkeeper.server.api.payments.PaymentMethodRequests.Ways;
 import io.seatkeeper.server.api.receipts.ReceiptsFeature;
 import io.seatkeeper.server.api.salesrules.SalesRulesFeature;
 import io.seatkeeper.server.api.shows.EventDetailsFeature;
@@ -36,12 +35,10 @@ public final class PaymentsFeature extends ApiFeature {
     PaymentSettings money = context.payments();
     ways =
         new PaymentMethods(
-            context.documentStore("ways/", Ways.class, Ways.NONE), shows.book, context.pageSale());
+            context.stores().of(PaymentMethods.KIND), shows.book, context.pageSale());
     OnlineBookingRule online = new OnlineBookingRule(terms.checkout, shows.book, ways);
     terms.onlineSale.follow(online::at, online::changes);
     tills = new TillStore(context);
-    attach(ways.folder());
-    attach(tills);
     addRoutes(
         new EventCancellationEndpoints(context.events(), shows.calledOff, context.time()).routes());
     addRoutes(
@@ -59,7 +56,7 @@ public final class PaymentsFeature extends ApiFeature {
             context.shards(),
             context.events(),
             context.archive(),
-            context.dispatcher(),
+            context.stores(),
             context.time());
     addRoutes(disputes.route());
     addRoutes(new PaymentWebhookEndpoint(money.providers()).route());

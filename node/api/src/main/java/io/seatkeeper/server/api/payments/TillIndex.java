@@ -26,7 +26,7 @@ final class TillIndex {
     this.index = index;
     index.add(
         new DocumentProjection(
-            tills.folder(),
+            tills.kind().prefix(),
             SCHEMA,
             (sql, id, name, document) -> {
               KeptTill till = tills.parse(document);

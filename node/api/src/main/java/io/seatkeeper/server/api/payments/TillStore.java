@@ -10,7 +10,6 @@ import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.context.DocumentStore;
 import io.seatkeeper.server.api.context.DocumentStore.Kept;
-import io.seatkeeper.server.api.context.EventAttachedData;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.orders.PaymentMethodName;
 import io.seatkeeper.server.api.payments.TillRequests.Collected;
@@ -20,6 +19,12 @@ import io.seatkeeper.server.api.payments.TillRequests.Till;
 import io.seatkeeper.server.api.payments.TillRequests.TillPage;
 import io.seatkeeper.server.api.payments.TillRequests.TillSums;
 import io.seatkeeper.server.api.salesrules.PriceBodies;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.payment.OfflinePayment.Way;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
@@ -33,7 +38,30 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Stores the tills of workspaces, from opening to cashing up. */
-public final class TillStore implements EventAttachedData {
+public final class TillStore {
+
+  public static final DocumentKind<KeptTill> TILLS =
+      new DocumentKind<>(
+          "till/",
+          KeptTill.class,
+          KeptTill.NONE,
+          new DocumentOwner.Workspace(),
+          OnGoLive.SKIP_TILLS,
+          OnRestore.KEEP_LATEST,
+          Archiving.NEVER,
+          QuotaClass.NORMAL);
+
+  public static final DocumentKind<Collected> COLLECTED =
+      new DocumentKind<>(
+          "collected/",
+          Collected.class,
+          Collected.NONE,
+          new DocumentOwner.Workspace(),
+          OnGoLive.SKIP_TILLS,
+          OnRestore.KEEP_LATEST,
+          Archiving.NEVER,
+          QuotaClass.NORMAL);
+
   private static final Duration CATCH_UP = Duration.ofSeconds(5);
 
   private final TimeSource time;
@@ -46,8 +74,8 @@ public final class TillStore implements EventAttachedData {
   TillStore(ApiContext context) {
     this.time = context.time();
     this.shards = context.shards();
-    this.tills = context.documentStore("till/", KeptTill.class, KeptTill.NONE);
-    this.collected = context.documentStore("collected/", Collected.class, Collected.NONE);
+    this.tills = context.stores().of(TILLS);
+    this.collected = context.stores().of(COLLECTED);
     this.totals = new TillTotals(context.orderIndex(), collected);
     this.index = new TillIndex(context.orderIndex(), tills);
   }
@@ -244,8 +272,7 @@ public final class TillStore implements EventAttachedData {
    *
    * @throws ProblemException when there is one
    */
-  @Override
-  public void requireDone(EventMetadata metadata) {
+  public void requireClosed(EventMetadata metadata) {
     for (String till : totals.of(metadata).keySet()) {
       Kept<KeptTill> kept = tills.of(metadata.workspace(), till);
       if (kept.revision() != 0 && kept.record().closedAt() == null) {
@@ -259,15 +286,8 @@ public final class TillStore implements EventAttachedData {
     }
   }
 
-  /** By orders: they can still be paid back. */
-  @Override
-  public String folder() {
-    return "";
-  }
-
   /** Forgets where the orders of an event were paid that is forgotten, and counted before. */
-  @Override
-  public void forget(EventMetadata metadata) throws InterruptedException {
+  public void removeCollectedOrders(EventMetadata metadata) throws InterruptedException {
     for (String order : collected.names(metadata.workspace(), metadata.group() + ".")) {
       if (metadata.shard().read(view -> !hasOrder(view, metadata.workspace(), order))) {
         collected.forget(metadata.workspace(), order);

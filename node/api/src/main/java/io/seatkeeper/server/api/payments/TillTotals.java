@@ -50,7 +50,7 @@ final class TillTotals implements OrderProjection {
     index.add(this);
     index.add(
         new DocumentProjection(
-            collected.folder(),
+            collected.kind().prefix(),
             """
             CREATE TABLE till_collections (
               document_id INTEGER PRIMARY KEY REFERENCES documents ON DELETE CASCADE,

@@ -12,6 +12,12 @@ import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.replication.AuditReader.AuditRecord;
 import io.seatkeeper.server.api.quarantine.LaterSale.LaterOrder;
 import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.OnGoLive;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -36,7 +42,18 @@ import org.jspecify.annotations.Nullable;
  * LaterSale}s as compressed JSON. An order's reference determines its document.
  */
 public final class LaterSales {
-  private static final String FOLDER = "later/";
+
+  public static final DocumentKind<Bytes> KIND =
+      new DocumentKind<>(
+          "later/",
+          Bytes.class,
+          Bytes.EMPTY,
+          new DocumentOwner.Workspace(),
+          OnGoLive.SKIP_SALES,
+          OnRestore.CUSTOM,
+          Archiving.NEVER,
+          QuotaClass.NORMAL);
+
   private static final JsonType<Bucket> WRITTEN = Json.type(Bucket.class);
   private static final JsonType<Bucket> READ = Json.lenient(Bucket.class);
 
@@ -62,7 +79,7 @@ public final class LaterSales {
 
   /** The name of the document for a reference. */
   public static String documentOf(String reference) {
-    return FOLDER + HexFormat.of().toHexDigits((byte) reference.hashCode());
+    return KIND.prefix() + HexFormat.of().toHexDigits((byte) reference.hashCode());
   }
 
   /** The command that replaces a document's content. */
@@ -87,7 +104,7 @@ public final class LaterSales {
 
   /** A workspace's pending sales, in no particular order. */
   public Stream<LaterSale> pending(String workspace) {
-    return documents.apply(workspace, FOLDER).stream()
+    return documents.apply(workspace, KIND.prefix()).stream()
         .flatMap(document -> parse(document).sales.stream())
         .filter(LaterSale::pending);
   }

@@ -4,6 +4,12 @@ import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.core.command.Command.StorePaper;
 import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.OnGoLive;
 
 /**
  * One restore in a cluster's past, stored as the document {@code restore/SERIES}.
@@ -19,7 +25,17 @@ public record RestoreRecord(
     long backupEndMillis,
     long restoredMillis,
     boolean quarantined) {
-  static final String FOLDER = "restore/";
+
+  public static final DocumentKind<Bytes> KIND =
+      new DocumentKind<>(
+          "restore/",
+          Bytes.class,
+          Bytes.EMPTY,
+          new DocumentOwner.Cluster(),
+          OnGoLive.SKIP,
+          OnRestore.CUSTOM,
+          Archiving.NEVER,
+          QuotaClass.NORMAL);
 
   /** Whether something that happened at this time belongs to the history that was abandoned. */
   boolean abandoned(long wallMillis) {
@@ -34,6 +50,6 @@ public record RestoreRecord(
   public StorePaper store(String workspace) {
     byte[] json = Json.type(RestoreRecord.class).toJsonBytes(this);
     return new StorePaper(
-        workspace, FOLDER + series, PaperCommand.ANY_REVISION, Bytes.copyOf(json));
+        workspace, KIND.prefix() + series, PaperCommand.ANY_REVISION, Bytes.copyOf(json));
   }
 }

@@ -81,7 +81,7 @@ public final class Restores {
   private List<Stored> read(ShardView view) {
     List<Stored> all =
         view.workspaces().stream()
-            .flatMap(each -> view.papers(each.workspace(), RestoreRecord.FOLDER).stream())
+            .flatMap(each -> view.papers(each.workspace(), RestoreRecord.KIND.prefix()).stream())
             .sorted(Comparator.comparingLong(StoredDocument::revision))
             .map(each -> new Stored(each.workspace(), RECORD.fromJson(each.bytes().toArray())))
             .toList();

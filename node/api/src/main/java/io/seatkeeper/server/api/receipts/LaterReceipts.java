@@ -4,9 +4,9 @@ import io.seatkeeper.core.command.Command.StorePaper;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.server.api.context.DocumentStore;
-import io.seatkeeper.server.api.shows.SellerRequests.Seller;
 import io.seatkeeper.server.api.shows.EventDetailsBodies.Show;
 import io.seatkeeper.server.api.shows.EventDetailsStore;
+import io.seatkeeper.server.api.shows.SellerRequests.Seller;
 import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.ReceiptSeller;
 import io.seatkeeper.server.ticketing.receipt.TaxHistory;
 import io.seatkeeper.server.ticketing.receipt.TaxHistory.TaxVersion;
@@ -36,7 +36,8 @@ public record LaterReceipts(ShardView restored, ShardView later) {
     String workspace = event.workspace();
     List<StorePaper> documents = new ArrayList<>();
     Show show =
-        DocumentStore.read(later, workspace, EventDetailsStore.FOLDER + event.key(), Show.class);
+        DocumentStore.read(
+            later, workspace, EventDetailsStore.KIND.prefix() + event.key(), Show.class);
     EventWording wording =
         ReceiptWordingArchive.wording(
             ReceiptWordingArchive.Named.of(event), Objects.requireNonNullElse(show, Show.NONE));
@@ -47,9 +48,10 @@ public record LaterReceipts(ShardView restored, ShardView later) {
             Integer.toString(number),
             new WordingVersion(lastIssuedMillis, wording, null)));
     TaxHistory taxes =
-        DocumentStore.read(later, workspace, TaxStore.FOLDER + event.event(), TaxHistory.class);
+        DocumentStore.read(
+            later, workspace, TaxStore.KIND.prefix() + event.event(), TaxHistory.class);
     if (taxes != null) {
-      String name = TaxStore.FOLDER + number;
+      String name = TaxStore.KIND.prefix() + number;
       TaxHistory before = DocumentStore.read(restored, workspace, name, TaxHistory.class);
       TaxVersion current = before == null ? null : before.latest();
       TaxVersion abandoned = taxes.latest();
@@ -72,7 +74,7 @@ public record LaterReceipts(ShardView restored, ShardView later) {
   }
 
   private StorePaper wording(String workspace, String from, String to, WordingVersion last) {
-    String folder = ReceiptWordingArchive.FOLDER;
+    String folder = ReceiptWordingArchive.KIND.prefix();
     WordingHistory history =
         DocumentStore.read(later, workspace, folder + from, WordingHistory.class);
     return DocumentStore.replace(

@@ -7,7 +7,14 @@ import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.DocumentStore;
 import io.seatkeeper.server.api.context.EventArchive;
 import io.seatkeeper.server.api.context.WorkspaceScope;
+import io.seatkeeper.server.api.salesrules.CheckoutBodies;
 import io.seatkeeper.server.api.salesrules.CheckoutBodies.CheckoutSettings;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.problem.ProblemException;
 import java.util.Comparator;
 import java.util.Locale;
@@ -25,7 +32,30 @@ import java.util.function.UnaryOperator;
  * <p>An event can have short numbers instead, {@code E12/0123}. Its prefix is counted in the
  * workspace, and stored before a receipt first shows it.
  */
-final class ReceiptNumbers {
+public final class ReceiptNumbers {
+
+  public static final DocumentKind<Series> SERIES =
+      new DocumentKind<>(
+          "series/",
+          Series.class,
+          new Series(0),
+          new DocumentOwner.EventNumber(),
+          OnGoLive.SKIP_SALES,
+          OnRestore.CUSTOM,
+          Archiving.NEVER,
+          QuotaClass.NORMAL);
+
+  public static final DocumentKind<Series> PREFIXES =
+      new DocumentKind<>(
+          "prefix/",
+          Series.class,
+          new Series(0),
+          new DocumentOwner.Workspace(),
+          OnGoLive.SKIP_SALES,
+          OnRestore.KEEP_LATEST,
+          Archiving.NEVER,
+          QuotaClass.NORMAL);
+
   private final EventArchive archive;
   private final DocumentStore<Series> pinned;
   private final DocumentStore<Series> prefixes;
@@ -38,9 +68,9 @@ final class ReceiptNumbers {
 
   ReceiptNumbers(ApiContext context) {
     this.archive = context.archive();
-    this.pinned = context.documentStore("series/", Series.class, new Series(0));
-    this.prefixes = context.documentStore("prefix/", Series.class, new Series(0));
-    this.settings = CheckoutSettings.store(context);
+    this.pinned = context.stores().of(SERIES);
+    this.prefixes = context.stores().of(PREFIXES);
+    this.settings = context.stores().of(CheckoutBodies.SETTINGS);
   }
 
   /**

@@ -20,11 +20,18 @@ import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.context.DocumentStore;
 import io.seatkeeper.server.api.context.DocumentStore.Kept;
 import io.seatkeeper.server.api.context.WorkspaceScope;
-import io.seatkeeper.server.api.shows.SellerRequests.Seller;
 import io.seatkeeper.server.api.salesrules.SaleBodies;
 import io.seatkeeper.server.api.salesrules.SaleScheduleBuilder;
 import io.seatkeeper.server.api.shows.EventDetailsBodies.Show;
 import io.seatkeeper.server.api.shows.EventDetailsStore;
+import io.seatkeeper.server.api.shows.SellerRequests;
+import io.seatkeeper.server.api.shows.SellerRequests.Seller;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.ReceiptSeller;
 import io.seatkeeper.server.ticketing.receipt.WordingHistory;
 import io.seatkeeper.server.ticketing.receipt.WordingHistory.EventWording;
@@ -43,8 +50,20 @@ import org.jspecify.annotations.Nullable;
  * Preserves the wording of issued receipts. Before a command changes something that they mention,
  * the old wording is stored for all receipts issued so far (ADR 0043). Not for event loops.
  */
-final class ReceiptWordingArchive implements CommandDispatcher.BeforeCommand {
-  static final String FOLDER = "wording/";
+public final class ReceiptWordingArchive implements CommandDispatcher.BeforeCommand {
+
+  /** Essential, because it is stored before an event is deleted. */
+  public static final DocumentKind<WordingHistory> KIND =
+      new DocumentKind<>(
+          "wording/",
+          WordingHistory.class,
+          WordingHistory.NONE,
+          new DocumentOwner.EventNumber(),
+          OnGoLive.SKIP_SALES,
+          OnRestore.CUSTOM,
+          Archiving.WITH_EVENT,
+          QuotaClass.ESSENTIAL);
+
   static final String SELLER = "seller";
   private static final Duration CATCH_UP = Duration.ofSeconds(5);
 
@@ -59,7 +78,7 @@ final class ReceiptWordingArchive implements CommandDispatcher.BeforeCommand {
     this.context = context;
     this.shows = shows;
     this.sellers = sellers;
-    this.histories = context.documentStore(FOLDER, WordingHistory.class, WordingHistory.NONE);
+    this.histories = context.stores().of(KIND);
   }
 
   @Override
@@ -71,8 +90,8 @@ final class ReceiptWordingArchive implements CommandDispatcher.BeforeCommand {
       case ChangeChart chart -> freeze(shard, chart.event(), command);
       case DeleteEvent delete -> freeze(shard, delete.event(), command);
       case BringEventBack back -> freeze(shard, back.event(), command);
-      case StorePaper paper when paper.name().startsWith(EventDetailsStore.FOLDER) -> {
-        String key = paper.name().substring(EventDetailsStore.FOLDER.length());
+      case StorePaper paper when EventDetailsStore.KIND.matches(paper.name()) -> {
+        String key = EventDetailsStore.KIND.stripPrefix(paper.name());
         Shard home = context.shards().having(key);
         if (home == null) {
           yield null;
@@ -82,7 +101,7 @@ final class ReceiptWordingArchive implements CommandDispatcher.BeforeCommand {
             home.read(view -> WorkspaceScope.of(paper.workspace()).number(view, key)),
             command);
       }
-      case StorePaper paper when paper.name().startsWith(SellerEndpoints.FOLDER) -> {
+      case StorePaper paper when SellerRequests.SELLER.matches(paper.name()) -> {
         freezeSeller(paper.workspace());
         yield null;
       }

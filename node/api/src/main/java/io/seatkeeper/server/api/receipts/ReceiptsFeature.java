@@ -3,10 +3,9 @@ package io.seatkeeper.server.api.receipts;
 import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.ApiFeature;
 import io.seatkeeper.server.api.orders.OrdersFeature;
-import io.seatkeeper.server.api.shows.SellerRequests.Seller;
 import io.seatkeeper.server.api.shows.EventDetailsFeature;
+import io.seatkeeper.server.api.shows.SellerRequests;
 import io.seatkeeper.server.api.texts.CustomTextsFeature;
-import io.seatkeeper.server.ticketing.receipt.TaxHistory;
 import java.util.Set;
 
 /** Receipts, taxes and the seller's details. */
@@ -22,17 +21,11 @@ public final class ReceiptsFeature extends ApiFeature {
       EventDetailsFeature shows,
       CustomTextsFeature texts,
       OrdersFeature orders) {
-    taxes =
-        new TaxStore(
-            context.documentStore(TaxStore.FOLDER, TaxHistory.class, TaxHistory.NONE),
-            context.time());
-    sellers =
-        new SellerEndpoints(
-            context.documentStore(SellerEndpoints.FOLDER, Seller.class, Seller.NONE));
+    taxes = new TaxStore(context.stores().of(TaxStore.KIND), context.time());
+    sellers = new SellerEndpoints(context.stores().of(SellerRequests.SELLER));
     archive = new ReceiptWordingArchive(context, shows.book, sellers);
     context.dispatcher().listen(archive);
     receipts = new ReceiptService(context, archive, taxes);
-    attach(taxes);
     addRoutes(new TaxEndpoints(context.events(), taxes).routes());
     addRoutes(sellers.routes());
     addRoutes(

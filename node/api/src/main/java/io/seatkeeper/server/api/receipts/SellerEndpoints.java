@@ -6,6 +6,7 @@ import static io.seatkeeper.core.command.KeyRole.READER;
 import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.context.DocumentStore;
+import io.seatkeeper.server.api.shows.SellerRequests;
 import io.seatkeeper.server.api.shows.SellerRequests.Seller;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
@@ -22,10 +23,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Endpoints for the seller's details, which apply to all events of a workspace. */
 public final class SellerEndpoints {
-  static final String FOLDER = "seller/";
   private static final String PATH = "/v1/seller";
   private static final String NAME = "workspace";
-  static final String DOCUMENT = FOLDER + NAME;
+  static final String DOCUMENT = SellerRequests.SELLER.prefix() + NAME;
   private static final JsonBody<Seller> BODY = JsonBody.of(Seller.class);
 
   private final DocumentStore<Seller> folder;

@@ -27,7 +27,7 @@ final class TaxRateIndex {
     this.index = index;
     index.add(
         new DocumentProjection(
-            documents.folder(),
+            documents.kind().prefix(),
             SCHEMA,
             (sql, id, event, document) -> {
               for (TaxVersion version : documents.parse(document).versions()) {

@@ -3,8 +3,13 @@ package io.seatkeeper.server.api.receipts;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.context.DocumentStore;
 import io.seatkeeper.server.api.context.DocumentStore.Kept;
-import io.seatkeeper.server.api.context.EventAttachedData;
 import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.ticketing.receipt.TaxHistory;
@@ -17,8 +22,18 @@ import java.util.List;
  * at the time. The documents are keyed by event number and outlive a deleted event, because its
  * receipts can still be requested.
  */
-public final class TaxStore implements EventAttachedData {
-  static final String FOLDER = "taxes/";
+public final class TaxStore {
+
+  public static final DocumentKind<TaxHistory> KIND =
+      new DocumentKind<>(
+          "taxes/",
+          TaxHistory.class,
+          TaxHistory.NONE,
+          new DocumentOwner.EventNumber(),
+          OnGoLive.CUSTOM,
+          OnRestore.CUSTOM,
+          Archiving.WITH_EVENT,
+          QuotaClass.NORMAL);
 
   private static final int MAX_VERSIONS = 500;
 
@@ -73,11 +88,6 @@ public final class TaxStore implements EventAttachedData {
     folder.store(workspace, name, kept.revision(), longer);
   }
 
-  @Override
-  public void copy(EventMetadata event, NewDate date) throws InterruptedException {
-    hand(event.workspace(), event.number(), event.workspace(), date.event());
-  }
-
   /** Has an event of another workspace begin with the taxes of this one. */
   public void hand(String workspace, int event, String toWorkspace, int toEvent)
       throws InterruptedException {
@@ -85,15 +95,5 @@ public final class TaxStore implements EventAttachedData {
     if (latest != null && of(toWorkspace, toEvent).latest() == null) {
       tell(toWorkspace, toEvent, latest.taxes(), 0);
     }
-  }
-
-  @Override
-  public String folder() {
-    return "";
-  }
-
-  @Override
-  public void forget(EventMetadata event) {
-    // Its receipts can still be asked for.
   }
 }

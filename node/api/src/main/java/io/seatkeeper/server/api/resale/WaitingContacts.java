@@ -1,12 +1,13 @@
 package io.seatkeeper.server.api.resale;
 
-import io.avaje.jsonb.JsonType;
 import io.seatkeeper.core.command.WaitingListCommand.Demand;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.replication.personaldata.PersonalDataRecord;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.resale.ResaleBodies.NewEntry;
-import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.lifecycle.OnGoLive;
+import io.seatkeeper.server.lifecycle.PersonalDataKind;
+import io.seatkeeper.server.lifecycle.PersonalDataKind.BelongsTo;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import java.util.HexFormat;
 import java.util.List;
@@ -17,9 +18,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The addresses of waiting list entries. The sales log has only their pseudonyms. */
 public final class WaitingContacts {
-  private static final String KIND = "waiting";
-  private static final JsonType<Contact> WRITTEN = Json.type(Contact.class);
-  private static final JsonType<Contact> READ = Json.lenient(Contact.class);
+
+  public static final PersonalDataKind<Contact> KIND =
+      new PersonalDataKind<>("waiting", Contact.class, BelongsTo.EVENT, OnGoLive.SKIP_SALES);
 
   private final PersonalDataStore people;
 
@@ -57,19 +58,12 @@ public final class WaitingContacts {
     PersonalDataRecord record = people.record(event.workspace(), KIND, key(event, entry));
     return record == null
         ? null
-        : new StoredContact(
-            record.revision(), record.endsWallMillis(), READ.fromJson(record.bytes().toArray()));
+        : new StoredContact(record.revision(), record.endsWallMillis(), KIND.parse(record));
   }
 
   static PersonalDataChange storing(
       EventMetadata event, long entry, long revision, long endsWallMillis, Contact contact) {
-    return PersonalDataChange.store(
-        event.workspace(),
-        KIND,
-        key(event, entry),
-        revision,
-        endsWallMillis,
-        WRITTEN.toJsonBytes(contact));
+    return KIND.put(event.workspace(), key(event, entry), revision, endsWallMillis, contact);
   }
 
   void forget(EventMetadata event, long entry) throws InterruptedException {
@@ -79,7 +73,7 @@ public final class WaitingContacts {
   /** The ids of an event's contacts that match. */
   List<Long> ids(EventMetadata event, Predicate<Contact> wanted) {
     return people.records(event.workspace(), KIND, event.key() + "/").stream()
-        .filter(record -> wanted.test(READ.fromJson(record.bytes().toArray())))
+        .filter(record -> wanted.test(KIND.parse(record)))
         .map(
             record ->
                 HexFormat.fromHexDigitsToLong(record.key().substring(event.key().length() + 1)))
@@ -89,15 +83,12 @@ public final class WaitingContacts {
   /** The changes that make an event's confirmed contacts last until another time. */
   Stream<PersonalDataChange> keepingUntil(EventMetadata event, long endsWallMillis) {
     return people.records(event.workspace(), KIND, event.key() + "/").stream()
-        .filter(
-            record ->
-                record.endsWallMillis() != endsWallMillis
-                    && READ.fromJson(record.bytes().toArray()).confirmed)
+        .filter(record -> record.endsWallMillis() != endsWallMillis && KIND.parse(record).confirmed)
         .map(
             record ->
                 new PersonalDataChange(
                     event.workspace(),
-                    KIND,
+                    KIND.name(),
                     record.key(),
                     record.revision(),
                     endsWallMillis,

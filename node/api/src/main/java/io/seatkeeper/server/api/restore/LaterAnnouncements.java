@@ -52,7 +52,10 @@ record LaterAnnouncements(OfflineCluster cluster, ShardView later) {
   private static String whenAndWhere(ShardView catalogue, EventView event) {
     Show show =
         DocumentStore.read(
-            catalogue, event.workspace(), EventDetailsStore.FOLDER + event.key(), Show.class);
+            catalogue,
+            event.workspace(),
+            EventDetailsStore.KIND.prefix() + event.key(),
+            Show.class);
     StringJoiner facts = new StringJoiner(", ").setEmptyValue("no date");
     if (show != null) {
       Optional.ofNullable(show.startsAt()).ifPresent(time -> facts.add("starts " + time));
@@ -69,7 +72,7 @@ record LaterAnnouncements(OfflineCluster cluster, ShardView later) {
   }
 
   private void cancellation(EventView event) {
-    String name = EventCancellationStore.FOLDER + event.key();
+    String name = EventCancellationStore.KIND.prefix() + event.key();
     if (cluster.catalogue().paper(event.workspace(), name) == null
         && later.paper(event.workspace(), name) != null) {
       tell(
@@ -97,7 +100,7 @@ record LaterAnnouncements(OfflineCluster cluster, ShardView later) {
         DocumentStore.read(
             catalogue,
             event.workspace(),
-            EventMessages.FOLDER + event.key(),
+            EventMessages.MESSAGES.prefix() + event.key(),
             EventMessages.Stored.class);
     return stored == null ? Stream.empty() : stored.messages().stream();
   }

@@ -23,6 +23,8 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.replication.storage.DataDirectory;
+import io.seatkeeper.server.api.kinds.StoredData;
+import io.seatkeeper.server.api.receipts.ReceiptNumbers;
 import io.seatkeeper.server.api.restore.BackupEvents.Located;
 import io.seatkeeper.server.rebalance.ShardProvisioner;
 import java.io.IOException;
@@ -140,12 +142,12 @@ final class LaterEvents {
 
   private void copyDocuments(EventView event, int number) throws IOException {
     StoredDocument series =
-        laterCatalogue.paper(event.workspace(), LaterFacts.SERIES + event.event());
+        laterCatalogue.paper(event.workspace(), ReceiptNumbers.SERIES.prefix() + event.event());
     if (series != null) {
-      cluster.copy(series, LaterFacts.SERIES + number);
+      cluster.copy(series, ReceiptNumbers.SERIES.prefix() + number);
     }
     for (StoredDocument document : candidates(event)) {
-      if (!event.deleted() && LaterFacts.isAbout(document, event.key())) {
+      if (!event.deleted() && StoredData.KINDS.belongsToEvent(document.name(), event.key())) {
         cluster.copy(document, document.name());
       }
     }

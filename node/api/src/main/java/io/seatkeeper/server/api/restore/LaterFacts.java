@@ -7,9 +7,12 @@ import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.core.workspace.WorkspaceView;
-import io.seatkeeper.server.api.context.DeletedEventDocuments;
+import io.seatkeeper.server.api.kinds.StoredData;
 import io.seatkeeper.server.api.receipts.LaterReceipts;
 import io.seatkeeper.server.api.restore.BackupEvents.Located;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -23,24 +26,16 @@ import java.util.TreeMap;
  */
 record LaterFacts(
     OfflineCluster cluster, BackupEvents laterEvents, ShardView later, LaterEvents events) {
-  /** Numbers an event's receipts, by the event's number. */
-  static final String SERIES = "series/";
 
-  private static final List<String> OF_WORKSPACE =
-      List.of("sessions/", "revoked/", "dispute/", "till/", "collected/", "prefix/");
+  private static final List<String> OF_WORKSPACE = keptPrefixes(false);
+  private static final List<String> OF_EVENT = keptPrefixes(true);
 
-  /** Check-ins, and the revocation of scanners' passes, by the event's key. */
-  private static final List<String> OF_EVENT = List.of("scan/", "doors/");
-
-  /** Folders whose documents are not named after events, although a name may equal a key. */
-  private static final List<String> NOT_OF_EVENTS =
-      List.of("webhook/", "deliveries/", "connection/", "drawing/", "taxes/", "wording/", SERIES);
-
-  /** Whether a document is stored under an event's key. */
-  static boolean isAbout(StoredDocument document, String key) {
-    String name = document.name().substring(document.name().indexOf('/') + 1);
-    return (name.equals(key) || name.startsWith(key + DeletedEventDocuments.PART))
-        && NOT_OF_EVENTS.stream().noneMatch(document.name()::startsWith);
+  private static List<String> keptPrefixes(boolean ofEvent) {
+    return StoredData.KINDS.documents().stream()
+        .filter(kind -> kind.onRestore() == OnRestore.KEEP_LATEST)
+        .filter(kind -> (kind.owner() instanceof DocumentOwner.EventKey) == ofEvent)
+        .map(DocumentKind::prefix)
+        .toList();
   }
 
   void carryOver(List<SaleDifference> differences) throws IOException {

@@ -19,6 +19,7 @@ import io.seatkeeper.server.payment.stripe.StripeKeys;
 import io.seatkeeper.server.payment.stripe.StripeStatement.ProviderPayment;
 import io.seatkeeper.server.ticketing.personaldata.BackupBuyerReader;
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Instant;
@@ -210,7 +211,7 @@ public final class LaterSalesReport {
                     event.workspace(),
                     workspace ->
                         new BackupBuyerReader(
-                            people.records(workspace, BackupBuyerReader.KIND, "")))
+                            people.records(workspace, PersonalDataStore.ORDER.name(), "")))
                 .of(event.group(), reference);
     table.cell(buyer == null ? "" : buyer.name()).cell(buyer == null ? "" : buyer.mail());
   }

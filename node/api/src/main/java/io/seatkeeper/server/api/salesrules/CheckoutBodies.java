@@ -1,15 +1,33 @@
 package io.seatkeeper.server.api.salesrules;
 
 import io.avaje.jsonb.Json;
-import io.seatkeeper.server.api.context.ApiContext;
-import io.seatkeeper.server.api.context.DocumentStore;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.DocumentOwner.OnDeletion;
+import io.seatkeeper.server.lifecycle.DocumentOwner.OnNewDate;
+import io.seatkeeper.server.lifecycle.OnGoLive;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The bodies of an event's checkout settings. */
 public final class CheckoutBodies {
+
+  public static final DocumentKind<CheckoutSettings> SETTINGS =
+      new DocumentKind<>(
+          "checkout/",
+          CheckoutSettings.class,
+          CheckoutSettings.NONE,
+          new DocumentOwner.EventKey(OnNewDate.COPY, OnDeletion.DELETE),
+          OnGoLive.COPY,
+          OnRestore.ROLL_BACK,
+          Archiving.WITH_EVENT,
+          QuotaClass.NORMAL);
+
   private CheckoutBodies() {}
 
   /** An event's checkout settings. */
@@ -40,10 +58,6 @@ public final class CheckoutBodies {
           @Nullable List<CheckoutQuestion> questions) {
     public static final CheckoutSettings NONE =
         new CheckoutSettings(null, null, null, null, null, null, null);
-
-    public static DocumentStore<CheckoutSettings> store(ApiContext context) {
-      return context.documentStore("checkout/", CheckoutSettings.class, NONE);
-    }
 
     public List<CheckoutQuestion> questionsAsked() {
       return questions == null ? List.of() : questions;

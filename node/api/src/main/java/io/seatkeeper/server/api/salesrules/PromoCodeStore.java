@@ -1,18 +1,24 @@
 package io.seatkeeper.server.api.salesrules;
 
+import io.seatkeeper.core.command.ArchiveCommand.ArchiveDocuments;
 import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.replication.Reply;
-import io.seatkeeper.replication.Shard;
-import io.seatkeeper.server.api.context.CommandDispatcher;
-import io.seatkeeper.server.api.context.DeletedEventDocuments;
 import io.seatkeeper.server.api.context.DocumentStore;
-import io.seatkeeper.server.api.context.EventAttachedData;
+import io.seatkeeper.server.api.context.DocumentStores;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.salesrules.EventPromoCodes.Found;
 import io.seatkeeper.server.api.salesrules.EventPromoCodes.KeptList;
 import io.seatkeeper.server.api.salesrules.PromoCodeRequests.CodeTerms;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.DocumentOwner.OnDeletion;
+import io.seatkeeper.server.lifecycle.DocumentOwner.OnNewDate;
+import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.problem.ProblemException;
 import java.util.Comparator;
 import java.util.List;
@@ -21,20 +27,27 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Stores the promo codes of events, and the ticket types that need one. */
-public final class PromoCodeStore implements EventAttachedData {
+public final class PromoCodeStore {
+
+  public static final DocumentKind<EventPromoCodes> KIND =
+      new DocumentKind<>(
+          "codes/",
+          EventPromoCodes.class,
+          EventPromoCodes.NONE,
+          new DocumentOwner.EventKey(OnNewDate.CUSTOM, OnDeletion.DELETE),
+          OnGoLive.COPY,
+          OnRestore.ROLL_BACK,
+          Archiving.WITH_EVENT,
+          QuotaClass.NORMAL);
 
   private final DocumentStore<EventPromoCodes> folder;
 
   /** Parts of the same paper: they are deleted and come back with it. */
   private final DocumentStore<ImportedCodes> parts;
 
-  public PromoCodeStore(Shard catalogue, CommandDispatcher dispatcher) {
-    this.folder =
-        new DocumentStore<>(
-            catalogue, dispatcher, "codes/", EventPromoCodes.class, EventPromoCodes.NONE);
-    this.parts =
-        new DocumentStore<>(
-            catalogue, dispatcher, "codes/", ImportedCodes.class, ImportedCodes.NONE);
+  public PromoCodeStore(DocumentStores stores) {
+    this.folder = stores.of(KIND);
+    this.parts = stores.of(KIND.withType(ImportedCodes.class, ImportedCodes.NONE));
   }
 
   public EventPromoCodes of(EventMetadata event) {
@@ -80,7 +93,7 @@ public final class PromoCodeStore implements EventAttachedData {
   }
 
   private static String partOf(EventMetadata event, KeptList list) {
-    return event.key() + DeletedEventDocuments.PART + list.list();
+    return event.key() + ArchiveDocuments.PART + list.list();
   }
 
   /** The prices of an event that everybody may see. Not under a shard's lock. */
@@ -123,18 +136,5 @@ public final class PromoCodeStore implements EventAttachedData {
   public Reply change(String workspace, String event, UnaryOperator<EventPromoCodes> change)
       throws InterruptedException {
     return folder.change(workspace, event, change).reply();
-  }
-
-  @Override
-  public String folder() {
-    return folder.folder();
-  }
-
-  @Override
-  public void forget(EventMetadata event) throws InterruptedException {
-    for (KeptList list : of(event).lists()) {
-      parts.forget(event.workspace(), partOf(event, list));
-    }
-    folder.forget(event);
   }
 }

@@ -16,16 +16,14 @@ public final class SalesRulesFeature extends ApiFeature {
 
   public SalesRulesFeature(ApiContext context) {
     sales = new SaleBodies(context.time()::millis);
-    codes = new PromoCodeStore(context.catalogue(), context.dispatcher());
+    codes = new PromoCodeStore(context.stores());
     codeDesk =
         new PromoCodeValidator(
             codes, new CodeGuessLimiter(context.proxies(), context.time()), context.time());
     sale =
         new SaleRequestSupport(context.events(), context.dispatcher(), context.leases(), codeDesk);
-    checkout = CheckoutSettings.store(context);
+    checkout = context.stores().of(CheckoutBodies.SETTINGS);
     onlineSale = new OnlineSaleGate(context.time());
-    attach(codes);
-    attach(checkout);
     announce(sales.announcement());
     announce(PriceBodies.announcement(codes, context.time()));
   }

@@ -9,6 +9,14 @@ import io.seatkeeper.server.api.context.ApiFeature;
 import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.context.DocumentStore;
 import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.DocumentOwner.OnDeletion;
+import io.seatkeeper.server.lifecycle.DocumentOwner.OnNewDate;
+import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
@@ -22,6 +30,18 @@ import java.util.stream.Stream;
  * of its own, so that its documents are copied and deleted with their events.
  */
 public final class SeatsioConfigFeature extends ApiFeature {
+
+  public static final DocumentKind<SeatsioEventConfig> KIND =
+      new DocumentKind<>(
+          "seatsioconfig/",
+          SeatsioEventConfig.class,
+          SeatsioEventConfig.NONE,
+          new DocumentOwner.EventKey(OnNewDate.COPY, OnDeletion.DELETE),
+          OnGoLive.COPY,
+          OnRestore.ROLL_BACK,
+          Archiving.WITH_EVENT,
+          QuotaClass.NORMAL);
+
   private final CommandDispatcher dispatcher;
   private final DocumentStore<SeatsioEventConfig> documents;
 
@@ -36,9 +56,7 @@ public final class SeatsioConfigFeature extends ApiFeature {
 
   public SeatsioConfigFeature(ApiContext context) {
     dispatcher = context.dispatcher();
-    documents =
-        context.documentStore("seatsioconfig/", SeatsioEventConfig.class, SeatsioEventConfig.NONE);
-    attach(documents);
+    documents = context.stores().of(KIND);
   }
 
   SeatsioEventConfig of(EventMetadata event) {

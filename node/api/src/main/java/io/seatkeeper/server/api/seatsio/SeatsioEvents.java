@@ -21,6 +21,14 @@ import io.seatkeeper.server.auth.HoldToken;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.chartdetails.ChartDetails;
 import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.DocumentOwner.OnDeletion;
+import io.seatkeeper.server.lifecycle.DocumentOwner.OnNewDate;
+import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.problem.Problem;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -45,7 +53,20 @@ import org.jspecify.annotations.Nullable;
  * Events under the keys that Seats.io allows: any text, unique only within a workspace. A
  * workspace's events share one placement group, so one request can change several.
  */
-final class SeatsioEvents {
+public final class SeatsioEvents {
+
+  /** Stored before its event is created, so the clean-up of a reused key must leave it. */
+  public static final DocumentKind<Outer> KIND =
+      new DocumentKind<>(
+          "seatsio/",
+          Outer.class,
+          new Outer("", "", false),
+          new DocumentOwner.EventKey(OnNewDate.SKIP, OnDeletion.KEEP),
+          OnGoLive.COPY,
+          OnRestore.ROLL_BACK,
+          Archiving.NEVER,
+          QuotaClass.NORMAL);
+
   private static final Pattern PLAIN = Pattern.compile("[a-z0-9][a-z0-9_-]{0,63}");
   private static final int KEPT_CHARACTERS = 48;
   private static final int MAX_INDEXED = 100;
@@ -74,7 +95,7 @@ final class SeatsioEvents {
     this.details = details;
     this.shards = context.shards();
     this.events = context.events();
-    this.documents = context.documentStore("seatsio/", Outer.class, new Outer("", "", false));
+    this.documents = context.stores().of(KIND);
   }
 
   /** The key that an event gets here. */

@@ -31,6 +31,13 @@ import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.JsonBody;
+import io.seatkeeper.server.lifecycle.DataKinds;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.rebalance.ShardProvisioner;
@@ -43,9 +50,20 @@ import java.util.concurrent.Semaphore;
  * Creates the live workspace and copies the test workspace's data to it, except its sales. Progress
  * is stored in a document, so a retry resumes where it stopped.
  */
-final class GoLiveEndpoint {
+public final class GoLiveEndpoint {
+
+  public static final DocumentKind<Progress> PROGRESS =
+      new DocumentKind<>(
+          "trial/",
+          Progress.class,
+          Progress.NONE,
+          new DocumentOwner.Workspace(),
+          OnGoLive.SKIP,
+          OnRestore.ROLL_BACK,
+          Archiving.NEVER,
+          QuotaClass.NORMAL);
+
   private static final JsonBody<RealStart> START = JsonBody.of(RealStart.class);
-  private static final String FOLDER = "trial/";
   private static final String NAME = "move";
   private static final int TOKEN_SECRET_BYTES = 32;
 
@@ -54,6 +72,7 @@ final class GoLiveEndpoint {
 
   private final ApiContext context;
   private final ApiKeyCache keys;
+  private final DataKinds kinds;
   private final GoLiveEventMover mover;
   private final SetupFeature.CarryOver webhooks;
   private final DocumentStore<Progress> progress;
@@ -77,12 +96,14 @@ final class GoLiveEndpoint {
       ApiContext context,
       ApiKeyCache keys,
       GoLiveEventMover mover,
-      SetupFeature.CarryOver webhooks) {
+      SetupFeature.CarryOver webhooks,
+      DataKinds kinds) {
+    this.kinds = kinds;
     this.context = context;
     this.keys = keys;
     this.mover = mover;
     this.webhooks = webhooks;
-    this.progress = context.documentStore(FOLDER, Progress.class, Progress.NONE);
+    this.progress = context.stores().of(PROGRESS);
   }
 
   Route route() {
@@ -96,7 +117,8 @@ final class GoLiveEndpoint {
 
   static boolean isDone(Shard catalogue, String trial) {
     Progress done =
-        catalogue.read(view -> DocumentStore.read(view, trial, FOLDER + NAME, Progress.class));
+        catalogue.read(
+            view -> DocumentStore.read(view, trial, PROGRESS.prefix() + NAME, Progress.class));
     return done != null && !done.asked().isEmpty();
   }
 
@@ -123,7 +145,7 @@ final class GoLiveEndpoint {
       keys.refresh();
       RealWorkspace answer =
           new RealWorkspace(
-              real.workspace(), real.secretKey(), real.publicKey(), GoLiveExclusions.staysBehind());
+              real.workspace(), real.secretKey(), real.publicKey(), OnGoLive.skippedCategories());
       return CommandDispatcher.stamped(
               ApiResponse.json(201, Json.type(RealWorkspace.class), answer),
               context.catalogue().status().token())
@@ -202,23 +224,25 @@ final class GoLiveEndpoint {
       }
     }
     for (StoredDocument document : catalogue.read(view -> view.papers(trial, ""))) {
-      if (GoLiveExclusions.isCopied(document)) {
+      if (kinds.isCopiedOnGoLive(document)) {
         ask(
             catalogue,
             new StorePaper(real, document.name(), PaperCommand.ANY_REVISION, document.bytes()));
       }
     }
     for (PersonalDataRecord record : context.personalData().all(trial)) {
-      if (GoLiveExclusions.isCopied(record)) {
+      if (kinds.isCopiedOnGoLive(record)) {
         context
             .personalData()
-            .store(
-                real,
-                record.kind(),
-                record.key(),
-                PersonalDataChange.ANY_REVISION,
-                record.endsWallMillis(),
-                record.bytes().toArray());
+            .change(
+                List.of(
+                    new PersonalDataChange(
+                        real,
+                        record.kind(),
+                        record.key(),
+                        PersonalDataChange.ANY_REVISION,
+                        record.endsWallMillis(),
+                        record.bytes())));
       }
     }
     webhooks.carry(trial, real);

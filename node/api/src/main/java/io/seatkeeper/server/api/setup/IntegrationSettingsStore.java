@@ -14,6 +14,12 @@ import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.certificate.AcmeSettings;
 import io.seatkeeper.server.certificate.CertificateRenewer;
 import io.seatkeeper.server.certificate.StoredCertificate;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.mail.MailSettings;
 import io.seatkeeper.server.payment.stripe.StripeKeys;
 import io.seatkeeper.server.payment.stripe.StripeProvider;
@@ -31,8 +37,19 @@ import org.jspecify.annotations.Nullable;
  * them on this node. All but the card keys apply to every workspace, and the live workspace's
  * settings take precedence.
  */
-final class IntegrationSettingsStore implements CertificateRenewer.Store {
-  static final String FOLDER = "connection/";
+public final class IntegrationSettingsStore implements CertificateRenewer.Store {
+
+  public static final DocumentKind<MailAccount> KIND =
+      new DocumentKind<>(
+          "connection/",
+          MailAccount.class,
+          MailAccount.NONE,
+          new DocumentOwner.Workspace(),
+          OnGoLive.SKIP_CARD_KEYS,
+          OnRestore.CUSTOM,
+          Archiving.NEVER,
+          QuotaClass.NORMAL);
+
   static final String MAIL = "mail";
   static final String CARDS = "cards";
   static final String ADDRESS = "address";
@@ -49,11 +66,11 @@ final class IntegrationSettingsStore implements CertificateRenewer.Store {
   IntegrationSettingsStore(ApiContext context, IntegrationFileSettings outside) {
     this.context = context;
     this.outside = outside;
-    this.mail = context.documentStore(FOLDER, MailAccount.class, MailAccount.NONE);
-    this.cards = context.documentStore(FOLDER, CardKeys.class, CardKeys.NONE);
-    this.address = context.documentStore(FOLDER, WebAddress.class, WebAddress.NONE);
+    this.mail = context.stores().of(KIND);
+    this.cards = context.stores().of(KIND.withType(CardKeys.class, CardKeys.NONE));
+    this.address = context.stores().of(KIND.withType(WebAddress.class, WebAddress.NONE));
     this.certificate =
-        context.documentStore(FOLDER, StoredCertificate.class, StoredCertificate.NONE);
+        context.stores().of(KIND.withType(StoredCertificate.class, StoredCertificate.NONE));
     context.mail().restrictTo(this::maySendMail);
   }
 

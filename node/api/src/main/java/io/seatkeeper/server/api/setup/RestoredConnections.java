@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 /** Reads the credentials for outside services from a backup's catalogue. */
 public final class RestoredConnections {
   private static final String MAIL =
-      IntegrationSettingsStore.FOLDER + IntegrationSettingsStore.MAIL;
+      IntegrationSettingsStore.KIND.prefix() + IntegrationSettingsStore.MAIL;
   private static final String CARDS =
-      IntegrationSettingsStore.FOLDER + IntegrationSettingsStore.CARDS;
+      IntegrationSettingsStore.KIND.prefix() + IntegrationSettingsStore.CARDS;
 
   private RestoredConnections() {}
 

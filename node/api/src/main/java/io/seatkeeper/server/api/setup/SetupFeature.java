@@ -10,6 +10,7 @@ import io.seatkeeper.server.api.shows.EventDetailsFeature;
 import io.seatkeeper.server.api.texts.CustomTextsFeature;
 import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.certificate.CertificateRenewer;
+import io.seatkeeper.server.lifecycle.DataKinds;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 
 /** The owner's connections, and going live. */
@@ -36,12 +37,17 @@ public final class SetupFeature extends ApiFeature {
       EventsFeature events,
       ApiKeyCache keys,
       IntegrationFileSettings outside,
-      CarryOver webhooks) {
+      CarryOver webhooks,
+      DataKinds kinds) {
     IntegrationSettingsStore store = new IntegrationSettingsStore(context, outside);
     certificates = new CertificateRenewer(outside.acme(), store, context.time());
     GoLiveEndpoint endpoint =
         new GoLiveEndpoint(
-            context, keys, new GoLiveEventMover(context, events, orders, receipts.taxes), webhooks);
+            context,
+            keys,
+            new GoLiveEventMover(context, events, orders, receipts.taxes),
+            webhooks,
+            kinds);
     addRoutes(
         new IntegrationSettingsEndpoints(context, store, certificates, endpoint).routes(keys));
     addRoutes(new MailAndStripeProbe(context, texts.texts.pages(), shows.profiles).routes(keys));

@@ -4,25 +4,43 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.DocumentStore;
 import io.seatkeeper.server.api.context.DocumentStore.Kept;
-import io.seatkeeper.server.api.context.EventAttachedData;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.shows.EventCancellationBodies.CalledOff;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.DocumentOwner.OnDeletion;
+import io.seatkeeper.server.lifecycle.DocumentOwner.OnNewDate;
+import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.problem.ProblemException;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Stores which events are cancelled. */
-public final class EventCancellationStore implements EventAttachedData {
-  public static final String FOLDER = "calledoff/";
+public final class EventCancellationStore {
 
   /** A show is called off even when nobody can read what was said of it: its money is due then. */
   private static final CalledOff UNREADABLE = new CalledOff("1970-01-01T00:00:00Z", "", false);
 
+  /** Stays in memory, because a cancellation is enforced for as long as its event exists. */
+  public static final DocumentKind<CalledOff> KIND =
+      new DocumentKind<>(
+          "calledoff/",
+          CalledOff.class,
+          UNREADABLE,
+          new DocumentOwner.EventKey(OnNewDate.SKIP, OnDeletion.DELETE),
+          OnGoLive.SKIP_ENDED_EVENTS,
+          OnRestore.ROLL_BACK,
+          Archiving.NEVER,
+          QuotaClass.NORMAL);
+
   private final DocumentStore<CalledOff> documents;
 
   EventCancellationStore(ApiContext context) {
-    this.documents = context.documentStore(FOLDER, CalledOff.class, UNREADABLE);
+    this.documents = context.stores().of(KIND);
   }
 
   /** What was said of a show when it was called off; null when it was not. */
@@ -64,15 +82,5 @@ public final class EventCancellationStore implements EventAttachedData {
   /** How many shows were called off through this node. */
   long stores() {
     return documents.stores();
-  }
-
-  @Override
-  public String folder() {
-    return documents.folder();
-  }
-
-  @Override
-  public void forget(EventMetadata event) throws InterruptedException {
-    documents.forget(event);
   }
 }

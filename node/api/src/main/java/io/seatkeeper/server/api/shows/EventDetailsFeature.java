@@ -3,8 +3,7 @@ package io.seatkeeper.server.api.shows;
 import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.ApiFeature;
 import io.seatkeeper.server.api.salesrules.SalesRulesFeature;
-import io.seatkeeper.server.api.shows.EventDetailsBodies.Profile;
-import io.seatkeeper.server.api.shows.EventDetailsBodies.Show;
+import io.seatkeeper.server.lifecycle.DataKinds;
 
 /** Events' public details: time, venue and cancellation. */
 public final class EventDetailsFeature extends ApiFeature {
@@ -15,22 +14,16 @@ public final class EventDetailsFeature extends ApiFeature {
   public final OrganiserProfileStore profiles;
   public final EventListingCache board;
 
-  public EventDetailsFeature(ApiContext context, SalesRulesFeature terms) {
-    book =
-        new EventDetailsStore(
-            context.documentStore(EventDetailsStore.FOLDER, Show.class, Show.NONE));
+  public EventDetailsFeature(ApiContext context, SalesRulesFeature terms, DataKinds kinds) {
+    book = new EventDetailsStore(context.stores().of(EventDetailsStore.KIND));
     schedule = new EventSchedule(context.catalogue(), book.papers());
     calledOff = new EventCancellationStore(context);
     pictures = new PictureStore(context);
-    profiles =
-        new OrganiserProfileStore(
-            context.documentStore("profile/", Profile.class, Profile.NONE), pictures);
+    profiles = new OrganiserProfileStore(context.stores().of(OrganiserProfileStore.KIND), pictures);
     board = new EventListingCache(context, book, schedule, calledOff, terms, profiles);
-    attach(book);
-    attach(calledOff);
     addRoutes(new PictureEndpoints(pictures).routes());
     addRoutes(profiles.routes());
-    schedule(new UnusedPictureTask(context)::start);
+    schedule(new UnusedPictureTask(context, kinds)::start);
     schedule(new SaleClosingTask(context.shards(), schedule, context.time())::start);
   }
 }

@@ -3,17 +3,34 @@ package io.seatkeeper.server.api.shows;
 import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.server.api.context.DocumentStore;
 import io.seatkeeper.server.api.context.DocumentStore.Kept;
-import io.seatkeeper.server.api.context.EventAttachedData;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.shows.EventDetailsBodies.Show;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.DocumentOwner.OnDeletion;
+import io.seatkeeper.server.lifecycle.DocumentOwner.OnNewDate;
+import io.seatkeeper.server.lifecycle.OnGoLive;
+import java.time.Instant;
 
 /**
  * Stores the public details of events in the catalogue. They stay there when an event moves to
  * another shard.
  */
-public final class EventDetailsStore implements EventAttachedData {
-  /** What the names of its papers begin with. */
-  public static final String FOLDER = "show/";
+public final class EventDetailsStore {
+
+  public static final DocumentKind<Show> KIND =
+      new DocumentKind<>(
+          "show/",
+          Show.class,
+          Show.NONE,
+          new DocumentOwner.EventKey(OnNewDate.CUSTOM, OnDeletion.DELETE),
+          OnGoLive.COPY,
+          OnRestore.ROLL_BACK,
+          Archiving.WITH_EVENT,
+          QuotaClass.NORMAL);
 
   private final DocumentStore<Show> documents;
 
@@ -35,24 +52,14 @@ public final class EventDetailsStore implements EventAttachedData {
     return documents.ofDeleted(workspace, event);
   }
 
-  @Override
-  public String folder() {
-    return documents.folder();
-  }
-
   /** The same show at another time. */
-  @Override
-  public void copy(EventMetadata event, NewDate date) throws InterruptedException {
+  public void copyToDate(EventMetadata event, String newKey, Instant starts)
+      throws InterruptedException {
     Show show = of(event.workspace(), event.key()).record();
     documents.store(
         event.workspace(),
-        date.key(),
+        newKey,
         PaperCommand.ANY_REVISION,
-        ShowTimeParser.of(show).moved(show, date.starts()));
-  }
-
-  @Override
-  public void forget(EventMetadata event) throws InterruptedException {
-    documents.forget(event);
+        ShowTimeParser.of(show).moved(show, starts));
   }
 }

@@ -80,7 +80,8 @@ public final class EventListingCache implements EventListingSource {
     this.time = context.time();
     this.events = context.events();
     this.catalogue = context.catalogue();
-    this.sellers = context.documentStore("seller/", LegalPages.class, LegalPages.NONE);
+    this.sellers =
+        context.stores().of(SellerRequests.SELLER.withType(LegalPages.class, LegalPages.NONE));
     this.profiles = profiles;
     this.store = store;
     this.schedule = schedule;

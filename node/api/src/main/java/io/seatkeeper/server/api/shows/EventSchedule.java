@@ -71,7 +71,7 @@ public final class EventSchedule {
     Changes<DocumentKey> changes = catalogue.read(view -> view.indexes().changedDocuments(cursor));
     List<DocumentKey> changed = changes.keys();
     Set<DocumentKey> events = new HashSet<>(changed == null ? endByEvent.keySet() : Set.of());
-    String folder = documents.folder();
+    String folder = documents.kind().prefix();
     (changed == null
             ? DocumentMirror.list(catalogue, folder).stream().map(DocumentKey::of)
             : changed.stream().filter(key -> key.name().startsWith(folder)))
@@ -88,7 +88,7 @@ public final class EventSchedule {
         catalogue.read(
             view ->
                 view.indexes()
-                    .residentDocument(event.workspace(), documents.folder() + event.name()));
+                    .residentDocument(event.workspace(), documents.kind().prefix() + event.name()));
     End before = endByEvent.remove(event);
     if (before != null) {
       ends.remove(before);

@@ -16,6 +16,12 @@ import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.exchange.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.JsonBody;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.text.Letterhead;
@@ -26,6 +32,18 @@ import org.jspecify.annotations.Nullable;
 
 /** Stores organisers' public profiles, one document per workspace. */
 public final class OrganiserProfileStore {
+
+  public static final DocumentKind<Profile> KIND =
+      new DocumentKind<>(
+          "profile/",
+          Profile.class,
+          Profile.NONE,
+          new DocumentOwner.Workspace(),
+          OnGoLive.COPY,
+          OnRestore.ROLL_BACK,
+          Archiving.NEVER,
+          QuotaClass.NORMAL);
+
   private static final String PATH = "/v1/profile";
   private static final String NAME = "workspace";
   private static final JsonBody<Profile> BODY = JsonBody.of(Profile.class);

@@ -12,6 +12,12 @@ import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.auth.WorkspaceKeys;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import java.time.Duration;
@@ -28,10 +34,21 @@ import org.jspecify.annotations.Nullable;
  * caches never go stale. A picture arrives through the log, and is archived within a minute.
  */
 public final class PictureStore {
+
+  public static final DocumentKind<Bytes> KIND =
+      new DocumentKind<>(
+          "picture/",
+          Bytes.class,
+          Bytes.EMPTY,
+          new DocumentOwner.Workspace(),
+          OnGoLive.COPY,
+          OnRestore.ROLL_BACK,
+          Archiving.IMMEDIATELY,
+          QuotaClass.BULKY);
+
   /** The largest picture: the pages scale theirs down to a third of this. */
   static final int MAX_BYTES = 1 << 20;
 
-  public static final String PICTURES = "picture/";
   static final Pattern NAME = Pattern.compile("[0-9a-f]{32}\\.(jpeg|png|webp)");
   private static final int NAME_BYTES = 16;
 
@@ -108,14 +125,17 @@ public final class PictureStore {
     }
     String hash = HexFormat.of().formatHex(WorkspaceKeys.sha256().digest(bytes), 0, NAME_BYTES);
     String picture = hash + "." + kind.name().toLowerCase(Locale.ROOT);
-    StoredDocument stored = catalogue.read(view -> view.paper(workspace, PICTURES + picture));
+    StoredDocument stored = catalogue.read(view -> view.paper(workspace, KIND.prefix() + picture));
     if (stored == null || time.millis() - stored.storedWallMillis() > FRESH_MILLIS) {
       dispatcher.sendAndWait(
           catalogue,
           null,
           Request.unkeyed(
               new StorePaper(
-                  workspace, PICTURES + picture, StorePaper.ANY_REVISION, Bytes.copyOf(bytes))));
+                  workspace,
+                  KIND.prefix() + picture,
+                  StorePaper.ANY_REVISION,
+                  Bytes.copyOf(bytes))));
     }
     return picture;
   }
@@ -129,9 +149,9 @@ public final class PictureStore {
   /** The names of a workspace's pictures that begin with a text. Reads no file. */
   static Set<String> names(ShardView view, String workspace, String beginning) {
     return Stream.concat(
-            view.indexes().residentDocuments(workspace, PICTURES + beginning).stream()
-                .map(document -> document.name().substring(PICTURES.length())),
-            view.indexes().documentArchives(workspace, PICTURES + beginning).stream()
+            view.indexes().residentDocuments(workspace, KIND.prefix() + beginning).stream()
+                .map(document -> KIND.stripPrefix(document.name())),
+            view.indexes().documentArchives(workspace, KIND.prefix() + beginning).stream()
                 .map(ArchivedDocuments::subject))
         .collect(Collectors.toSet());
   }
@@ -143,7 +163,8 @@ public final class PictureStore {
             ? catalogue.read(
                 view -> {
                   for (WorkspaceView workspace : view.workspaces()) {
-                    StoredDocument document = view.paper(workspace.workspace(), PICTURES + picture);
+                    StoredDocument document =
+                        view.paper(workspace.workspace(), KIND.prefix() + picture);
                     if (document != null) {
                       return document;
                     }

@@ -3,10 +3,28 @@ package io.seatkeeper.server.api.shows;
 import io.avaje.jsonb.Json;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.OnGoLive;
 import org.jspecify.annotations.Nullable;
 
 /** The request bodies for the seller's details. */
 public final class SellerRequests {
+
+  public static final DocumentKind<Seller> SELLER =
+      new DocumentKind<>(
+          "seller/",
+          Seller.class,
+          Seller.NONE,
+          new DocumentOwner.Workspace(),
+          OnGoLive.COPY,
+          OnRestore.ROLL_BACK,
+          Archiving.NEVER,
+          QuotaClass.NORMAL);
+
   private SellerRequests() {}
 
   /** From whom buyers buy. */

@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.shows;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.RemovePaper;
 import io.seatkeeper.core.command.Command.StorePaper;
@@ -15,8 +16,11 @@ import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.context.DocumentStore;
 import io.seatkeeper.server.api.index.DocumentProjection;
 import io.seatkeeper.server.api.index.OrderIndex;
+import io.seatkeeper.server.lifecycle.DataKinds;
+import io.seatkeeper.server.lifecycle.DocumentKind;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import java.time.Duration;
 import java.util.HashSet;
@@ -39,16 +43,16 @@ final class UnusedPictureTask {
   /** The pictures that are in memory at a time. */
   private static final int BATCH = 16;
 
-  /** They are binary, and name no picture. Every other kind of document is searched. */
-  private static final List<String> BINARY =
-      List.of(PictureStore.PICTURES, "scan/", "drawing/", "response/");
-
   private final Shard catalogue;
   private final CommandDispatcher dispatcher;
   private final TimeSource time;
   private final OrderIndex index;
+  private final List<DocumentKind<?>> binary;
 
-  UnusedPictureTask(ApiContext context) {
+  UnusedPictureTask(ApiContext context, DataKinds kinds) {
+    // The documents of deleted events are still JSON.
+    this.binary =
+        kinds.filter(kind -> kind.type() == Bytes.class && !kind.equals(DocumentStore.DELETED));
     this.catalogue = context.catalogue();
     this.dispatcher = context.dispatcher();
     this.time = context.time();
@@ -56,7 +60,7 @@ final class UnusedPictureTask {
     // Event details are the only archived documents that name pictures.
     index.add(
         new DocumentProjection(
-            EventDetailsStore.FOLDER,
+            EventDetailsStore.KIND.prefix(),
             """
             CREATE TABLE posters (
               document_id INTEGER REFERENCES documents ON DELETE CASCADE,
@@ -95,7 +99,7 @@ final class UnusedPictureTask {
       remove(
           workspace,
           batch.stream()
-              .map(name -> PictureStore.PICTURES + name)
+              .map(name -> PictureStore.KIND.prefix() + name)
               .flatMap(
                   name -> Stream.ofNullable(catalogue.read(view -> view.paper(workspace, name))))
               .filter(picture -> picture.storedWallMillis() < uploadedBefore)
@@ -111,7 +115,7 @@ final class UnusedPictureTask {
     // An event may have been saved with one of them since the search.
     Set<String> usedNow = unused.isEmpty() ? Set.of() : used(workspace);
     for (StoredDocument picture : unused) {
-      if (usedNow.contains(picture.name().substring(PictureStore.PICTURES.length()))) {
+      if (usedNow.contains(PictureStore.KIND.stripPrefix(picture.name()))) {
         send(new StorePaper(workspace, picture.name(), 0, picture.bytes()));
       }
     }
@@ -128,7 +132,7 @@ final class UnusedPictureTask {
                         row -> row.getString(1),
                         workspace)));
     catalogue.read(view -> view.indexes().residentDocuments(workspace, "")).stream()
-        .filter(document -> BINARY.stream().noneMatch(document.name()::startsWith))
+        .filter(document -> binary.stream().noneMatch(kind -> kind.matches(document.name())))
         .flatMap(UnusedPictureTask::namedIn)
         .forEach(used::add);
     return used;

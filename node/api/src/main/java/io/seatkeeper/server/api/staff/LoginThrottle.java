@@ -1,13 +1,14 @@
 package io.seatkeeper.server.api.staff;
 
-import io.avaje.jsonb.JsonType;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.replication.personaldata.PersonalDataRecord;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.orders.OrderOperations;
 import io.seatkeeper.server.auth.WorkspaceKeys;
-import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.lifecycle.OnGoLive;
+import io.seatkeeper.server.lifecycle.PersonalDataKind;
+import io.seatkeeper.server.lifecycle.PersonalDataKind.BelongsTo;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -21,10 +22,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param key an account's id, or from {@link #keyOfUnknown}
  */
-record LoginThrottle(PersonalDataStore people, TimeSource time, String workspace, String key) {
-  static final String KIND = "logins";
+public record LoginThrottle(
+    PersonalDataStore people, TimeSource time, String workspace, String key) {
 
-  private static final JsonType<LoginAttempts> TYPE = Json.lenient(LoginAttempts.class);
+  public static final PersonalDataKind<LoginAttempts> KIND =
+      new PersonalDataKind<>("logins", LoginAttempts.class, BelongsTo.WORKSPACE, OnGoLive.COPY);
+
   private static final Duration RETENTION = Duration.ofDays(365);
 
   /**
@@ -64,7 +67,7 @@ record LoginThrottle(PersonalDataStore people, TimeSource time, String workspace
       long ends = time.millis() + RETENTION.toMillis();
       if (after.equals(before)
           || OrderOperations.tolerating(
-              () -> people.store(workspace, KIND, key, revision, ends, TYPE.toJsonBytes(after)),
+              () -> people.store(workspace, KIND, key, revision, ends, after),
               Rejection.PAPER_CHANGED)) {
         return;
       }
@@ -73,6 +76,6 @@ record LoginThrottle(PersonalDataStore people, TimeSource time, String workspace
   }
 
   private static LoginAttempts parse(@Nullable PersonalDataRecord record) {
-    return record == null ? LoginAttempts.NONE : TYPE.fromJson(record.bytes().toArray());
+    return record == null ? LoginAttempts.NONE : KIND.parse(record);
   }
 }

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * state, but nobody may keep access that they lacked at the restore point or have lost since.
  */
 public final class RestoredStaff {
-  private static final String GRANTS = StaffGrants.FOLDER + StaffGrants.NAME;
+  private static final String GRANTS = StaffGrants.KIND.prefix() + StaffGrants.NAME;
 
   private final ShardView restored;
   private final Map<String, Grant> atPoint;
@@ -71,7 +71,7 @@ public final class RestoredStaff {
   public Changes changes(List<PersonalDataRecord> personalData) {
     String workspace = ApiKeyCache.leading(restored.workspaces()).workspace();
     List<PersonalDataRecord> records =
-        personalData.stream().filter(record -> record.kind().equals(StaffStore.KIND)).toList();
+        personalData.stream().filter(StaffStore.KIND::matches).toList();
     String latest =
         records.stream()
             .max(Comparator.comparingLong(PersonalDataRecord::revision))
@@ -85,19 +85,14 @@ public final class RestoredStaff {
       StaffAccount account = null;
       if (record.workspace().equals(latest)) {
         removed.remove(record.key());
-        account = restore(StaffStore.ACCOUNT.fromJson(record.bytes().toArray()));
+        account = restore(StaffStore.KIND.parse(record));
       }
       // Also the failed logins, or an intruder's lock-out of the owner would outlast the restore.
       erased.addAll(StaffStore.erasure(record.workspace(), record.key()));
       if (account != null) {
         stored.add(
-            PersonalDataChange.store(
-                workspace,
-                StaffStore.KIND,
-                account.id(),
-                PersonalDataChange.ANY_REVISION,
-                Long.MAX_VALUE,
-                StaffStore.ACCOUNT.toJsonBytes(account)));
+            StaffStore.KIND.put(
+                workspace, account.id(), PersonalDataChange.ANY_REVISION, Long.MAX_VALUE, account));
         if (account.isActive()) {
           grants.add(account.grant());
         }

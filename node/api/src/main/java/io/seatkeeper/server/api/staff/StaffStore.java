@@ -1,6 +1,5 @@
 package io.seatkeeper.server.api.staff;
 
-import io.avaje.jsonb.JsonType;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.workspace.WorkspaceView;
@@ -14,7 +13,9 @@ import io.seatkeeper.server.api.setup.SetupFeature;
 import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.auth.StaffGrants;
 import io.seatkeeper.server.auth.WorkspaceKeys;
-import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.lifecycle.OnGoLive;
+import io.seatkeeper.server.lifecycle.PersonalDataKind;
+import io.seatkeeper.server.lifecycle.PersonalDataKind.BelongsTo;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import io.seatkeeper.server.ticketing.personaldata.MailAddress;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
@@ -29,10 +30,12 @@ import org.jspecify.annotations.Nullable;
  * Stores the staff accounts of the leading workspace, and keeps their {@link StaffGrants} in step.
  * Going live copies both, after which the originals are erased. Not for event loops.
  */
-final class StaffStore {
-  static final String KIND = "staff";
+public final class StaffStore {
+
+  public static final PersonalDataKind<StaffAccount> KIND =
+      new PersonalDataKind<>("staff", StaffAccount.class, BelongsTo.WORKSPACE, OnGoLive.COPY);
+
   private static final long SYNC_MILLIS = 10_000;
-  static final JsonType<StaffAccount> ACCOUNT = Json.lenient(StaffAccount.class);
 
   private final ApiContext context;
   private final PersonalDataStore people;
@@ -46,7 +49,7 @@ final class StaffStore {
     this.context = context;
     this.people = context.personalData();
     this.keys = keys;
-    this.grants = context.documentStore(StaffGrants.FOLDER, StaffGrants.class, StaffGrants.NONE);
+    this.grants = context.stores().of(StaffGrants.KIND);
   }
 
   WorkspaceView workspace() {
@@ -56,10 +59,7 @@ final class StaffStore {
   List<Stored> all() {
     String workspace = workspace().workspace();
     return people.records(workspace, KIND, "").stream()
-        .map(
-            record ->
-                new Stored(
-                    workspace, record.revision(), ACCOUNT.fromJson(record.bytes().toArray())))
+        .map(record -> new Stored(workspace, record.revision(), KIND.parse(record)))
         .toList();
   }
 
@@ -103,13 +103,7 @@ final class StaffStore {
 
   /** Replaces an account, unless it has changed since it was read. */
   void save(Stored before, StaffAccount account) throws InterruptedException {
-    people.store(
-        before.workspace,
-        KIND,
-        account.id(),
-        before.revision,
-        Long.MAX_VALUE,
-        ACCOUNT.toJsonBytes(account));
+    people.store(before.workspace, KIND, account.id(), before.revision, Long.MAX_VALUE, account);
     syncGrants();
   }
 
@@ -120,15 +114,10 @@ final class StaffStore {
 
   /** The changes that erase everything about an account. */
   static List<PersonalDataChange> erasure(String workspace, String id) {
-    long any = PersonalDataChange.ANY_REVISION;
     return Stream.concat(
-            Stream.of(KIND, LoginThrottle.KIND)
-                .map(kind -> PersonalDataChange.forget(workspace, kind, id, any)),
+            Stream.of(KIND, LoginThrottle.KIND).map(kind -> kind.erase(workspace, id)),
             StaffEmails.KINDS.stream()
-                .map(
-                    mail ->
-                        PersonalDataChange.forget(
-                            workspace, UndeliveredMails.KIND, id + "/" + mail, any)))
+                .map(mail -> UndeliveredMails.KIND.erase(workspace, id + "/" + mail)))
         .toList();
   }
 

@@ -10,6 +10,12 @@ import io.seatkeeper.server.api.context.DocumentStore.Kept;
 import io.seatkeeper.server.api.texts.TextRequests.OwnText;
 import io.seatkeeper.server.api.texts.TextRequests.OwnTexts;
 import io.seatkeeper.server.api.texts.TextRequests.Wording;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.ticketing.page.PageTexts;
 import java.util.HashMap;
@@ -23,6 +29,18 @@ import org.jspecify.annotations.Nullable;
  * Stores organisers' custom texts, one document for each language, and passes them to the pages.
  */
 public final class CustomTextStore {
+
+  public static final DocumentKind<OwnTexts> KIND =
+      new DocumentKind<>(
+          "text/",
+          OwnTexts.class,
+          new OwnTexts(List.of()),
+          new DocumentOwner.Workspace(),
+          OnGoLive.COPY,
+          OnRestore.ROLL_BACK,
+          Archiving.NEVER,
+          QuotaClass.NORMAL);
+
   private final DocumentStore<OwnTexts> documents;
   private final Shard catalogue;
   private final PageTexts pages = new PageTexts();

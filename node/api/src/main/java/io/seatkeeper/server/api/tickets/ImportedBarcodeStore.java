@@ -1,15 +1,22 @@
 package io.seatkeeper.server.api.tickets;
 
 import io.avaje.jsonb.Json;
+import io.seatkeeper.core.command.ArchiveCommand.ArchiveDocuments;
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.order.TicketHistory;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.api.context.ApiContext;
-import io.seatkeeper.server.api.context.DeletedEventDocuments;
 import io.seatkeeper.server.api.context.DocumentStore;
-import io.seatkeeper.server.api.context.EventAttachedData;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.auth.WorkspaceKeys;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.DocumentOwner.OnDeletion;
+import io.seatkeeper.server.lifecycle.DocumentOwner.OnNewDate;
+import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.ticketing.ticket.TicketPlace;
 import io.seatkeeper.server.ticketing.ticket.TicketPlaces;
 import java.nio.charset.StandardCharsets;
@@ -30,7 +37,19 @@ import java.util.stream.Stream;
  * Stores which tickets the barcodes of another system stand for. Only hashes are stored and sent to
  * scanners. Not for event loops.
  */
-public final class ImportedBarcodeStore implements EventAttachedData {
+public final class ImportedBarcodeStore {
+
+  public static final DocumentKind<Part> KIND =
+      new DocumentKind<>(
+          "barcodes/",
+          Part.class,
+          new Part(Map.of()),
+          new DocumentOwner.EventKey(OnNewDate.SKIP, OnDeletion.DELETE),
+          OnGoLive.SKIP_CHECK_IN,
+          OnRestore.ROLL_BACK,
+          Archiving.WITH_EVENT,
+          QuotaClass.NORMAL);
+
   /** Each is one log entry; together they hold the tickets of the largest venue. */
   private static final int PARTS = 16;
 
@@ -65,7 +84,7 @@ public final class ImportedBarcodeStore implements EventAttachedData {
   }
 
   ImportedBarcodeStore(ApiContext context, TicketPlaceLookup places) {
-    this.documents = context.documentStore("barcodes/", Part.class, new Part(Map.of()));
+    this.documents = context.stores().of(KIND);
     this.places = places;
   }
 
@@ -78,7 +97,7 @@ public final class ImportedBarcodeStore implements EventAttachedData {
   }
 
   private static String name(EventMetadata event, int part) {
-    return event.key() + DeletedEventDocuments.PART + part;
+    return event.key() + ArchiveDocuments.PART + part;
   }
 
   /** An event's entries by order. */
@@ -202,18 +221,6 @@ public final class ImportedBarcodeStore implements EventAttachedData {
                                 && tickets.stream().noneMatch(entry::isFor)));
                 entries.add(new Entry(hash, ticket.object(), ticket.ordinal()));
               });
-    }
-  }
-
-  @Override
-  public String folder() {
-    return documents.folder();
-  }
-
-  @Override
-  public void forget(EventMetadata event) throws InterruptedException {
-    for (int part = 0; part < PARTS; part++) {
-      documents.forget(event.workspace(), name(event, part));
     }
   }
 }

@@ -10,6 +10,14 @@ import io.seatkeeper.server.api.shows.EventDetailsFeature;
 import io.seatkeeper.server.api.shows.ShowTimeParser;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.DocumentOwner.OnDeletion;
+import io.seatkeeper.server.lifecycle.DocumentOwner.OnNewDate;
+import io.seatkeeper.server.lifecycle.OnGoLive;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
@@ -18,6 +26,18 @@ import org.jspecify.annotations.Nullable;
 
 /** An event's settings for its waiting list, returns and transfers, and when they apply. */
 public final class ResalePolicy {
+
+  public static final DocumentKind<ResaleSettings> KIND =
+      new DocumentKind<>(
+          "resale/",
+          ResaleSettings.class,
+          new ResaleSettings(null, null, null, null, null, null),
+          new DocumentOwner.EventKey(OnNewDate.COPY, OnDeletion.DELETE),
+          OnGoLive.COPY,
+          OnRestore.ROLL_BACK,
+          Archiving.WITH_EVENT,
+          QuotaClass.NORMAL);
+
   private static final int OFFER_MINUTES = 240;
   private static final int CLOSES_MINUTES_BEFORE = 120;
 
@@ -26,11 +46,7 @@ public final class ResalePolicy {
   private final TimeSource time;
 
   ResalePolicy(ApiContext context, EventDetailsFeature shows) {
-    this.store =
-        context.documentStore(
-            "resale/",
-            ResaleSettings.class,
-            new ResaleSettings(null, null, null, null, null, null));
+    this.store = context.stores().of(KIND);
     this.shows = shows;
     this.time = context.time();
   }

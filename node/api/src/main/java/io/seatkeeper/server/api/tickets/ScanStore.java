@@ -1,8 +1,7 @@
 package io.seatkeeper.server.api.tickets;
 
+import io.seatkeeper.core.command.ArchiveCommand.ArchiveDocuments;
 import io.seatkeeper.core.command.Bytes;
-import io.seatkeeper.core.command.Command.PaperCommand;
-import io.seatkeeper.core.command.Command.RemovePaper;
 import io.seatkeeper.core.command.Command.StorePaper;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Rejection;
@@ -12,9 +11,15 @@ import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.context.CommandDispatcher;
-import io.seatkeeper.server.api.context.DeletedEventDocuments;
-import io.seatkeeper.server.api.context.EventAttachedData;
-import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.context.DocumentStore;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.DocumentOwner.OnDeletion;
+import io.seatkeeper.server.lifecycle.DocumentOwner.OnNewDate;
+import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
@@ -34,11 +39,21 @@ import java.util.stream.IntStream;
  * scanner has its own documents and numbers its scans, so duplicate or out-of-order scans are
  * stored once, in order.
  */
-public final class ScanStore implements EventAttachedData {
-  private static final String SCANS = "scan/";
+public final class ScanStore {
+
+  public static final DocumentKind<Bytes> KIND =
+      new DocumentKind<>(
+          "scan/",
+          Bytes.class,
+          Bytes.EMPTY,
+          new DocumentOwner.EventKey(OnNewDate.SKIP, OnDeletion.DELETE),
+          OnGoLive.SKIP_CHECK_IN,
+          OnRestore.KEEP_LATEST,
+          Archiving.WITH_EVENT,
+          QuotaClass.NORMAL);
 
   /** Comes before a phone's name. */
-  private static final String PHONE = ".P";
+  private static final String PHONE = ArchiveDocuments.PART;
 
   private static final int MAX_SHEETS = 10_000;
 
@@ -104,7 +119,7 @@ public final class ScanStore implements EventAttachedData {
     String name = document.name();
     int mark = name.indexOf(PHONE);
     int dot = name.lastIndexOf('.');
-    String event = name.substring(SCANS.length(), mark);
+    String event = name.substring(KIND.prefix().length(), mark);
     String phone = name.substring(mark + PHONE.length(), dot);
     int first = Integer.parseInt(name.substring(dot + 1)) * ScanChunk.MOST;
     ScanChunk chunk = ScanChunk.read(document.bytes().toArray());
@@ -123,7 +138,7 @@ public final class ScanStore implements EventAttachedData {
 
   /** The revision that first had something of a document: its own, unless it has older scans. */
   public static long firstRevision(StoredDocument document) {
-    if (!document.name().startsWith(SCANS)) {
+    if (!KIND.matches(document.name())) {
       return document.revision();
     }
     try {
@@ -170,8 +185,7 @@ public final class ScanStore implements EventAttachedData {
 
   /** The same of a deleted event that can be brought back. */
   public List<PhoneScans> ofDeleted(String workspace, int event) {
-    String kind = SCANS.substring(0, SCANS.length() - 1);
-    return in(workspace, DeletedEventDocuments.aside(event, kind) + PHONE, Map.of());
+    return in(workspace, DocumentStore.nameAfterDeletion(KIND, event) + PHONE, Map.of());
   }
 
   /**
@@ -202,27 +216,9 @@ public final class ScanStore implements EventAttachedData {
     return List.copyOf(phones.values());
   }
 
-  @Override
-  public String folder() {
-    return SCANS;
-  }
-
-  /** Forgets the scans of an event that is gone: another one may get its key. */
-  @Override
-  public void forget(EventMetadata event) throws InterruptedException {
-    String workspace = event.workspace();
-    String key = event.key();
-    for (StoredDocument document : catalogue.read(view -> view.papers(workspace, folder(key)))) {
-      dispatcher.sendAndWait(
-          catalogue,
-          null,
-          Request.unkeyed(new RemovePaper(workspace, document.name(), PaperCommand.ANY_REVISION)));
-    }
-  }
-
   /** Events have no capital letters in their keys: none begins as another one's papers do. */
   private static String folder(String event) {
-    return SCANS + event + PHONE;
+    return KIND.prefix() + event + PHONE;
   }
 
   /** The tickets of an event that any phone has scanned, without the scans that were undone. */

@@ -7,19 +7,28 @@ import io.seatkeeper.core.workspace.WorkspaceKey;
 import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.context.DocumentStore;
+import io.seatkeeper.server.api.context.DocumentStores;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.quarantine.Restores;
 import io.seatkeeper.server.api.tickets.CheckInBodies.DoorSeries;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.auth.HoldTokenSigner;
+import io.seatkeeper.server.auth.RevokedSessions;
 import io.seatkeeper.server.auth.ScannerToken;
 import io.seatkeeper.server.auth.ScannerToken.Door;
 import io.seatkeeper.server.auth.ScannerTokenSigner;
 import io.seatkeeper.server.auth.SigningKey;
 import io.seatkeeper.server.auth.StaffGrants;
 import io.seatkeeper.server.auth.WorkspaceKeys;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.DocumentOwner.OnDeletion;
+import io.seatkeeper.server.lifecycle.DocumentOwner.OnNewDate;
+import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.problem.ProblemException;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,6 +46,19 @@ import org.jspecify.annotations.Nullable;
  * event.
  */
 public final class ScannerKeys {
+
+  /** Survives a deletion: a revoked token must not open the next event with the key. */
+  public static final DocumentKind<DoorSeries> SERIES =
+      new DocumentKind<>(
+          "doors/",
+          DoorSeries.class,
+          new DoorSeries(0),
+          new DocumentOwner.EventKey(OnNewDate.SKIP, OnDeletion.KEEP),
+          OnGoLive.SKIP_CHECK_IN,
+          OnRestore.KEEP_LATEST,
+          Archiving.WITH_EVENT,
+          QuotaClass.NORMAL);
+
   private static final String ISSUED = "scanners";
   private static final int MAX_ISSUED = 1_000;
 
@@ -69,20 +91,14 @@ public final class ScannerKeys {
     }
   }
 
-  public ScannerKeys(
-      Shard catalogue, CommandDispatcher dispatcher, Restores restores, TimeSource time) {
+  public ScannerKeys(Shard catalogue, DocumentStores stores, Restores restores, TimeSource time) {
     this.restores = restores;
     this.issued =
-        new DocumentStore<>(
-            catalogue, dispatcher, "sessions/", IssuedTokens.class, new IssuedTokens(List.of()));
+        stores.of(RevokedSessions.KIND.withType(IssuedTokens.class, new IssuedTokens(List.of())));
     this.time = time;
     this.catalogue = catalogue;
-    this.staff =
-        new DocumentStore<>(
-            catalogue, dispatcher, StaffGrants.FOLDER, StaffGrants.class, StaffGrants.NONE);
-    // No event's deletion forgets these papers: what was ended must not open the next event.
-    this.series =
-        new DocumentStore<>(catalogue, dispatcher, "doors/", DoorSeries.class, new DoorSeries(0));
+    this.staff = stores.of(StaffGrants.KIND);
+    this.series = stores.of(SERIES);
   }
 
   /** A new pass, which ends with the key that asks for it. */

@@ -26,7 +26,6 @@ public final class TicketsFeature extends ApiFeature {
     places = new TicketPlaceLookup(context);
     scans = new ScanStore(context.shards(), context.dispatcher());
     resale = new ResalePolicy(context, shows);
-    attach(resale.store());
     access = new TicketAccess(orders.orders, resale);
     holders = new TicketHolders(places, context.archive(), context.personalData());
     addRoutes(
@@ -42,13 +41,11 @@ public final class TicketsFeature extends ApiFeature {
             access,
             context.personalData(),
             context.time());
-    attach(scans);
     barcodes = new ImportedBarcodeStore(context, places);
-    attach(barcodes);
     addRoutes(
         new CheckInEndpoints(
                 new ScannerKeys(
-                    context.catalogue(), context.dispatcher(), context.restores(), context.time()),
+                    context.catalogue(), context.stores(), context.restores(), context.time()),
                 context.events(),
                 shows.book,
                 scans,

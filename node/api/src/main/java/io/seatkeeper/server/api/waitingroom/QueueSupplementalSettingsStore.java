@@ -2,21 +2,37 @@ package io.seatkeeper.server.api.waitingroom;
 
 import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.DocumentStore;
-import io.seatkeeper.server.api.context.EventAttachedData;
 import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.DocumentOwner.OnDeletion;
+import io.seatkeeper.server.lifecycle.DocumentOwner.OnNewDate;
+import io.seatkeeper.server.lifecycle.OnGoLive;
 import java.util.function.UnaryOperator;
 
 /**
  * Stores the notes of events' queues. An added date has its own queue, and starts without notes.
  */
-final class QueueSupplementalSettingsStore implements EventAttachedData {
+public final class QueueSupplementalSettingsStore {
+
+  public static final DocumentKind<QueueSupplementalSettings> KIND =
+      new DocumentKind<>(
+          "line/",
+          QueueSupplementalSettings.class,
+          QueueSupplementalSettings.NONE,
+          new DocumentOwner.EventKey(OnNewDate.SKIP, OnDeletion.DELETE),
+          OnGoLive.COPY,
+          OnRestore.ROLL_BACK,
+          Archiving.WITH_EVENT,
+          QuotaClass.NORMAL);
 
   private final DocumentStore<QueueSupplementalSettings> documents;
 
   QueueSupplementalSettingsStore(ApiContext context) {
-    this.documents =
-        context.documentStore(
-            "line/", QueueSupplementalSettings.class, QueueSupplementalSettings.NONE);
+    this.documents = context.stores().of(KIND);
   }
 
   QueueSupplementalSettings of(EventMetadata metadata) {
@@ -27,15 +43,5 @@ final class QueueSupplementalSettingsStore implements EventAttachedData {
       EventMetadata metadata, UnaryOperator<QueueSupplementalSettings> change)
       throws InterruptedException {
     return documents.change(metadata.workspace(), metadata.key(), change);
-  }
-
-  @Override
-  public String folder() {
-    return documents.folder();
-  }
-
-  @Override
-  public void forget(EventMetadata metadata) throws InterruptedException {
-    documents.forget(metadata);
   }
 }

@@ -37,7 +37,6 @@ public final class WaitingRoomFeature extends ApiFeature {
     QueueSigningKeys keys =
         new QueueSigningKeys(context.events(), context.catalogue(), context.time());
     QueueSupplementalSettingsStore store = new QueueSupplementalSettingsStore(context);
-    attach(store);
     QueueJoinBatcher slips =
         new QueueJoinBatcher(
             (event, command) -> logged(context.dispatcher(), event, command),

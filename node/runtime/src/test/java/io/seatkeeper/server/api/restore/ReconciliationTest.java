@@ -157,6 +157,19 @@ class ReconciliationTest {
   }
 
   @Test
+  void shouldRollBackADocumentThatIsOnlyNamedLikeALaterEvent() throws Exception {
+    scene.send("PUT", "/v1/texts/it/shop.hold", "{\"text\":\"Before the mark\"}");
+    scene.mark();
+    scene.send("PUT", "/v1/texts/it/shop.hold", "{\"text\":\"After the mark\"}");
+    scene.gala = TestShop.open(scene.server, "it");
+    scene.buy("ada", A1);
+
+    scene.restore(true);
+
+    assertThat(scene.get("/v1/texts/it").body()).contains("Before the mark");
+  }
+
+  @Test
   void shouldFindTheSalesOfAnEventThatWasPurged() throws Exception {
     scene.mark();
     Opened later = scene.buy("ada", A1);

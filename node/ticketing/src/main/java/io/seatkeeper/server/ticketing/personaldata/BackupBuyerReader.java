@@ -1,8 +1,6 @@
 package io.seatkeeper.server.ticketing.personaldata;
 
-import io.avaje.jsonb.JsonType;
 import io.seatkeeper.replication.personaldata.PersonalDataRecord;
-import io.seatkeeper.server.json.Json;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,16 +8,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the buyers in a backup, without a running node. */
 public final class BackupBuyerReader {
-  /** The kind of the records to look for. */
-  public static final String KIND = PersonalDataStore.ORDER;
-
-  private static final JsonType<Buyer> BUYER = Json.lenient(Buyer.class);
 
   private final Map<String, Buyer> byKey = new HashMap<>();
 
   public BackupBuyerReader(List<PersonalDataRecord> records) {
     for (PersonalDataRecord record : records) {
-      byKey.put(record.key(), BUYER.fromJson(record.bytes().toArray()));
+      byKey.put(record.key(), PersonalDataStore.ORDER.parse(record));
     }
   }
 

@@ -1,11 +1,12 @@
 package io.seatkeeper.server.ticketing.personaldata;
 
-import io.avaje.jsonb.JsonType;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.replication.personaldata.PersonalDataRecord;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.lifecycle.OnGoLive;
+import io.seatkeeper.server.lifecycle.PersonalDataKind;
+import io.seatkeeper.server.lifecycle.PersonalDataKind.BelongsTo;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.Kept;
 import java.time.Instant;
@@ -21,9 +22,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Not for event loops. Methods throw like those of {@link PersonalDataStore}.
  */
 public final class MailOutbox {
-  private static final String UNSENT = "mail";
-  private static final JsonType<QueuedEmail> WRITTEN = Json.type(QueuedEmail.class);
-  private static final JsonType<QueuedEmail> READ = Json.lenient(QueuedEmail.class);
+
+  public static final PersonalDataKind<QueuedEmail> UNSENT =
+      new PersonalDataKind<>("mail", QueuedEmail.class, BelongsTo.WORKSPACE, OnGoLive.SKIP_SALES);
 
   private final TimeSource time;
   private final PersonalDataStore people;
@@ -53,8 +54,7 @@ public final class MailOutbox {
 
   private static Waiting waiting(String workspace, PersonalDataRecord record) {
     String[] key = record.key().split("/", 3);
-    return new Waiting(
-        workspace, key[2], record.revision(), READ.fromJson(record.bytes().toArray()));
+    return new Waiting(workspace, key[2], record.revision(), UNSENT.parse(record));
   }
 
   private static String key(String kind, String order, String group) {
@@ -200,8 +200,7 @@ public final class MailOutbox {
     changes.add(PersonalDataStore.storing(workspace, kept, kept.buyer().without(mails, known)));
     for (BuyerMail mail : mails) {
       String key = key(mail.kind(), kept.buyer().order(), kept.group());
-      changes.add(
-          PersonalDataChange.forget(workspace, UNSENT, key, PersonalDataChange.ANY_REVISION));
+      changes.add(UNSENT.erase(workspace, key));
     }
     return change(changes);
   }
@@ -209,13 +208,12 @@ public final class MailOutbox {
   /** The change that queues an email, in place of the one with its kind and subject. */
   public static PersonalDataChange queueing(
       String workspace, String group, QueuedEmail mail, long endsWallMillis) {
-    return PersonalDataChange.store(
+    return UNSENT.put(
         workspace,
-        UNSENT,
         key(mail.kind(), mail.order(), group),
         PersonalDataChange.ANY_REVISION,
         endsWallMillis,
-        WRITTEN.toJsonBytes(mail));
+        mail);
   }
 
   /** Whether an email of a kind about a subject has not been sent yet. */
@@ -230,7 +228,7 @@ public final class MailOutbox {
   }
 
   private static PersonalDataChange end(Waiting waiting) {
-    return PersonalDataChange.forget(waiting.workspace, UNSENT, keyOf(waiting), waiting.revision);
+    return UNSENT.erase(waiting.workspace, keyOf(waiting), waiting.revision);
   }
 
   private static String keyOf(Waiting waiting) {

@@ -164,7 +164,7 @@ public final class PersonalDataIndex {
     return new OfEvent(
         buyers(records),
         records.stream()
-            .filter(record -> record.kind().equals(ReceiptRecipientStore.KIND))
+            .filter(ReceiptRecipientStore.KIND::matches)
             .map(ReceiptRecipientStore::found)
             .toList());
   }
@@ -183,14 +183,12 @@ public final class PersonalDataIndex {
                     "SELECT kind, key FROM records INDEXED BY " + selection,
                     row -> new Name(workspace, row.getString(1), row.getString(2)),
                     Stream.concat(Stream.of(workspace), Stream.of(values)).toArray()));
-    return names.stream()
-        .flatMap(name -> Stream.ofNullable(store.record(workspace, name.kind(), name.key())))
-        .toList();
+    return names.stream().flatMap(name -> Stream.ofNullable(store.record(name))).toList();
   }
 
   private static List<Kept> buyers(List<PersonalDataRecord> records) {
     return records.stream()
-        .filter(record -> record.kind().equals(PersonalDataStore.ORDER))
+        .filter(PersonalDataStore.ORDER::matches)
         .map(PersonalDataStore::kept)
         .toList();
   }

@@ -73,8 +73,8 @@ final class PersonalDataMirror implements Mirror {
       return new Current(
           name,
           view.record(name.workspace(), name.kind(), name.key()),
-          view.record(name.workspace(), PersonalDataStore.ORDER, name.key()),
-          view.record(name.workspace(), ReceiptRecipientStore.KIND, name.key()));
+          view.record(name.workspace(), PersonalDataStore.ORDER.name(), name.key()),
+          view.record(name.workspace(), ReceiptRecipientStore.KIND.name(), name.key()));
     }
   }
 
@@ -168,7 +168,7 @@ final class PersonalDataMirror implements Mirror {
     }
     if (isAboutOrder(name.kind())) {
       updateText(sql, name, textOf(current));
-    } else if (name.kind().equals(TicketRecipientStore.KIND)) {
+    } else if (name.kind().equals(TicketRecipientStore.KIND.name())) {
       updateText(
           sql,
           name,
@@ -180,7 +180,8 @@ final class PersonalDataMirror implements Mirror {
   }
 
   private static boolean isAboutOrder(String kind) {
-    return kind.equals(PersonalDataStore.ORDER) || kind.equals(ReceiptRecipientStore.KIND);
+    return kind.equals(PersonalDataStore.ORDER.name())
+        || kind.equals(ReceiptRecipientStore.KIND.name());
   }
 
   private static void noteErasure(Sql sql) throws SQLException {
@@ -190,9 +191,7 @@ final class PersonalDataMirror implements Mirror {
   private static void insert(Sql sql, PersonalDataRecord record, @Nullable String mail)
       throws SQLException {
     Buyer buyer =
-        record.kind().equals(PersonalDataStore.ORDER)
-            ? PersonalDataStore.kept(record).buyer()
-            : null;
+        PersonalDataStore.ORDER.matches(record) ? PersonalDataStore.kept(record).buyer() : null;
     List<BuyerMail> failed = buyer == null ? List.of() : buyer.failedMails();
     sql.update(
         "INSERT INTO records VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",

@@ -4,12 +4,32 @@ import io.avaje.jsonb.Json;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.json.ResponseSchema;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.DocumentOwner.OnDeletion;
+import io.seatkeeper.server.lifecycle.DocumentOwner.OnNewDate;
+import io.seatkeeper.server.lifecycle.OnGoLive;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Request and response bodies for buyers' personal data. */
 public final class PersonalDataRequests {
+
+  public static final DocumentKind<AskedOfBuyers> REQUIRED_DETAILS =
+      new DocumentKind<>(
+          "asked/",
+          AskedOfBuyers.class,
+          AskedOfBuyers.USUAL,
+          new DocumentOwner.EventKey(OnNewDate.COPY, OnDeletion.DELETE),
+          OnGoLive.COPY,
+          OnRestore.ROLL_BACK,
+          Archiving.WITH_EVENT,
+          QuotaClass.NORMAL);
+
   static final int NAME = 200;
   static final int MAIL = 254;
 

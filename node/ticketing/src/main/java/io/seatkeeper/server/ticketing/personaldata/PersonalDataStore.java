@@ -12,9 +12,13 @@ import io.seatkeeper.replication.personaldata.PersonalDataRecord;
 import io.seatkeeper.replication.personaldata.PersonalDataView;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.lifecycle.OnGoLive;
+import io.seatkeeper.server.lifecycle.PersonalDataKind;
+import io.seatkeeper.server.lifecycle.PersonalDataKind.BelongsTo;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.readmodel.ReadModel;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.KeepingRule;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -35,14 +39,17 @@ import org.jspecify.annotations.Nullable;
  * they are not for event loops.
  */
 public final class PersonalDataStore {
-  /** The kind of records that say who bought an order. */
-  static final String ORDER = "order";
+
+  public static final PersonalDataKind<Buyer> ORDER =
+      new PersonalDataKind<>("order", Buyer.class, BelongsTo.ORDER, OnGoLive.SKIP_SALES);
+
+  /** The workspace's settings for retention and reminders. */
+  public static final PersonalDataKind<KeepingRule> RULES =
+      new PersonalDataKind<>("rules", KeepingRule.class, BelongsTo.WORKSPACE, OnGoLive.COPY);
 
   private static final Duration CATCH_UP = Duration.ofSeconds(5);
   private static final Duration PATIENCE = Duration.ofSeconds(3);
   private static final Duration PAUSE = Duration.ofMillis(20);
-  private static final JsonType<Buyer> WRITTEN = Json.type(Buyer.class);
-  private static final JsonType<Buyer> BUYER = Json.lenient(Buyer.class);
   private static final JsonType<DataSubject> CONCERNED = Json.lenient(DataSubject.class);
 
   private final TimeSource time;
@@ -98,13 +105,7 @@ public final class PersonalDataStore {
    */
   public long keep(String workspace, String group, long revision, long endsWallMillis, Buyer buyer)
       throws InterruptedException {
-    return store(
-        workspace,
-        ORDER,
-        key(group, buyer.order()),
-        revision,
-        endsWallMillis,
-        WRITTEN.toJsonBytes(buyer));
+    return store(workspace, ORDER, key(group, buyer.order()), revision, endsWallMillis, buyer);
   }
 
   /** What the buyers of some orders of a group are called, by order; without those nobody knows. */
@@ -115,7 +116,8 @@ public final class PersonalDataStore {
             log.read(
                 view -> {
                   for (String order : orders) {
-                    PersonalDataRecord record = view.record(workspace, ORDER, key(group, order));
+                    PersonalDataRecord record =
+                        view.record(workspace, ORDER.name(), key(group, order));
                     if (record != null) {
                       records.add(record);
                     }
@@ -132,13 +134,8 @@ public final class PersonalDataStore {
 
   /** What stores a buyer in place of the one that was read. */
   static PersonalDataChange storing(String workspace, Kept kept, Buyer buyer) {
-    return PersonalDataChange.store(
-        workspace,
-        ORDER,
-        key(kept.group, buyer.order()),
-        kept.revision,
-        kept.endsWallMillis,
-        WRITTEN.toJsonBytes(buyer));
+    return ORDER.put(
+        workspace, key(kept.group, buyer.order()), kept.revision, kept.endsWallMillis, buyer);
   }
 
   /** Forgets who bought an order. */
@@ -195,11 +192,7 @@ public final class PersonalDataStore {
 
   static Kept kept(PersonalDataRecord record) {
     String group = record.key().substring(record.key().indexOf('/') + 1);
-    return new Kept(
-        group,
-        record.revision(),
-        record.endsWallMillis(),
-        BUYER.fromJson(record.bytes().toArray()));
+    return new Kept(group, record.revision(), record.endsWallMillis(), ORDER.parse(record));
   }
 
   static String key(String group, String order) {
@@ -207,13 +200,19 @@ public final class PersonalDataStore {
   }
 
   /** A record of any kind; null when there is none. */
-  public @Nullable PersonalDataRecord record(String workspace, String kind, String key) {
-    return read(() -> log.read(view -> view.record(workspace, kind, key)));
+  public @Nullable PersonalDataRecord record(
+      String workspace, PersonalDataKind<?> kind, String key) {
+    return read(() -> log.read(view -> view.record(workspace, kind.name(), key)));
+  }
+
+  @Nullable PersonalDataRecord record(PersonalDataRecord.Name name) {
+    return read(() -> log.read(view -> view.record(name.workspace(), name.kind(), name.key())));
   }
 
   /** The records of a kind whose keys begin with a text, by key. */
-  public List<PersonalDataRecord> records(String workspace, String kind, String beginning) {
-    return read(() -> log.read(view -> view.records(workspace, kind, beginning)));
+  public List<PersonalDataRecord> records(
+      String workspace, PersonalDataKind<?> kind, String beginning) {
+    return read(() -> log.read(view -> view.records(workspace, kind.name(), beginning)));
   }
 
   /** All records of a workspace. */
@@ -223,32 +222,27 @@ public final class PersonalDataStore {
         .toList();
   }
 
-  /**
-   * Stores a record of any kind.
-   *
-   * @param key nothing that says who the person is
-   * @param revision the revision that must be there; 0 for none, {@link
-   *     PersonalDataChange#ANY_REVISION} for whatever is
-   * @param endsWallMillis when it goes by itself
-   * @param json an object as {@link DataSubject} says
-   * @return the new revision
-   */
-  public long store(
-      String workspace, String kind, String key, long revision, long endsWallMillis, byte[] json)
+  /** Applies {@link PersonalDataKind#put}, and returns the new revision. */
+  public <T extends Record> long store(
+      String workspace,
+      PersonalDataKind<T> kind,
+      String key,
+      long revision,
+      long endsWallMillis,
+      T value)
       throws InterruptedException {
-    return change(
-        List.of(PersonalDataChange.store(workspace, kind, key, revision, endsWallMillis, json)));
+    return change(List.of(kind.put(workspace, key, revision, endsWallMillis, value)));
   }
 
   /** Waits until this node has every change that any node has confirmed. It costs a log entry. */
   public void catchUp(String workspace) throws InterruptedException {
-    forget(workspace, "rules", "none");
+    forget(workspace, RULES, "none");
   }
 
   /** Forgets a record of any kind; nothing happens where there is none. */
-  public void forget(String workspace, String kind, String key) throws InterruptedException {
-    change(
-        List.of(PersonalDataChange.forget(workspace, kind, key, PersonalDataChange.ANY_REVISION)));
+  public void forget(String workspace, PersonalDataKind<?> kind, String key)
+      throws InterruptedException {
+    change(List.of(kind.erase(workspace, key)));
   }
 
   /**

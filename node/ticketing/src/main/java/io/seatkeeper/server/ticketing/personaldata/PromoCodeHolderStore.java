@@ -1,9 +1,10 @@
 package io.seatkeeper.server.ticketing.personaldata;
 
-import io.avaje.jsonb.JsonType;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.replication.personaldata.PersonalDataRecord;
-import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.lifecycle.OnGoLive;
+import io.seatkeeper.server.lifecycle.PersonalDataKind;
+import io.seatkeeper.server.lifecycle.PersonalDataKind.BelongsTo;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -16,15 +17,15 @@ import java.util.stream.Gatherers;
  * apart from the codes, where they can be erased.
  */
 public final class PromoCodeHolderStore {
+
+  public static final PersonalDataKind<Holders> KIND =
+      new PersonalDataKind<>("holders", Holders.class, BelongsTo.EVENT, OnGoLive.COPY);
+
   /** No name is kept longer. */
   public static final int LONGEST_NAME = 100;
 
-  private static final String KIND = "holders";
-
   /** So many codes and names fit into a record, in any script. */
   private static final int IN_A_RECORD = 400;
-
-  private static final JsonType<Holders> JSON = Json.lenient(Holders.class);
 
   private final PersonalDataStore people;
 
@@ -44,7 +45,7 @@ public final class PromoCodeHolderStore {
   public Map<String, String> of(String workspace, String list) {
     Map<String, String> names = new HashMap<>();
     for (PersonalDataRecord record : people.records(workspace, KIND, list + "/")) {
-      names.putAll(JSON.fromJson(record.bytes().toArray()).names());
+      names.putAll(KIND.parse(record).names());
     }
     return names;
   }
@@ -60,12 +61,7 @@ public final class PromoCodeHolderStore {
       codes.forEach(code -> some.put(code, names.get(code)));
       String key = list + "/" + kept.size();
       people.store(
-          workspace,
-          KIND,
-          key,
-          PersonalDataChange.ANY_REVISION,
-          endsWallMillis,
-          JSON.toJsonBytes(new Holders(some)));
+          workspace, KIND, key, PersonalDataChange.ANY_REVISION, endsWallMillis, new Holders(some));
       kept.add(key);
     }
     for (PersonalDataRecord record : before) {

@@ -1,9 +1,11 @@
 package io.seatkeeper.server.ticketing.personaldata;
 
 import io.avaje.jsonb.Json;
-import io.avaje.jsonb.JsonType;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.replication.personaldata.PersonalDataRecord;
+import io.seatkeeper.server.lifecycle.OnGoLive;
+import io.seatkeeper.server.lifecycle.PersonalDataKind;
+import io.seatkeeper.server.lifecycle.PersonalDataKind.BelongsTo;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -14,13 +16,10 @@ import org.jspecify.annotations.Nullable;
  * <p>Not for event loops. Methods throw like those of {@link PersonalDataStore}.
  */
 public final class ReceiptRecipientStore {
-  /** The kind of the records. */
-  static final String KIND = "recipient";
 
-  private static final JsonType<KeptRecipient> WRITTEN =
-      io.seatkeeper.server.json.Json.type(KeptRecipient.class);
-  private static final JsonType<KeptRecipient> READ =
-      io.seatkeeper.server.json.Json.lenient(KeptRecipient.class);
+  public static final PersonalDataKind<KeptRecipient> KIND =
+      new PersonalDataKind<>(
+          "recipient", KeptRecipient.class, BelongsTo.ORDER, OnGoLive.SKIP_SALES);
 
   private final PersonalDataStore people;
 
@@ -105,13 +104,7 @@ public final class ReceiptRecipientStore {
   private void store(
       String workspace, String group, long revision, long endsWallMillis, KeptRecipient recipient)
       throws InterruptedException {
-    people.store(
-        workspace,
-        KIND,
-        key(group, recipient.order),
-        revision,
-        endsWallMillis,
-        WRITTEN.toJsonBytes(recipient));
+    people.store(workspace, KIND, key(group, recipient.order), revision, endsWallMillis, recipient);
   }
 
   static Found found(PersonalDataRecord record) {
@@ -119,7 +112,7 @@ public final class ReceiptRecipientStore {
         record.key().substring(record.key().indexOf('/') + 1),
         record.revision(),
         record.endsWallMillis(),
-        READ.fromJson(record.bytes().toArray()));
+        KIND.parse(record));
   }
 
   private static String key(String group, String order) {

@@ -1,9 +1,10 @@
 package io.seatkeeper.server.ticketing.personaldata;
 
-import io.avaje.jsonb.JsonType;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.replication.personaldata.PersonalDataRecord;
-import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.lifecycle.OnGoLive;
+import io.seatkeeper.server.lifecycle.PersonalDataKind;
+import io.seatkeeper.server.lifecycle.PersonalDataKind.BelongsTo;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -12,10 +13,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The people to whom tickets were sent. The order's own history says which of them accepted. */
 public final class TicketRecipientStore {
-  public static final String KIND = "transfer";
 
-  private static final JsonType<Recipient> WRITTEN = Json.type(Recipient.class);
-  private static final JsonType<Recipient> READ = Json.lenient(Recipient.class);
+  public static final PersonalDataKind<Recipient> KIND =
+      new PersonalDataKind<>("transfer", Recipient.class, BelongsTo.ORDER, OnGoLive.SKIP_SALES);
 
   private final PersonalDataStore people;
 
@@ -105,12 +105,11 @@ public final class TicketRecipientStore {
   public record Stored(
       String workspace, String group, long revision, long endsWallMillis, Recipient recipient) {
     public PersonalDataChange replacedBy(Recipient next, long ends) {
-      return PersonalDataChange.store(
-          workspace, KIND, key(), revision, ends, WRITTEN.toJsonBytes(next));
+      return KIND.put(workspace, key(), revision, ends, next);
     }
 
     public PersonalDataChange erased() {
-      return PersonalDataChange.forget(workspace, KIND, key(), revision);
+      return KIND.erase(workspace, key(), revision);
     }
 
     /** The recipient in the form of a search result. */
@@ -155,7 +154,7 @@ public final class TicketRecipientStore {
   /** Queries the read model. */
   public List<Stored> withAddress(String workspace, String mail) {
     return people.index().about(workspace, mail).stream()
-        .filter(record -> record.kind().equals(KIND))
+        .filter(KIND::matches)
         .map(TicketRecipientStore::stored)
         .toList();
   }
@@ -166,6 +165,6 @@ public final class TicketRecipientStore {
         record.key().substring(0, record.key().indexOf('/')),
         record.revision(),
         record.endsWallMillis(),
-        READ.fromJson(record.bytes().toArray()));
+        KIND.parse(record));
   }
 }

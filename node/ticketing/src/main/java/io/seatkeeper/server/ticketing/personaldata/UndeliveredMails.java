@@ -1,10 +1,11 @@
 package io.seatkeeper.server.ticketing.personaldata;
 
-import io.avaje.jsonb.JsonType;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.replication.personaldata.PersonalDataRecord;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.lifecycle.OnGoLive;
+import io.seatkeeper.server.lifecycle.PersonalDataKind;
+import io.seatkeeper.server.lifecycle.PersonalDataKind.BelongsTo;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,9 +14,11 @@ import org.jspecify.annotations.Nullable;
 
 /** The failed emails to people other than buyers, whose failures are in their own records. */
 public record UndeliveredMails(PersonalDataStore people, TimeSource time) {
-  public static final String KIND = "undelivered";
 
-  private static final JsonType<Failure> TYPE = Json.lenient(Failure.class);
+  public static final PersonalDataKind<Failure> KIND =
+      new PersonalDataKind<>(
+          "undelivered", Failure.class, BelongsTo.WORKSPACE, OnGoLive.SKIP_SALES);
+
   private static final Duration RETENTION = Duration.ofDays(30);
 
   /**
@@ -37,14 +40,7 @@ public record UndeliveredMails(PersonalDataStore people, TimeSource time) {
       String workspace, String key, Failure email, long endsWallMillis) {
     if (email.result.isMissed()) {
       long ends = Math.min(endsWallMillis, time.millis() + RETENTION.toMillis());
-      return List.of(
-          PersonalDataChange.store(
-              workspace,
-              KIND,
-              key,
-              PersonalDataChange.ANY_REVISION,
-              ends,
-              TYPE.toJsonBytes(email)));
+      return List.of(KIND.put(workspace, key, PersonalDataChange.ANY_REVISION, ends, email));
     }
     return people.record(workspace, KIND, key) == null
         ? List.of()
@@ -95,10 +91,10 @@ public record UndeliveredMails(PersonalDataStore people, TimeSource time) {
   }
 
   private static PersonalDataChange erasing(String workspace, String key) {
-    return PersonalDataChange.forget(workspace, KIND, key, PersonalDataChange.ANY_REVISION);
+    return KIND.erase(workspace, key);
   }
 
   private static Failure parse(PersonalDataRecord record) {
-    return TYPE.fromJson(record.bytes().toArray());
+    return KIND.parse(record);
   }
 }

@@ -1,6 +1,5 @@
-package io.seatkeeper.server.api.context;
+package io.seatkeeper.server.api.events;
 
-import io.seatkeeper.core.command.ArchiveCommand.ArchiveDocuments;
 import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.core.command.Command.RemovePaper;
 import io.seatkeeper.core.command.Command.RenamePaper;
@@ -15,23 +14,24 @@ import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.context.DocumentStore;
+import io.seatkeeper.server.api.context.EventDirectory;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.index.DocumentMirror;
+import io.seatkeeper.server.api.payments.TillStore;
+import io.seatkeeper.server.lifecycle.DataKinds;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentOwner.OnDeletion;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Archives the documents of deleted events under the event's number, because another event may
- * reuse the key. For example, {@code show/gala} of event 17 becomes {@code deleted/17.show}, and is
- * restored with its event.
- */
+/** Sets the documents of deleted events aside, because another event may reuse the key. */
 public final class DeletedEventDocuments {
-  private static final String ASIDE = "deleted/";
-
-  /** Events have no capital letters in their keys: none begins as another one's papers do. */
-  public static final String PART = ArchiveDocuments.PART;
 
   private static final long EVERY_MILLIS = Duration.ofMinutes(10).toMillis();
   private static final Duration CATCH_UP = Duration.ofSeconds(5);
@@ -40,18 +40,21 @@ public final class DeletedEventDocuments {
   private final Shard catalogue;
   private final EventDirectory events;
   private final CommandDispatcher dispatcher;
-  private final List<EventAttachedData> papers;
+  private final TillStore tills;
+  private final List<DocumentKind<?>> kinds;
 
   public DeletedEventDocuments(
       ShardRouter shards,
       EventDirectory events,
       CommandDispatcher dispatcher,
-      List<EventAttachedData> papers) {
+      TillStore tills,
+      DataKinds kinds) {
     this.shards = shards;
     this.catalogue = shards.catalogue();
     this.events = events;
     this.dispatcher = dispatcher;
-    this.papers = List.copyOf(papers);
+    this.tills = tills;
+    this.kinds = kinds.ofEventKey(owner -> owner.onDeletion() == OnDeletion.DELETE);
   }
 
   public ScheduledTask start(Scheduler scheduler) {
@@ -64,25 +67,28 @@ public final class DeletedEventDocuments {
    * @throws io.seatkeeper.server.problem.ProblemException when there is one
    */
   public void requireDone(EventMetadata event) {
-    papers.forEach(each -> each.requireDone(event));
+    tills.requireClosed(event);
   }
 
-  /** An event was deleted: what there is about it waits for it, or is forgotten with it. */
+  /**
+   * Frees an event's key: sets its documents aside if it can be undeleted, or else removes them.
+   */
   public void leave(EventMetadata event) throws InterruptedException {
-    if (!EventDirectory.isDeleted(event)) {
-      for (EventAttachedData each : papers) {
-        each.forget(event);
-      }
-      return;
-    }
-    for (EventAttachedData each : papers) {
-      String folder = each.folder();
+    boolean recoverable = EventDirectory.isDeleted(event);
+    for (DocumentKind<?> kind : kinds) {
+      String name = kind.prefix() + event.key();
       for (StoredDocument document :
-          folder.isEmpty() ? List.<StoredDocument>of() : of(event, folder)) {
-        String part = document.name().substring(folder.length() + event.key().length());
-        String kind = folder.substring(0, folder.length() - 1);
-        move(document, aside(event.number(), kind) + part);
+          catalogue.read(view -> view.withParts(event.workspace(), name))) {
+        if (recoverable) {
+          String part = document.name().substring(name.length());
+          move(document, DocumentStore.nameAfterDeletion(kind, event.number()) + part);
+        } else {
+          forget(document);
+        }
       }
+    }
+    if (!recoverable) {
+      tills.removeCollectedOrders(event);
     }
   }
 
@@ -122,18 +128,9 @@ public final class DeletedEventDocuments {
     }
   }
 
-  private List<StoredDocument> of(EventMetadata event, String folder) {
-    String name = folder + event.key();
-    return catalogue.read(view -> view.withParts(event.workspace(), name));
-  }
-
-  /** What the names of a deleted event's papers of a kind begin with. */
-  public static String aside(int event, String kind) {
-    return ASIDE + event + "." + kind;
-  }
-
   private List<StoredDocument> aside(String workspace, int event) {
-    return catalogue.read(view -> view.papers(workspace, ASIDE + event + "."));
+    return catalogue.read(
+        view -> view.papers(workspace, DocumentStore.DELETED.prefix() + event + "."));
   }
 
   private void move(StoredDocument document, String name) throws InterruptedException {
@@ -169,14 +166,18 @@ public final class DeletedEventDocuments {
     if (!catalogue.status().leader()) {
       return;
     }
-    List<StoredDocument> all = DocumentMirror.list(catalogue, ASIDE);
+    List<StoredDocument> all = DocumentMirror.list(catalogue, DocumentStore.DELETED.prefix());
     if (all.isEmpty()) {
       return;
     }
     catchUp();
     for (StoredDocument document : all) {
       int number =
-          Integer.parseInt(document.name(), ASIDE.length(), document.name().indexOf('.'), 10);
+          Integer.parseInt(
+              document.name(),
+              DocumentStore.DELETED.prefix().length(),
+              document.name().indexOf('.'),
+              10);
       String key = keyOf(number);
       if (key == null) {
         forget(document);
