@@ -1,5 +1,8 @@
 package io.seatkeeper.server.api;
 
+import io.seatkeeper.server.api.context.RushThrottle;
+import io.seatkeeper.server.api.idempotency.IdempotencyCache;
+import io.seatkeeper.server.api.health.NodeCondition;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.server.api.analytics.AnalyticsFeature;
 import io.seatkeeper.server.api.archive.ArchiveFeature;

@@ -1,5 +1,9 @@
 package io.seatkeeper.server.api;
 
+import io.seatkeeper.server.api.access.KeyEndpoints;
+import io.seatkeeper.server.api.access.SessionEndpoints;
+import io.seatkeeper.server.api.health.NodeCondition;
+import io.seatkeeper.server.api.health.NodeEndpoints;
 import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.ApiFeature;
 import io.seatkeeper.server.api.staff.StaffLogin;

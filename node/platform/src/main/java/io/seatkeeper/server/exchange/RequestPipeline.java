@@ -1,5 +1,6 @@
 package io.seatkeeper.server.exchange;
 
+import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.replication.CommandTrace;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.TimeSource;

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.exchange;
 
+import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.auth.Credential;

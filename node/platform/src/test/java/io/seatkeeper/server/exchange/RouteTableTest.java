@@ -1,5 +1,6 @@
 package io.seatkeeper.server.exchange;
 
+import io.seatkeeper.server.route.RouteAccess;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;

@@ -13,7 +13,7 @@ import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.Api;
-import io.seatkeeper.server.api.NodeCondition;
+import io.seatkeeper.server.api.health.NodeCondition;
 import io.seatkeeper.server.api.cluster.BackupEndpoints;
 import io.seatkeeper.server.api.cluster.ClusterEndpoints;
 import io.seatkeeper.server.api.cluster.NodeReporter;

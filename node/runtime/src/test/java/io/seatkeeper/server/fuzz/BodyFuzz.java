@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.StreamReadFeature;
-import io.seatkeeper.server.api.KeyRequests;
+import io.seatkeeper.server.api.access.KeyRequests;
 import io.seatkeeper.server.api.events.EventRequests;
 import io.seatkeeper.server.api.orders.OrderBodies;
 import io.seatkeeper.server.api.salesrules.PriceBodies;

@@ -2,7 +2,7 @@ package io.seatkeeper.server.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.server.exchange.RouteAccess;
+import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import java.nio.file.Path;

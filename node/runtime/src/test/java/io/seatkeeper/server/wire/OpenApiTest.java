@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.exchange.RouteAccess;
+import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.http.TestPost;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;

@@ -2,7 +2,7 @@ package io.seatkeeper.server.wire;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.seatkeeper.server.api.KeyRequests;
+import io.seatkeeper.server.api.access.KeyRequests;
 import io.seatkeeper.server.api.cluster.BackupResponses;
 import io.seatkeeper.server.api.cluster.ClusterResponses;
 import io.seatkeeper.server.api.events.DeletionBodies;
@@ -15,7 +15,7 @@ import io.seatkeeper.server.api.shows.EventDetailsBodies;
 import io.seatkeeper.server.api.shows.SellerRequests;
 import io.seatkeeper.server.api.texts.TextRequests;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.exchange.RouteAccess;
+import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.http.TestPost;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestStaff;

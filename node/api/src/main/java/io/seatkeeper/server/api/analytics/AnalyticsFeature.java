@@ -8,7 +8,7 @@ import io.seatkeeper.server.api.shows.EventDetailsFeature;
 import io.seatkeeper.server.api.tickets.TicketsFeature;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.exchange.RouteAccess;
+import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.readmodel.Sql;
 import io.seatkeeper.server.scheduling.BackgroundBudget;

@@ -15,7 +15,7 @@ import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.exchange.RouteAccess;
+import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.payment.OrderName;

@@ -12,7 +12,7 @@ import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.exchange.RouteAccess;
+import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;

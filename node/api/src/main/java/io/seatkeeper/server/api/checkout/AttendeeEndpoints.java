@@ -21,7 +21,7 @@ import io.seatkeeper.server.api.tickets.HeldTicket;
 import io.seatkeeper.server.api.tickets.TicketHolders;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.exchange.RouteAccess;
+import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
 import io.seatkeeper.server.ticketing.personaldata.CheckoutRecord;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;

@@ -8,7 +8,7 @@ import io.seatkeeper.server.exchange.CausalReads;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.RequestPipeline;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.exchange.RouteAccess;
+import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.live.EncodedSeatMap;
 import io.seatkeeper.server.live.EncodedSeatMapCache;
 import io.seatkeeper.server.live.EncodedSeatMapCache.Reading;

@@ -26,7 +26,7 @@ import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.exchange.RouteAccess;
+import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import java.time.Instant;
 import java.util.ArrayList;

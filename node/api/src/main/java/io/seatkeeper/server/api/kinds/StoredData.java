@@ -1,8 +1,8 @@
 package io.seatkeeper.server.api.kinds;
 
 import io.seatkeeper.core.command.Bytes;
-import io.seatkeeper.server.api.IdempotencyCache;
-import io.seatkeeper.server.api.KeyEndpoints;
+import io.seatkeeper.server.api.idempotency.IdempotencyCache;
+import io.seatkeeper.server.api.access.KeyEndpoints;
 import io.seatkeeper.server.api.changes.WebhookStore;
 import io.seatkeeper.server.api.charts.ChartDetailsStore;
 import io.seatkeeper.server.api.charts.DraftDrawingStore;

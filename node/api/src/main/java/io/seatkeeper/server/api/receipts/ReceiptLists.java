@@ -11,7 +11,7 @@ import io.seatkeeper.server.api.export.XlsxTable;
 import io.seatkeeper.server.api.receipts.ReceiptRows.Source;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.exchange.RouteAccess;
+import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;

@@ -16,7 +16,7 @@ import io.seatkeeper.server.auth.HoldToken;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.exchange.RouteAccess;
+import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.JsonBody;
 import java.util.HexFormat;

@@ -1,4 +1,4 @@
-package io.seatkeeper.server.api;
+package io.seatkeeper.server.api.openapi;
 
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;

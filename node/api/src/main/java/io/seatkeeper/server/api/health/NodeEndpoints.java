@@ -1,5 +1,6 @@
-package io.seatkeeper.server.api;
+package io.seatkeeper.server.api.health;
 
+import io.seatkeeper.server.api.openapi.OpenApiDocument;
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -16,7 +17,7 @@ import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.exchange.RouteAccess;
+import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.metrics.MetricRegistry;
 import java.util.List;
@@ -24,7 +25,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Endpoints for a node's health, metrics and API description. */
-final class NodeEndpoints {
+public final class NodeEndpoints {
   private static final String PROMETHEUS = "text/plain; version=0.0.4; charset=utf-8";
   private static final String HTML = "text/html; charset=utf-8";
   private static final String POLICY =
@@ -36,7 +37,7 @@ final class NodeEndpoints {
   private final NodeCondition condition;
   private final Restores restores;
 
-  NodeEndpoints(
+  public NodeEndpoints(
       ShardRouter shards,
       MetricRegistry metricRegistry,
       NodeCondition condition,
@@ -47,7 +48,7 @@ final class NodeEndpoints {
     this.metricRegistry = metricRegistry;
   }
 
-  List<Route> routes() {
+  public List<Route> routes() {
     ApiResponse docs =
         ApiResponse.of(200, HTML, ClasspathFile.read("docs.html"))
             .with("content-security-policy", POLICY);

@@ -1,4 +1,4 @@
-package io.seatkeeper.server.api;
+package io.seatkeeper.server.api.idempotency;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.state.StoredDocument;
-import io.seatkeeper.server.api.IdempotencyCache.Bounds;
+import io.seatkeeper.server.api.idempotency.IdempotencyCache.Bounds;
 import io.seatkeeper.server.exchange.ApiResponse;
 import java.util.List;
 import java.util.stream.Stream;

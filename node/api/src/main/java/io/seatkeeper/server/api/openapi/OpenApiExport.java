@@ -1,4 +1,4 @@
-package io.seatkeeper.server.api;
+package io.seatkeeper.server.api.openapi;
 
 import io.seatkeeper.server.api.context.ClasspathFile;
 import io.vertx.core.buffer.Buffer;

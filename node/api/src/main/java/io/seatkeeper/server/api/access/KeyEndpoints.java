@@ -1,4 +1,4 @@
-package io.seatkeeper.server.api;
+package io.seatkeeper.server.api.access;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
@@ -15,9 +15,9 @@ import io.seatkeeper.core.workspace.WorkspaceKey;
 import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.ShardRouter;
-import io.seatkeeper.server.api.KeyResponses.AccessKey;
-import io.seatkeeper.server.api.KeyResponses.AccessKeys;
-import io.seatkeeper.server.api.KeyResponses.NewAccessKey;
+import io.seatkeeper.server.api.access.KeyResponses.AccessKey;
+import io.seatkeeper.server.api.access.KeyResponses.AccessKeys;
+import io.seatkeeper.server.api.access.KeyResponses.NewAccessKey;
 import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.auth.Credential;
@@ -27,7 +27,7 @@ import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.exchange.RouteAccess;
+import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.lifecycle.DocumentKind;
@@ -73,13 +73,13 @@ public final class KeyEndpoints {
   private final CommandDispatcher dispatcher;
   private final ApiKeyCache keys;
 
-  KeyEndpoints(ShardRouter shards, CommandDispatcher dispatcher, ApiKeyCache keys) {
+  public KeyEndpoints(ShardRouter shards, CommandDispatcher dispatcher, ApiKeyCache keys) {
     this.shards = shards;
     this.dispatcher = dispatcher;
     this.keys = keys;
   }
 
-  List<Route> routes() {
+  public List<Route> routes() {
     return List.of(
         Route.read("/v1/keys", RouteAccess.SECRET, Endpoint.blocking(this::list))
             .allowing(READER, BOX_OFFICE),

@@ -1,5 +1,7 @@
-package io.seatkeeper.server.api;
+package io.seatkeeper.server.api.openapi;
 
+import io.seatkeeper.server.api.access.KeyRequests;
+import io.seatkeeper.server.api.access.KeyResponses;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.server.api.buyers.PersonExportBodies;
 import io.seatkeeper.server.api.changes.ChangeBodies;
@@ -69,7 +71,7 @@ import java.util.List;
  * Builds the OpenAPI document from a shared base, one file per feature, and the schemas generated
  * from records.
  */
-final class OpenApiDocument {
+public final class OpenApiDocument {
   /** The files in {@code openapi}, most of them called like the package that has the routes. */
   static final List<String> PARTS =
       List.of(
@@ -102,7 +104,7 @@ final class OpenApiDocument {
   private OpenApiDocument() {}
 
   /** The whole document, made of its shared part. */
-  static byte[] bytes(byte[] shared) {
+  public static byte[] bytes(byte[] shared) {
     OpenApiMerger merger = new OpenApiMerger(json(shared));
     PARTS.forEach(part -> merger.add(part, json(ClasspathFile.read("openapi/" + part + ".json"))));
     merger.add(

@@ -1,4 +1,4 @@
-package io.seatkeeper.server.api;
+package io.seatkeeper.server.api.idempotency;
 
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.vertx.core.buffer.Buffer;

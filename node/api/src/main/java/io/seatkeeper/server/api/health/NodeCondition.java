@@ -1,4 +1,4 @@
-package io.seatkeeper.server.api;
+package io.seatkeeper.server.api.health;
 
 import io.seatkeeper.replication.storage.Stop;
 import io.seatkeeper.server.api.cluster.Readiness;

@@ -1,4 +1,4 @@
-package io.seatkeeper.server.api;
+package io.seatkeeper.server.api.openapi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.seatkeeper.server.api;
+package io.seatkeeper.server.api.access;
 
 import io.avaje.jsonb.Json;
 import io.seatkeeper.server.json.ApiDoc;

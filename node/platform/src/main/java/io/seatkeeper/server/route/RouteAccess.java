@@ -1,4 +1,4 @@
-package io.seatkeeper.server.exchange;
+package io.seatkeeper.server.route;
 
 /** The kind of key that a route requires. */
 public enum RouteAccess {
@@ -16,7 +16,7 @@ public enum RouteAccess {
   SECRET;
 
   /** Whether nobody gets through without a key. */
-  boolean needsKey() {
+  public boolean needsKey() {
     return this == PUBLIC || this == SECRET;
   }
 }

@@ -1,4 +1,4 @@
-package io.seatkeeper.server.api;
+package io.seatkeeper.server.api.openapi;
 
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -1,4 +1,4 @@
-package io.seatkeeper.server.api;
+package io.seatkeeper.server.api.idempotency;
 
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command.PaperCommand;
@@ -80,7 +80,7 @@ public final class IdempotencyCache {
   private final ApiContext apiContext;
   private final Shard catalogue;
 
-  IdempotencyCache(ApiContext apiContext) {
+  public IdempotencyCache(ApiContext apiContext) {
     this.apiContext = apiContext;
     this.catalogue = apiContext.catalogue();
   }
@@ -103,7 +103,7 @@ public final class IdempotencyCache {
   }
 
   /** The routes with the cache in front of those that use it. */
-  List<Route> around(List<Route> routes) {
+  public List<Route> around(List<Route> routes) {
     return routes.stream()
         .map(
             route ->
@@ -243,7 +243,7 @@ public final class IdempotencyCache {
         : response;
   }
 
-  ScheduledTask start(Scheduler scheduler) {
+  public ScheduledTask start(Scheduler scheduler) {
     return PeriodicTask.every(scheduler, EVICT_EVERY_MILLIS, "idempotency-cache", this::evict);
   }
 

@@ -1,4 +1,4 @@
-package io.seatkeeper.server.api;
+package io.seatkeeper.server.api.access;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.DOOR;
@@ -11,7 +11,7 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.KeyResponses.LoggedIn;
+import io.seatkeeper.server.api.access.KeyResponses.LoggedIn;
 import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.setup.SetupFeature;
 import io.seatkeeper.server.api.staff.StaffLogin;
@@ -27,7 +27,7 @@ import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.exchange.RouteAccess;
+import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.exchange.SessionCookie;
 import io.seatkeeper.server.exchange.TrustedProxies;
 import io.seatkeeper.server.json.Json;
@@ -49,7 +49,7 @@ import org.slf4j.LoggerFactory;
  * Endpoints for logging in to the box office: a secret key or a password is exchanged for a session
  * cookie.
  */
-final class SessionEndpoints {
+public final class SessionEndpoints {
   private static final Logger LOG = LoggerFactory.getLogger(SessionEndpoints.class);
   private static final JsonBody<KeyRequests.LogIn> LOG_IN = JsonBody.of(KeyRequests.LogIn.class);
   private static final String PATH = "/admin/session";
@@ -69,7 +69,7 @@ final class SessionEndpoints {
    *
    * @param proxies whose word is taken for the address behind them
    */
-  SessionEndpoints(
+  public SessionEndpoints(
       Shard catalogue,
       CommandDispatcher dispatcher,
       ApiKeyCache keys,
@@ -85,7 +85,7 @@ final class SessionEndpoints {
   }
 
   /** The three routes. */
-  List<Route> routes() {
+  public List<Route> routes() {
     return List.of(
         Route.ask(PATH, RouteAccess.OPEN, Endpoint.blocking(this::begin)),
         Route.get(PATH, RouteAccess.SECRET, Endpoint.blocking(this::read))
