@@ -65,7 +65,7 @@
               <arguments>
                 <argument>-cp</argument>
                 <argument>${project.basedir}/../server/target/seatkeeper-server.jar</argument>
-                <argument>io.seatkeeper.server.api.openapi.OpenApiExport</argument>
+                <argument>io.seatkeeper.server.http.OpenApiExport</argument>
                 <argument>${description.file}</argument>
               </arguments>
             </configuration>

@@ -8,6 +8,7 @@ import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.ticketing.page.PageTexts;
+import io.seatkeeper.testsupport.GeneratedFiles;
 import io.seatkeeper.testsupport.Repository;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -46,7 +47,7 @@ class PublicNamesTest {
   void shouldKeepRoutesAndSchemas(@TempDir Path directory) throws IOException {
     List<String> names = new ArrayList<>();
     try (TestServer server = TestServer.start(directory)) {
-      server.allRoutes().forEach(route -> names.add(route.method() + " " + route.template()));
+      server.allRoutes().forEach(route -> names.add(route.name()));
       JsonObject document = new JsonObject(server.get("/openapi.json").body());
       document
           .getJsonObject("paths")
@@ -152,7 +153,9 @@ class PublicNamesTest {
     List<String> names = new ArrayList<>();
     for (Path source : Repository.mainSources("node")) {
       names.addAll(
-          found(source, "\"(?!(?:alone|application|image|n|openapi|server|xl)/)([a-z]+/)[a-z]*\""));
+          found(
+              source,
+              "\"(?!(?:alone|application|image|n|openapi|schemas|text(?=/[a-z])|server|xl)/)([a-z]+/)[a-z]*\""));
     }
 
     assertKept("documents", names);
@@ -198,16 +201,14 @@ class PublicNamesTest {
 
   private static void assertKept(String kind, Collection<String> names) throws IOException {
     Path list = Path.of("src/test/resources/public-names", kind + ".txt");
-    Path current = Files.createDirectories(Path.of("target/public-names")).resolve(kind + ".txt");
     Set<String> now = new TreeSet<>(names);
     Set<String> pinned = new TreeSet<>(Files.readAllLines(list));
-    Files.write(current, now);
 
     assertThat(pinned.stream().filter(name -> !now.contains(name)))
         .as("public names that are gone: restore them, and do not edit %s", list)
         .isEmpty();
-    assertThat(now.stream().filter(name -> !pinned.contains(name)))
-        .as("new public names: copy %s to %s", current, list)
-        .isEmpty();
+    GeneratedFiles.updateIfRequested(list, String.join("\n", now) + "\n");
+    Files.readAllLines(list).forEach(now::remove);
+    assertThat(now).as("new public names: %s", GeneratedFiles.HOW_TO_UPDATE).isEmpty();
   }
 }

@@ -120,7 +120,7 @@ class ChartMeaningTest {
   @ParameterizedTest
   @MethodSource("values")
   void shouldAskForPathsThatTheServerHas(String values) throws Exception {
-    JsonNode paths = api().path("paths");
+    JsonNode paths = api();
     List<Manifest> manifests = new Chart(folder).render(values);
     for (Manifest workload : concat(manifests, "StatefulSet", "Deployment")) {
       List<String> probes =
@@ -129,12 +129,14 @@ class ChartMeaningTest {
               : List.of("startupProbe", "readinessProbe");
       for (String probe : probes) {
         JsonNode asked = workload.at(CONTAINER).path(probe).path("httpGet");
-        assertThat(paths.has(asked.path("path").asText())).as("%s of %s", probe, workload).isTrue();
+        assertThat(paths.has("GET " + asked.path("path").asText()))
+            .as("%s of %s", probe, workload)
+            .isTrue();
         assertThat(port(workload, CONTAINER, asked.path("port").asText())).isPositive();
       }
     }
     for (Manifest monitor : of(manifests, "ServiceMonitor")) {
-      assertThat(paths.has(monitor.at("/spec/endpoints/0/path").asText())).isTrue();
+      assertThat(paths.has("GET " + monitor.at("/spec/endpoints/0/path").asText())).isTrue();
     }
   }
 
@@ -375,7 +377,7 @@ class ChartMeaningTest {
 
   private static JsonNode api() throws IOException {
     try (InputStream file =
-        Configuration.class.getResourceAsStream("/io/seatkeeper/server/api/openapi/api.json")) {
+        Configuration.class.getResourceAsStream("/io/seatkeeper/server/api/openapi/node.json")) {
       return new ObjectMapper().readTree(file);
     }
   }

@@ -1,8 +1,5 @@
 package io.seatkeeper.server.api;
 
-import io.seatkeeper.server.api.context.RushThrottle;
-import io.seatkeeper.server.api.idempotency.IdempotencyCache;
-import io.seatkeeper.server.api.health.NodeCondition;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.server.api.analytics.AnalyticsFeature;
 import io.seatkeeper.server.api.archive.ArchiveFeature;
@@ -14,8 +11,11 @@ import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.ApiFeature;
 import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.context.RushThrottle;
 import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.events.EventsFeature;
+import io.seatkeeper.server.api.health.NodeCondition;
+import io.seatkeeper.server.api.idempotency.IdempotencyCache;
 import io.seatkeeper.server.api.imports.ListImportsFeature;
 import io.seatkeeper.server.api.kinds.StoredData;
 import io.seatkeeper.server.api.mails.MailsFeature;
@@ -54,6 +54,7 @@ import java.util.concurrent.CompletionStage;
 /** Assembles API v1, without the live map, from its features in dependency order. */
 public final class Api implements AutoCloseable {
   private final ApiContext context;
+  private final ApiKeyCache keys;
   private final EventDetailsFeature shows;
   private final CustomTextsFeature texts;
   private final PaymentsFeature money;
@@ -79,6 +80,7 @@ public final class Api implements AutoCloseable {
       IntegrationFileSettings outside,
       Duration handover) {
     this.context = context;
+    this.keys = keys;
     SalesRulesFeature terms = with(new SalesRulesFeature(context));
     with(new SeatsFeature(context, terms));
     ChartsFeature houses = with(new ChartsFeature(context));
@@ -135,7 +137,7 @@ public final class Api implements AutoCloseable {
                 outside,
                 changes::carryOver,
                 StoredData.KINDS));
-    with(new RestoreFeature(context, orders, mails, keys));
+    with(new RestoreFeature(context, orders, mails));
     StaffFeature staff = with(new StaffFeature(context, shows, texts, keys, mails.guard));
     with(new NodeFeature(context, keys, condition, staff.login));
     throttle = new RushThrottle(context);
@@ -156,7 +158,10 @@ public final class Api implements AutoCloseable {
   public List<Route> routes() {
     return quarantine.around(
         idempotency.around(
-            parts.stream().flatMap(part -> part.routes().stream()).map(throttle::around).toList()));
+            parts.stream()
+                .flatMap(part -> part.routes().stream())
+                .map(route -> throttle.around(route.withScopeCheck(keys)))
+                .toList()));
   }
 
   /** What those who watch an event are told besides its map. */

@@ -4,9 +4,12 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -18,23 +21,31 @@ public final class BodySchemas {
   private BodySchemas() {}
 
   /**
-   * The schemas of records, by their names: of these classes, and of those in them, whatever {@link
-   * ApiDoc} or {@link ResponseSchema} describes.
+   * The schemas of records and of all that they contain, by name.
    *
    * @throws IllegalStateException when two have the same name
    */
-  public static Map<String, Object> in(Class<?>... holders) {
+  public static Map<String, Object> reachableFrom(Collection<Class<?>> roots) {
+    Set<Class<? extends Record>> records = new HashSet<>();
+    roots.forEach(root -> collectRecords(root, records));
     Map<String, Object> schemas = new TreeMap<>();
-    Stream.of(holders)
-        .flatMap(holder -> Stream.concat(Stream.of(holder), Stream.of(holder.getDeclaredClasses())))
-        .filter(BodySchemas::described)
-        .forEach(
-            type -> {
-              if (schemas.put(name(type), schema(type.asSubclass(Record.class))) != null) {
-                throw new IllegalStateException("two records are named " + name(type));
-              }
-            });
+    for (Class<? extends Record> type : records) {
+      if (described(type) && schemas.put(name(type), schema(type)) != null) {
+        throw new IllegalStateException("two records are named " + name(type));
+      }
+    }
     return schemas;
+  }
+
+  private static void collectRecords(Type type, Set<Class<? extends Record>> records) {
+    if (type instanceof ParameterizedType container) {
+      Stream.of(container.getActualTypeArguments()).forEach(each -> collectRecords(each, records));
+    } else if (type instanceof Class<?> plain
+        && plain.isRecord()
+        && records.add(plain.asSubclass(Record.class))) {
+      Stream.of(plain.getRecordComponents())
+          .forEach(each -> collectRecords(each.getGenericType(), records));
+    }
   }
 
   /** Whether a record's schema has a name. */
@@ -54,7 +65,7 @@ public final class BodySchemas {
   }
 
   /** What the schema of a record is called. */
-  static String name(Class<?> type) {
+  public static String name(Class<?> type) {
     ApiDoc says = type.getAnnotation(ApiDoc.class);
     ResponseSchema responseSchema = answered(type);
     String name = says != null ? says.as() : responseSchema != null ? responseSchema.as() : "";

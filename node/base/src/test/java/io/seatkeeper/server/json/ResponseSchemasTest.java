@@ -37,7 +37,7 @@ class ResponseSchemasTest {
 
   @Test
   void shouldDescribeAnswersByTheirRecords() {
-    assertThat(new JsonObject(BodySchemas.in(ResponseSchemasTest.class)))
+    assertThat(new JsonObject(BodySchemas.reachableFrom(List.of(Row.class, Sale.class))))
         .isEqualTo(
             new JsonObject(
                 """
@@ -86,7 +86,7 @@ class ResponseSchemasTest {
 
   @Test
   void shouldRefuseTwoRecordsOfOneName() {
-    assertThatThrownBy(() -> BodySchemas.in(ResponseSchemasTest.class, Others.class))
+    assertThatThrownBy(() -> BodySchemas.reachableFrom(List.of(Row.class, Others.Row.class)))
         .hasMessage("two records are named Row");
   }
 }

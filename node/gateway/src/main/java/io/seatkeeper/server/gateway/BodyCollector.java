@@ -3,10 +3,10 @@ package io.seatkeeper.server.gateway;
 import io.seatkeeper.server.exchange.BodyBudget;
 import io.seatkeeper.server.exchange.BodyBuffer;
 import io.seatkeeper.server.exchange.BodyHeaders;
-import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.network.UploadLimits;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.route.RequestBody;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
@@ -35,7 +35,8 @@ final class BodyCollector {
 
   BodyCollector(HttpServerRequest request, BodyBudget budget) {
     this.request = request;
-    int mostBytes = isDrawing(request) ? UploadLimits.MAX_DRAWING_BYTES : Route.BODY_BYTES;
+    int mostBytes =
+        isDrawing(request) ? UploadLimits.MAX_DRAWING_BYTES : RequestBody.DEFAULT_MAX_BYTES;
     this.bodyBuffer =
         packs(request) || BodyBuffer.isPacked(request)
             ? BodyBuffer.packed(request, mostBytes, budget)

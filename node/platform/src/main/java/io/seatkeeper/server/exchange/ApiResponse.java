@@ -1,6 +1,6 @@
 package io.seatkeeper.server.exchange;
 
-import io.avaje.jsonb.JsonType;
+import io.seatkeeper.server.json.Json;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,9 +28,9 @@ public record ApiResponse(int status, String contentType, Buffer body, List<Stri
     return of(status, JSON, body);
   }
 
-  /** A record in its JSON form. */
-  public static <T> ApiResponse json(int status, JsonType<T> type, T value) {
-    return json(status, type.toJsonBytes(value));
+  @SuppressWarnings("unchecked") // A record is final, so its class is its type.
+  public static <T extends Record> ApiResponse json(int status, T value) {
+    return json(status, Json.type((Class<T>) value.getClass()).toJsonBytes(value));
   }
 
   /** A body of some other type. */

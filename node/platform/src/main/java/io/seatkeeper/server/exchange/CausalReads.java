@@ -9,6 +9,7 @@ import io.seatkeeper.replication.ShardUnavailableException;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.route.RouteTrait;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -39,8 +40,8 @@ public final class CausalReads {
    * @throws io.seatkeeper.server.problem.ProblemException when its token is none of this cluster
    */
   void await(Exchange exchange, Route route) {
-    String text = route.causal() ? causalToken(exchange, route) : null;
-    if (route.causal() && isLinearizable(exchange)) {
+    String text = route.has(RouteTrait.CAUSAL) ? causalToken(exchange, route) : null;
+    if (route.has(RouteTrait.CAUSAL) && isLinearizable(exchange)) {
       awaitLatest(exchange, route);
       return;
     }

@@ -8,7 +8,6 @@ import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.auth.HoldToken;
 import io.seatkeeper.server.auth.RequestFingerprint;
 import io.seatkeeper.server.auth.WorkspaceKeys;
-import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
@@ -21,6 +20,7 @@ import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
@@ -194,12 +194,12 @@ public final class Exchange {
   }
 
   /**
-   * The body as a record.
+   * Validates and parses the body as the record that the route declares.
    *
-   * @throws io.seatkeeper.server.json.InvalidJsonException when it is not one
+   * @throws io.seatkeeper.server.json.InvalidJsonException if it is invalid
    */
-  public <T extends Record> T body(JsonBody<T> type) {
-    return body.read(type);
+  public <T extends Record> T body(Class<T> type) {
+    return type.cast(body.read(Objects.requireNonNull(route().body().reader(), "undeclared body")));
   }
 
   /**
@@ -491,6 +491,6 @@ public final class Exchange {
   }
 
   void received(List<byte[]> pieces) {
-    body = new ReceivedBody(pieces, route().packed());
+    body = new ReceivedBody(pieces, route().body().compressed());
   }
 }

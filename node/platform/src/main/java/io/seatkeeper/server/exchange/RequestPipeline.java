@@ -1,6 +1,5 @@
 package io.seatkeeper.server.exchange;
 
-import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.replication.CommandTrace;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.TimeSource;
@@ -12,6 +11,7 @@ import io.seatkeeper.server.metrics.MetricRegistry;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.seatsio.SeatsioWire;
 import io.seatkeeper.server.telemetry.CurrentTrace;
 import io.seatkeeper.server.telemetry.RequestTrace;
@@ -284,7 +284,7 @@ public final class RequestPipeline implements RequestListener {
     }
     new BodyReader(
             exchange,
-            route.packed()
+            route.body().compressed()
                 ? BodyBuffer.packed(exchange.request(), route.bodyBytes(), bodyBytes)
                 : new BodyBuffer(route.bodyBytes(), bodyBytes),
             pieces -> {

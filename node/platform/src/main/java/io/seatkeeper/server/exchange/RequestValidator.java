@@ -1,12 +1,13 @@
 package io.seatkeeper.server.exchange;
 
-import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.route.RouteAccess;
+import io.seatkeeper.server.route.RouteTrait;
 import io.seatkeeper.server.seatsio.SeatsioWire;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
@@ -79,7 +80,7 @@ public final class RequestValidator {
       int equals = pair.indexOf('=');
       String name = RouteTable.decode(plain(equals < 0 ? pair : pair.substring(0, equals)));
       String value = equals < 0 ? "" : RouteTable.decode(plain(pair.substring(equals + 1)));
-      if (!route.takes(name)) {
+      if (!route.acceptsQuery(name)) {
         throw Problem.of(
                 ProblemCode.QUERY_UNKNOWN,
                 "This path does not accept the parameter " + shorten(name) + ". Remove it.")
@@ -222,7 +223,7 @@ public final class RequestValidator {
     if (SeatsioWire.has(route.template())) {
       return SeatsioWire.idempotencyKey(request.getHeader(IDEMPOTENCY_KEY));
     }
-    if (!route.keyed()) {
+    if (!route.has(RouteTrait.KEYED)) {
       String optional =
           route.replay() == Route.Replay.BY_ENDPOINT ? null : request.getHeader(IDEMPOTENCY_KEY);
       return optional == null ? "" : optional;
@@ -274,17 +275,17 @@ public final class RequestValidator {
     }
     String encoding = request.getHeader(HttpHeaders.CONTENT_ENCODING);
     boolean plain = encoding == null || encoding.equalsIgnoreCase("identity");
-    if (!plain && !(route.packed() && BodyBuffer.isPacked(request))) {
+    if (!plain && !(route.body().compressed() && BodyBuffer.isPacked(request))) {
       throw Problem.of(
               ProblemCode.CONTENT_ENCODING_UNSUPPORTED,
-              route.packed()
+              route.body().compressed()
                   ? "Send the body uncompressed, or with Content-Encoding: gzip."
                   : "Send the body uncompressed, without Content-Encoding.")
           .about("Content-Encoding")
           .thrown();
     }
     String type = request.getHeader(HttpHeaders.CONTENT_TYPE);
-    if ((route.packed() && isTable(type)) || SeatsioWire.has(route.template())) {
+    if ((route.body().compressed() && isTable(type)) || SeatsioWire.has(route.template())) {
       return;
     }
     if (route.picture()) {

@@ -1,44 +1,42 @@
 package io.seatkeeper.server.exchange;
 
-import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.core.command.KeyRole;
 import io.seatkeeper.server.auth.ApiKeyCache;
+import io.seatkeeper.server.route.Content;
+import io.seatkeeper.server.route.RequestBody;
+import io.seatkeeper.server.route.RouteAccess;
+import io.seatkeeper.server.route.RouteParameter;
+import io.seatkeeper.server.route.RouteScope;
+import io.seatkeeper.server.route.RouteTrait;
 import io.vertx.core.http.HttpMethod;
 import java.util.List;
 import java.util.Set;
+import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An HTTP method and path, and the endpoint that handles them.
+ * The one declaration of an HTTP operation. The request pipeline enforces it, and the OpenAPI
+ * document is generated from it (ADR 0069).
  *
  * @param template the path, with parameters in braces: {@code /v1/events/{event}}
- * @param access the key it asks for
- * @param roles the roles of secret keys that may call it besides the owner; none by default
- * @param bodyBytes the largest body it takes; 0 for none
- * @param packed whether its bodies may be long: they may come compressed, and are kept so
- * @param picture whether its body is a picture, and no JSON
- * @param keyed whether it needs an idempotency key
- * @param step what it is to a purchase: of those who begin only as many are let in as the node
- *     takes
- * @param query the query parameters it takes
- * @param causal whether it is a read that waits for a causal token, which is named by the header
- *     {@code Seatkeeper-Token} or, where it takes no other {@code after}, by {@code ?after=}
- * @param replay what a request gets that is repeated with its idempotency key
+ * @param roles the roles of secret keys that may call it besides the owner
+ * @param parameters those in the query and the headers
+ * @param responses by status, without errors
  */
 public record Route(
     HttpMethod method,
     String template,
+    RouteScope scope,
     RouteAccess access,
     Set<KeyRole> roles,
-    int bodyBytes,
-    boolean packed,
-    boolean picture,
-    boolean keyed,
+    List<RouteParameter> parameters,
+    RequestBody body,
+    SortedMap<Integer, Content> responses,
+    Set<RouteTrait> traits,
     Step step,
-    List<String> query,
-    boolean causal,
     Replay replay,
     Endpoint endpoint) {
+
   /** What a request is to a purchase. */
   public enum Step {
     /** It prepares one: worth nothing to somebody who is not let in afterwards. */
@@ -66,227 +64,137 @@ public record Route(
     BY_ENDPOINT
   }
 
-  /** The largest body where nothing else is said. */
-  public static final int BODY_BYTES = 1024 * 1024;
-
-  /** The query parameter that asks for more than what this node has. */
+  /** The query parameter that asks for a linearizable read. */
   public static final String CONSISTENCY = "consistency";
 
   /** The query parameter that carries a causal token. */
   public static final String AFTER = "after";
 
-  public Route {
-    roles = Set.copyOf(roles);
-    query = List.copyOf(query);
+  /** A GET that ignores causal tokens. */
+  public static RouteBuilder get(String template, RouteScope scope, RouteAccess access) {
+    return new RouteBuilder(HttpMethod.GET, template, scope, access).replaying(Replay.BY_ENDPOINT);
   }
 
-  /** A read. */
-  public static Route get(String template, RouteAccess access, Endpoint endpoint) {
-    return plain(HttpMethod.GET, template, access, 0, endpoint).replaying(Replay.BY_ENDPOINT);
+  /** A GET of replicated state, which waits for causal tokens. */
+  public static RouteBuilder read(String template, RouteScope scope, RouteAccess access) {
+    return get(template, scope, access).with(RouteTrait.CAUSAL);
   }
 
-  /** A read of the state, which waits for causal tokens. */
-  public static Route read(String template, RouteAccess access, Endpoint endpoint) {
-    return new Route(
-        HttpMethod.GET,
-        template,
-        access,
-        Set.of(),
-        0,
-        false,
-        false,
-        false,
-        Step.NONE,
-        List.of(),
-        true,
-        Replay.BY_ENDPOINT,
-        endpoint);
+  /** A POST that requires an idempotency key. */
+  public static RouteBuilder post(String template, RouteScope scope, RouteAccess access) {
+    return keyed(HttpMethod.POST, template, scope, access);
   }
 
-  /** A change that needs an idempotency key. */
-  public static Route change(
-      HttpMethod method, String template, RouteAccess access, Endpoint endpoint) {
-    return new Route(
-        method,
-        template,
-        access,
-        Set.of(),
-        BODY_BYTES,
-        false,
-        false,
-        true,
-        Step.NONE,
-        List.of(),
-        false,
-        Replay.CACHED,
-        endpoint);
+  /** A POST that is safe to repeat without an idempotency key. */
+  public static RouteBuilder postUnkeyed(String template, RouteScope scope, RouteAccess access) {
+    return new RouteBuilder(HttpMethod.POST, template, scope, access).replaying(Replay.BY_ENDPOINT);
   }
 
-  /** A replacement; its idempotency key is optional. */
-  public static Route put(String template, RouteAccess access, Endpoint endpoint) {
-    return plain(HttpMethod.PUT, template, access, BODY_BYTES, endpoint);
+  /** A request of any method that requires an idempotency key. */
+  public static RouteBuilder keyed(
+      HttpMethod method, String template, RouteScope scope, RouteAccess access) {
+    return new RouteBuilder(method, template, scope, access).with(RouteTrait.KEYED);
   }
 
-  /** A request with a body that changes nothing durable. */
-  public static Route ask(String template, RouteAccess access, Endpoint endpoint) {
-    return plain(HttpMethod.POST, template, access, BODY_BYTES, endpoint)
-        .replaying(Replay.BY_ENDPOINT);
+  /** A PUT, whose idempotency key is optional. */
+  public static RouteBuilder put(String template, RouteScope scope, RouteAccess access) {
+    return new RouteBuilder(HttpMethod.PUT, template, scope, access);
   }
 
-  /** A removal; its idempotency key is optional. */
-  public static Route delete(String template, RouteAccess access, Endpoint endpoint) {
-    return plain(HttpMethod.DELETE, template, access, 0, endpoint);
+  /** A DELETE, whose idempotency key is optional. */
+  public static RouteBuilder delete(String template, RouteScope scope, RouteAccess access) {
+    return new RouteBuilder(HttpMethod.DELETE, template, scope, access);
   }
 
-  private static Route plain(
-      HttpMethod method, String template, RouteAccess access, int bodyBytes, Endpoint endpoint) {
-    return new Route(
-        method,
-        template,
-        access,
-        Set.of(),
-        bodyBytes,
-        false,
-        false,
-        false,
-        Step.NONE,
-        List.of(),
-        false,
-        Replay.CACHED,
-        endpoint);
+  /** The method and the path, such as {@code GET /v1/events}. */
+  public String name() {
+    return method + " " + template;
   }
 
-  /** The same as the HTTPS port has it. */
+  public boolean has(RouteTrait trait) {
+    return traits.contains(trait);
+  }
+
+  /** The largest body that it accepts; 0 for none. */
+  public int bodyBytes() {
+    return body.maxBytes();
+  }
+
+  public boolean picture() {
+    return body.content().equals(Content.PICTURE);
+  }
+
+  public boolean allows(KeyRole role) {
+    return role == KeyRole.OWNER || roles.contains(role);
+  }
+
+  /** Enforces {@link RouteScope#CLUSTER}. */
+  public Route withScopeCheck(ApiKeyCache keys) {
+    if (scope != RouteScope.CLUSTER || method.equals(HttpMethod.GET)) {
+      return this;
+    }
+    return withEndpoint(
+        exchange -> {
+          keys.requireSay(exchange.credential());
+          endpoint.handle(exchange);
+        });
+  }
+
+  public Route withEndpoint(Endpoint other) {
+    return copy(access, other);
+  }
+
+  /** The route as the HTTPS port serves it. */
   Route overTls() {
-    return access == RouteAccess.INSIDE
-        ? new Route(
-            method,
-            template,
-            RouteAccess.SECRET,
-            roles,
-            bodyBytes,
-            packed,
-            picture,
-            keyed,
-            step,
-            query,
-            causal,
-            replay,
-            endpoint)
-        : this;
+    return access == RouteAccess.INSIDE ? copy(RouteAccess.SECRET, endpoint) : this;
   }
 
-  /** Whether it asks for no key, and looks at none. */
+  private Route copy(RouteAccess newAccess, Endpoint newEndpoint) {
+    return new Route(
+        method,
+        template,
+        scope,
+        newAccess,
+        roles,
+        parameters,
+        body,
+        responses,
+        traits,
+        step,
+        replay,
+        newEndpoint);
+  }
+
+  /** Whether it ignores credentials. */
   boolean isOpen() {
     return access == RouteAccess.OPEN || access == RouteAccess.INSIDE;
   }
 
-  /** The same route, open to secret keys with these roles as well as to the owner. */
-  public Route allowing(KeyRole... allowed) {
-    return new Route(
-        method,
-        template,
-        access,
-        Set.of(allowed),
-        bodyBytes,
-        packed,
-        picture,
-        keyed,
-        step,
-        query,
-        causal,
-        replay,
-        endpoint);
-  }
-
-  /** Whether a secret key with this role may call the route. */
-  boolean allows(KeyRole role) {
-    return role == KeyRole.OWNER || roles.contains(role);
-  }
-
-  /** The same with query parameters. */
-  public Route taking(String... names) {
-    return new Route(
-        method,
-        template,
-        access,
-        roles,
-        bodyBytes,
-        packed,
-        picture,
-        keyed,
-        step,
-        List.of(names),
-        causal,
-        replay,
-        endpoint);
-  }
-
-  /** The same, but what it changes is not for the keys of a trial beside a real sale. */
-  public Route forAllNodes(ApiKeyCache keys) {
-    Endpoint guarded =
-        exchange -> {
-          keys.requireSay(exchange.credential());
-          endpoint.handle(exchange);
-        };
-    return method.equals(HttpMethod.GET) ? this : answeredBy(guarded);
-  }
-
-  /** The same with another endpoint. */
-  public Route answeredBy(Endpoint other) {
-    return new Route(
-        method, template, access, roles, bodyBytes, packed, picture, keyed, step, query, causal,
-        replay, other);
-  }
-
-  /** The same with another rule for repeated requests. */
-  public Route replaying(Replay other) {
-    return new Route(
-        method, template, access, roles, bodyBytes, packed, picture, keyed, step, query, causal,
-        other, endpoint);
-  }
-
-  /** The same as a step of a purchase. */
-  public Route as(Step other) {
-    return new Route(
-        method, template, access, roles, bodyBytes, packed, picture, keyed, other, query, causal,
-        replay, endpoint);
-  }
-
-  /** The same for bodies that may be long; its endpoint reads them as a stream. */
-  public Route withLongBody(int bytes) {
-    return new Route(
-        method, template, access, roles, bytes, true, picture, keyed, step, query, causal, replay,
-        endpoint);
-  }
-
-  /** The same for a picture; its endpoint reads it as a stream. */
-  public Route withPicture(int bytes) {
-    return new Route(
-        method, template, access, roles, bytes, packed, true, keyed, step, query, causal, replay,
-        endpoint);
-  }
-
-  /**
-   * Whether it goes before others where places are few: it changes something, and begins nothing.
-   * Bookings, payments, extensions and releases do.
-   */
+  /** Whether it has priority under load, as bookings, payments, extensions and releases do. */
   boolean goesFirst() {
     return step == Step.NONE && !method.equals(HttpMethod.GET);
   }
 
-  /** Whether it begins a purchase. */
   boolean begins() {
     return step == Step.BEGINS;
   }
 
-  /** Whether the route takes a query parameter. */
-  boolean takes(String name) {
-    return query.contains(name) || (causal && (name.equals(AFTER) || name.equals(CONSISTENCY)));
+  public boolean acceptsQuery(String name) {
+    return declaresQuery(name)
+        || (has(RouteTrait.CAUSAL) && (name.equals(AFTER) || name.equals(CONSISTENCY)));
   }
 
-  /** The name of the query parameter that carries the causal token, if one does. */
-  @Nullable String causalParameter() {
-    return causal && !query.contains(AFTER) ? AFTER : null;
+  /** The query parameter that carries the causal token, if any. */
+  public @Nullable String causalParameter() {
+    return has(RouteTrait.CAUSAL) && !declaresQuery(AFTER) ? AFTER : null;
+  }
+
+  private boolean declaresQuery(String name) {
+    for (RouteParameter parameter : parameters) {
+      if (parameter.name().equals(name) && parameter.isQuery()) {
+        return true;
+      }
+    }
+    return false;
   }
 }

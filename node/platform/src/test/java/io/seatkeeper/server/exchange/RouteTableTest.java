@@ -1,11 +1,12 @@
 package io.seatkeeper.server.exchange;
 
-import io.seatkeeper.server.route.RouteAccess;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.route.RouteAccess;
+import io.seatkeeper.server.route.RouteScope;
 import io.vertx.core.http.HttpMethod;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -13,12 +14,15 @@ import org.junit.jupiter.api.Test;
 /** Finds routes by undecoded paths. */
 class RouteTableTest {
   private static final Endpoint NOBODY = _ -> {};
-  private static final Route LIST = Route.get("/v1/events", RouteAccess.OPEN, NOBODY);
-  private static final Route READ = Route.get("/v1/events/{event}", RouteAccess.OPEN, NOBODY);
+  private static final Route LIST =
+      Route.get("/v1/events", RouteScope.WORKSPACE, RouteAccess.OPEN).handleOnLoop(NOBODY);
+  private static final Route READ =
+      Route.get("/v1/events/{event}", RouteScope.EVENT, RouteAccess.OPEN).handleOnLoop(NOBODY);
   private static final Route DELETE =
-      Route.delete("/v1/events/{event}", RouteAccess.SECRET, NOBODY);
+      Route.delete("/v1/events/{event}", RouteScope.EVENT, RouteAccess.SECRET).handleOnLoop(NOBODY);
   private static final Route SEAT =
-      Route.get("/v1/events/{event}/objects/{label}", RouteAccess.OPEN, NOBODY);
+      Route.get("/v1/events/{event}/objects/{label}", RouteScope.EVENT, RouteAccess.OPEN)
+          .handleOnLoop(NOBODY);
   private final RouteTable table = new RouteTable(List.of(LIST, READ, DELETE, SEAT));
 
   @Test

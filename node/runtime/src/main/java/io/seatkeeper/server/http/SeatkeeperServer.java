@@ -13,7 +13,6 @@ import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.Api;
-import io.seatkeeper.server.api.health.NodeCondition;
 import io.seatkeeper.server.api.cluster.BackupEndpoints;
 import io.seatkeeper.server.api.cluster.ClusterEndpoints;
 import io.seatkeeper.server.api.cluster.NodeReporter;
@@ -22,6 +21,8 @@ import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.SetupListener;
 import io.seatkeeper.server.api.events.EventStatisticsEndpoint;
 import io.seatkeeper.server.api.events.LiveEndpoints;
+import io.seatkeeper.server.api.health.NodeCondition;
+import io.seatkeeper.server.api.openapi.OpenApiEndpoints;
 import io.seatkeeper.server.api.setup.IntegrationFileSettings;
 import io.seatkeeper.server.api.waitingroom.ShopRedirectPasses;
 import io.seatkeeper.server.auth.ApiKeyCache;
@@ -191,7 +192,7 @@ public final class SeatkeeperServer implements AutoCloseable {
             time);
     Stream.concat(
             cluster.routes().stream(), new BackupEndpoints(node, () -> backup).routes().stream())
-        .forEach(route -> routes.add(route.forAllNodes(keys)));
+        .forEach(route -> routes.add(route.withScopeCheck(keys)));
     this.page =
         new PageHandler(
             config.origins(),
@@ -204,7 +205,7 @@ public final class SeatkeeperServer implements AutoCloseable {
             mail::sends);
     this.pipeline =
         new RequestPipeline(
-            new RouteTable(routes),
+            new RouteTable(new OpenApiEndpoints(routes).allRoutes()),
             keys,
             node.router(),
             metricRegistry,

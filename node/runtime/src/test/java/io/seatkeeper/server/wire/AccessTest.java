@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.server.http.TestPost;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.wire.ApiDescription.Operation;
+import io.seatkeeper.testsupport.GeneratedFiles;
 import io.seatkeeper.testsupport.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -81,10 +82,9 @@ class AccessTest {
       }
       table.append(" |\n");
     }
-    Path made = Files.writeString(Path.of("target", "access.md"), table);
+    String page = Files.readString(DOCUMENT);
+    GeneratedFiles.updateIfRequested(DOCUMENT, page.substring(0, page.indexOf(HEAD)) + table);
 
-    assertThat(Files.readString(DOCUMENT))
-        .as("%s has the table as it should be", made.toAbsolutePath())
-        .contains(table);
+    assertThat(Files.readString(DOCUMENT)).as(GeneratedFiles.HOW_TO_UPDATE).contains(table);
   }
 }

@@ -1,6 +1,5 @@
 package io.seatkeeper.server.wire;
 
-import io.seatkeeper.server.api.tickets.CheckInBodies;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.ticketing.ticket.Scan;
 import io.seatkeeper.server.wire.RoomSkeletons.Change;
@@ -21,14 +20,12 @@ final class DoorSkeletons {
     change.add(
         "POST",
         "/v1/door-passes",
-        NEW.replace("}", ",\"until\":\"" + Instant.now().plus(Duration.ofDays(30)) + "\"}"),
-        CheckInBodies.NewDoorPass.class);
-    change.add("POST", "/v1/door", "{" + shown() + "}", CheckInBodies.OpenDoor.class);
+        NEW.replace("}", ",\"until\":\"" + Instant.now().plus(Duration.ofDays(30)) + "\"}"));
+    change.add("POST", "/v1/door", "{" + shown() + "}");
     change.add(
         "POST",
         "/v1/door/places",
-        "{" + shown() + ",\"event\":\"show\",\"chartVersion\":0,\"versions\":[\"e3b0c44298fc\"]}",
-        CheckInBodies.AskPlaces.class);
+        "{" + shown() + ",\"event\":\"show\",\"chartVersion\":0,\"versions\":[\"e3b0c44298fc\"]}");
     String scan =
         new Scan(7, 0, 645_416_595_842L, 1_797_889_601, Scan.Step.IN, false, false).text();
     change.add(
@@ -38,10 +35,9 @@ final class DoorSkeletons {
         {%s,"event":"show","phone":"4f1c09ab37de","from":0,"scans":["%s"],
          "heard":[{"phone":"9f04c1d2a37b","count":2}]}
         """
-            .formatted(shown(), scan),
-        CheckInBodies.SendScans.class);
-    change.add("GET", "/v1/events/show/door", null, null);
-    change.add("DELETE", "/v1/events/show/door-passes", null, null);
+            .formatted(shown(), scan));
+    change.add("GET", "/v1/events/show/door", null);
+    change.add("DELETE", "/v1/events/show/door-passes", null);
   }
 
   private String shown() {

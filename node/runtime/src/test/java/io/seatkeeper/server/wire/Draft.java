@@ -3,6 +3,7 @@ package io.seatkeeper.server.wire;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.seatkeeper.server.route.RouteTrait;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -44,7 +45,7 @@ final class Draft {
       header("Authorization", "Bearer " + skeleton.key());
     }
     skeleton.session().forEach(this::header);
-    if (skeleton.route().keyed()) {
+    if (skeleton.route().has(RouteTrait.KEYED)) {
       header("Idempotency-Key", idempotencyKey);
     }
     if (body != null) {

@@ -3,27 +3,28 @@ package io.seatkeeper.server.wire;
 import static io.seatkeeper.server.wire.ApiDescription.map;
 import static io.seatkeeper.server.wire.ApiDescription.object;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.server.api.openapi.OpenApiDocument;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.http.TestPost;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.route.RouteAccess;
+import io.seatkeeper.server.route.RouteScope;
 import io.seatkeeper.server.wire.ApiDescription.Operation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -37,8 +38,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 class OpenApiTest {
   /** What a request may be answered besides its success, when that takes longer. */
   private static final String UNDER_WAY = "202";
-
-  private static final Pattern PARAMETER = Pattern.compile("\\{([A-Za-z]+)}");
 
   @TempDir static Path directory;
 
@@ -59,10 +58,6 @@ class OpenApiTest {
   static void stop() {
     server.close();
     post.close();
-  }
-
-  static List<Route> routes() {
-    return server.routes();
   }
 
   static List<Operation> operations() {
@@ -90,6 +85,14 @@ class OpenApiTest {
   }
 
   @Test
+  void shouldNameARouteWithoutASummary() {
+    List<Route> routes = new ArrayList<>(server.routes());
+    routes.add(Route.get("/v1/new", RouteScope.NODE, RouteAccess.OPEN).handleOnLoop(_ -> {}));
+
+    assertThatThrownBy(() -> OpenApiDocument.generate(routes)).hasMessageContaining("GET /v1/new");
+  }
+
+  @Test
   void shouldReferToWhatThereIs() {
     Set<String> used = new TreeSet<>();
     collectReferences(description.document(), used);
@@ -101,29 +104,6 @@ class OpenApiTest {
     assertThat(used)
         .allSatisfy(reference -> assertThat(description.referred(reference)).isNotEmpty());
     assertThat(used).containsAll(schemas);
-  }
-
-  @ParameterizedTest
-  @MethodSource("routes")
-  void shouldDescribeWhatARouteAsksFor(Route route) {
-    Operation operation = description.operation(route.method().name(), route.template());
-
-    assertThat(operation.described().get("x-key"))
-        .isEqualTo(route.access().name().toLowerCase(Locale.ROOT));
-    assertThat(operation.described().get("security")).isEqualTo(security(route.access()));
-    assertThat(names(operation, "path")).isEqualTo(parametersOf(route.template()));
-    // A superseded operation keeps its signature, and its route takes the parameters of its
-    // successor.
-    Operation current =
-        operation.described().get("x-superseded-by") instanceof String path
-            ? description.operation(route.method().name(), path)
-            : operation;
-    assertThat(names(current, "query"))
-        .isEqualTo(queryOf(route))
-        .containsAll(names(operation, "query"));
-    assertThat(names(operation, "header").contains("Idempotency-Key")).isEqualTo(route.keyed());
-    assertThat(names(operation, "header").contains("Seatkeeper-Token")).isEqualTo(route.causal());
-    assertThat(operation.described().containsKey("requestBody")).isEqualTo(route.bodyBytes() > 0);
   }
 
   @ParameterizedTest
@@ -241,39 +221,5 @@ class OpenApiTest {
     } else if (node instanceof List<?> list) {
       list.forEach(inner -> collectReferences(inner, found));
     }
-  }
-
-  private static List<Object> security(RouteAccess access) {
-    Object key = Map.of("key", List.of());
-    return switch (access) {
-      case OPEN -> List.of();
-      case INSIDE, OPTIONAL, TOLERANT -> List.of(Map.of(), key);
-      case PUBLIC, SECRET -> List.of(key);
-    };
-  }
-
-  private static Set<String> names(Operation operation, String in) {
-    return description.parameters(operation, in).stream()
-        .map(one -> String.valueOf(one.get("name")))
-        .collect(Collectors.toCollection(TreeSet::new));
-  }
-
-  private static Set<String> parametersOf(String template) {
-    return PARAMETER
-        .matcher(template)
-        .results()
-        .map(one -> one.group(1))
-        .collect(Collectors.toSet());
-  }
-
-  private static Set<String> queryOf(Route route) {
-    List<String> names = new ArrayList<>(route.query());
-    if (route.causal()) {
-      names.add(Route.CONSISTENCY);
-    }
-    if (route.causal() && !names.contains(Route.AFTER)) {
-      names.add(Route.AFTER);
-    }
-    return Set.copyOf(names);
   }
 }

@@ -1,19 +1,10 @@
 package io.seatkeeper.server.wire;
 
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.server.api.orders.CorrectionBodies;
-import io.seatkeeper.server.api.orders.OrderBodies;
-import io.seatkeeper.server.api.payments.PaymentMethodRequests;
-import io.seatkeeper.server.api.payments.TillRequests;
-import io.seatkeeper.server.api.salesrules.PriceBodies;
-import io.seatkeeper.server.api.salesrules.PromoCodeRequests;
 import io.seatkeeper.server.auth.OrderKeys;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestWebhook;
-import io.seatkeeper.server.ticketing.personaldata.MailRequests;
-import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests;
-import io.seatkeeper.server.ticketing.receipt.TaxRequests;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -58,11 +49,7 @@ final class OrderSkeletons {
   /** Takes a request that its route accepts; no body and no type for reads. */
   @FunctionalInterface
   interface Taker {
-    void take(
-        String method,
-        String target,
-        @Nullable String body,
-        @Nullable Class<? extends Record> type);
+    void take(String method, String target, @Nullable String body);
   }
 
   /** An order with its path and its key. */
@@ -81,71 +68,60 @@ final class OrderSkeletons {
   }
 
   void each(Taker taker) {
-    taker.take("GET", "/v1/currencies", null, null);
-    taker.take("GET", "/v1/events/shop/prices", null, null);
-    taker.take("PUT", "/v1/events/shop/prices", PRICES, PriceBodies.NewPriceList.class);
+    taker.take("GET", "/v1/currencies", null);
+    taker.take("GET", "/v1/events/shop/prices", null);
+    taker.take("PUT", "/v1/events/shop/prices", PRICES);
     codes(taker);
-    taker.take("GET", "/v1/events/shop/orders?state=open&after=A&limit=5", null, null);
-    taker.take("GET", "/v1/events/shop/orders.csv", null, null);
-    taker.take("GET", "/v1/events/shop/orders.xlsx", null, null);
-    taker.take("GET", "/v1/events/shop/audit.csv?object=Stalls-A-1", null, null);
-    taker.take("GET", "/v1/events/shop/audit.xlsx?direction=newest", null, null);
-    taker.take("GET", "/v1/events/shop/report.csv", null, null);
-    taker.take("GET", "/v1/events/shop/report.xlsx", null, null);
-    taker.take("GET", "/v1/refunds-due?after=a&limit=5", null, null);
-    taker.take("GET", "/v1/disputes", null, null);
-    taker.take("POST", "/v1/payments/webhook", TestWebhook.MESSAGE, null);
+    taker.take("GET", "/v1/events/shop/orders?state=open&after=A&limit=5", null);
+    taker.take("GET", "/v1/events/shop/orders.csv", null);
+    taker.take("GET", "/v1/events/shop/orders.xlsx", null);
+    taker.take("GET", "/v1/events/shop/audit.csv?object=Stalls-A-1", null);
+    taker.take("GET", "/v1/events/shop/audit.xlsx?direction=newest", null);
+    taker.take("GET", "/v1/events/shop/report.csv", null);
+    taker.take("GET", "/v1/events/shop/report.xlsx", null);
+    taker.take("GET", "/v1/refunds-due?after=a&limit=5", null);
+    taker.take("GET", "/v1/disputes", null);
+    taker.take("POST", "/v1/payments/webhook", TestWebhook.MESSAGE);
     String body =
         """
         {"holdToken":"%s","items":[{"label":"%s","ticketType":"child"}]}
         """
             .formatted(server.token(), "%s");
-    taker.take("POST", "/v1/events/shop/orders", held(body), OrderBodies.NewOrder.class);
+    taker.take("POST", "/v1/events/shop/orders", held(body));
     Opened open = open();
-    taker.take("GET", open.path + "?key=" + open.key, null, null);
-    taker.take("GET", open.path.replace("/events/shop", ""), null, null);
-    step(taker, open, "cancellation", open.shown(), OrderBodies.Shown.class);
+    taker.take("GET", open.path + "?key=" + open.key, null);
+    taker.take("GET", open.path.replace("/events/shop", ""), null);
+    step(taker, open, "cancellation", open.shown());
     String payment = "{\"payment\":\"own-1\"}";
-    step(taker, open(), "confirmation", payment, OrderBodies.OwnPayment.class);
+    step(taker, open(), "confirmation", payment);
     Opened failing = open();
-    step(taker, failing, "failure", failing.shown(), OrderBodies.Shown.class);
+    step(taker, failing, "failure", failing.shown());
     Opened reserved = awaited();
     step(
         taker,
         reserved,
         "extensions",
-        "{\"until\":\"" + Instant.now().plus(Duration.ofDays(30)) + "\"}",
-        OrderBodies.ReservationExtension.class);
+        "{\"until\":\"" + Instant.now().plus(Duration.ofDays(30)) + "\"}");
     Opened voided = confirmed();
-    step(taker, voided, "voiding", voided.shown(), OrderBodies.Shown.class);
-    step(taker, confirmed(), "payments", payment, OrderBodies.TakenPayment.class);
-    step(
-        taker,
-        paid(),
-        "corrections",
-        "{\"corrections\":0,\"allowance\":1}",
-        CorrectionBodies.Correction.class);
-    taker.take("GET", open.path + "/other-dates", null, null);
+    step(taker, voided, "voiding", voided.shown());
+    step(taker, confirmed(), "payments", payment);
+    step(taker, paid(), "corrections", "{\"corrections\":0,\"allowance\":1}");
+    taker.take("GET", open.path + "/other-dates", null);
     Opened unpaid = open();
-    step(taker, unpaid, "payment", unpaid.paying(), OrderBodies.NewPayment.class);
-    taker.take("GET", "/v1/ticket-key", null, null);
-    taker.take("GET", unpaid.path + "/tickets?after=0&key=" + unpaid.key, null, null);
-    taker.take("GET", unpaid.path + "/tickets.pdf?after=0&lang=de&key=" + unpaid.key, null, null);
-    taker.take("GET", "/v1/events/shop/payment-ways", null, null);
-    taker.take("PUT", "/v1/events/shop/payment-ways", WAYS, PaymentMethodRequests.Ways.class);
-    taker.take("GET", reserved.path + "/payment", null, null);
+    step(taker, unpaid, "payment", unpaid.paying());
+    taker.take("GET", "/v1/ticket-key", null);
+    taker.take("GET", unpaid.path + "/tickets?after=0&key=" + unpaid.key, null);
+    taker.take("GET", unpaid.path + "/tickets.pdf?after=0&lang=de&key=" + unpaid.key, null);
+    taker.take("GET", "/v1/events/shop/payment-ways", null);
+    taker.take("PUT", "/v1/events/shop/payment-ways", WAYS);
+    taker.take("GET", reserved.path + "/payment", null);
     tills(taker);
     receipts(taker, paid());
     Opened due = paidAndCancelled();
-    step(taker, due, "refund", due.shown(), OrderBodies.Shown.class);
+    step(taker, due, "refund", due.shown());
     people(taker, open());
     mails(taker, paid());
-    step(
-        taker,
-        cancelled(),
-        "refunds",
-        "{\"refund\":\"own-2\",\"amount\":1}",
-        OrderBodies.OwnRefund.class);
+    step(taker, cancelled(), "refunds", "{\"refund\":\"own-2\",\"amount\":1}");
   }
 
   private static void codes(Taker taker) {
@@ -156,47 +132,35 @@ final class OrderSkeletons {
         """;
     String codes = "/v1/events/shop/codes";
     String list = "/v1/events/shop/code-lists/friends";
-    taker.take("PUT", codes + "/SUMMER", terms, PromoCodeRequests.CodeTerms.class);
-    taker.take("GET", codes, null, null);
-    taker.take(
-        "POST",
-        "/v1/events/shop/prices",
-        "{\"code\":\"summer\"}",
-        PromoCodeRequests.TypedCode.class);
-    taker.take(
-        "PUT",
-        list,
-        "{\"name\":\"Friends\",\"codes\":3,\"terms\":{\"amount\":100}}",
-        PromoCodeRequests.NewCodeList.class);
-    taker.take("GET", list + "/codes.csv", null, null);
-    taker.take("GET", list + "/codes.xlsx", null, null);
-    taker.take("DELETE", list, null, null);
-    taker.take(
-        "PUT", "/v1/events/shop/code-lists/members/codes?check=true", "Code\nM-1001\n", null);
-    taker.take(
-        "POST", "/v1/events/shop/guest-lists?check=true", "Name,Seat\nA guest,Floor\n", null);
-    taker.take(
-        "PUT", "/v1/events/shop/code-lists/members/import?check=true", "Code\nM-1001\n", null);
-    taker.take(
-        "POST", "/v1/events/shop/guest-imports?check=true", "Name,Seat\nA guest,Floor\n", null);
-    taker.take("DELETE", codes + "/SUMMER", null, null);
+    taker.take("PUT", codes + "/SUMMER", terms);
+    taker.take("GET", codes, null);
+    taker.take("POST", "/v1/events/shop/prices", "{\"code\":\"summer\"}");
+    taker.take("PUT", list, "{\"name\":\"Friends\",\"codes\":3,\"terms\":{\"amount\":100}}");
+    taker.take("GET", list + "/codes.csv", null);
+    taker.take("GET", list + "/codes.xlsx", null);
+    taker.take("DELETE", list, null);
+    taker.take("PUT", "/v1/events/shop/code-lists/members/codes?check=true", "Code\nM-1001\n");
+    taker.take("POST", "/v1/events/shop/guest-lists?check=true", "Name,Seat\nA guest,Floor\n");
+    taker.take("PUT", "/v1/events/shop/code-lists/members/import?check=true", "Code\nM-1001\n");
+    taker.take("POST", "/v1/events/shop/guest-imports?check=true", "Name,Seat\nA guest,Floor\n");
+    taker.take("DELETE", codes + "/SUMMER", null);
   }
 
   private static void receipts(Taker taker, Opened order) {
-    taker.take("GET", "/v1/events/shop/taxes", null, null);
-    taker.take("PUT", "/v1/events/shop/taxes", TAXES, TaxRequests.Taxes.class);
+    taker.take("GET", "/v1/events/shop/taxes", null);
+    taker.take("PUT", "/v1/events/shop/taxes", TAXES);
     String receipt = order.path + "/receipt";
-    taker.take("GET", receipt + "?key=" + order.key, null, null);
-    taker.take("GET", receipt + ".pdf?correction=0&lang=de&key=" + order.key, null, null);
+    taker.take("GET", receipt + "?key=" + order.key, null);
+    taker.take("GET", receipt + ".pdf?correction=0&lang=de&key=" + order.key, null);
     String recipient =
         """
         {"name":"Example Ltd","address":"Main Street 2","vatNumber":"DE123","key":"%s"}
         """
             .formatted(order.key);
-    taker.take("PUT", receipt + "/recipient", recipient, TaxRequests.NewRecipient.class);
+    taker.take("PUT", receipt + "/recipient", recipient);
     for (String list : List.of("/v1/receipts", "/v1/events/shop/receipts")) {
-      taker.take("GET", list + ".csv?month=2027-03", null, null);
-      taker.take("GET", list + ".xlsx?month=2027-03", null, null);
+      taker.take("GET", list + ".csv?month=2027-03", null);
+      taker.take("GET", list + ".xlsx?month=2027-03", null);
     }
   }
 
@@ -206,19 +170,18 @@ final class OrderSkeletons {
         {"name":"Ada Example","mail":"ada@example.org","language":"en","key":"%s"}
         """
             .formatted(order.key);
-    taker.take("PUT", order.path + "/buyer", buyer, PersonalDataRequests.NewBuyer.class);
-    taker.take("GET", order.path + "/buyer?key=" + order.key, null, null);
+    taker.take("PUT", order.path + "/buyer", buyer);
+    taker.take("GET", order.path + "/buyer?key=" + order.key, null);
     String code = "{\"code\":\"" + mailCode(order) + "\"}";
-    taker.take("PUT", order.path + "/buyer/confirmation", code, MailRequests.Confirmation.class);
-    taker.take(
-        "POST", "/v1/people/search", "{\"text\":\"ada\"}", PersonalDataRequests.Search.class);
+    taker.take("PUT", order.path + "/buyer/confirmation", code);
+    taker.take("POST", "/v1/people/search", "{\"text\":\"ada\"}");
     String person = "{\"mail\":\"ada@example.org\"}";
-    taker.take("POST", "/v1/people/copy", person, PersonalDataRequests.Person.class);
-    taker.take("POST", "/v1/mails/orders", person, PersonalDataRequests.Person.class);
-    taker.take("POST", "/v1/people/removal", person, PersonalDataRequests.Person.class);
-    taker.take("DELETE", order.path + "/buyer", null, null);
-    taker.take("GET", "/v1/people/rule", null, null);
-    taker.take("PUT", "/v1/people/rule", "{\"days\":30}", PersonalDataRequests.KeepingRule.class);
+    taker.take("POST", "/v1/people/copy", person);
+    taker.take("POST", "/v1/mails/orders", person);
+    taker.take("POST", "/v1/people/removal", person);
+    taker.take("DELETE", order.path + "/buyer", null);
+    taker.take("GET", "/v1/people/rule", null);
+    taker.take("PUT", "/v1/people/rule", "{\"days\":30}");
   }
 
   /** What a mail to the buyer would bring. */
@@ -234,23 +197,18 @@ final class OrderSkeletons {
 
   private void tills(Taker taker) {
     String opening = "{\"name\":\"Foyer\",\"currency\":\"EUR\",\"change\":20000}";
-    taker.take("GET", "/v1/payments-due?search=K7&after=a&limit=5", null, null);
-    taker.take("GET", "/v1/tills", null, null);
-    taker.take("GET", "/v1/open-tills?after=a&limit=5", null, null);
-    taker.take("GET", "/v1/closed-tills?after=a&limit=5", null, null);
-    taker.take("POST", "/v1/tills", opening, TillRequests.NewTill.class);
+    taker.take("GET", "/v1/payments-due?search=K7&after=a&limit=5", null);
+    taker.take("GET", "/v1/tills", null);
+    taker.take("GET", "/v1/open-tills?after=a&limit=5", null);
+    taker.take("GET", "/v1/closed-tills?after=a&limit=5", null);
+    taker.take("POST", "/v1/tills", opening);
     String till = "/v1/tills/" + sound(server.post("/v1/tills", opening)).json("till");
     String cash = "{\"event\":\"shop\",\"order\":\"%s\",\"way\":\"cash\"}";
-    taker.take(
-        "POST",
-        till + "/payments",
-        cash.formatted(open().reference()),
-        TillRequests.TillPayment.class);
+    taker.take("POST", till + "/payments", cash.formatted(open().reference()));
     Opened back = cancelled();
-    taker.take(
-        "POST", till + "/refunds", cash.formatted(back.reference()), TillRequests.TillRefund.class);
+    taker.take("POST", till + "/refunds", cash.formatted(back.reference()));
     String other = "/v1/tills/" + sound(server.post("/v1/tills", opening)).json("till");
-    taker.take("POST", other + "/closing", "{\"counted\":100}", TillRequests.TillClosing.class);
+    taker.take("POST", other + "/closing", "{\"counted\":100}");
   }
 
   /** The server must know a mail server. */
@@ -258,27 +216,22 @@ final class OrderSkeletons {
     String buyer = "{\"mail\":\"bob@example.org\"}";
     sound(server.send("PUT", order.path + "/buyer", server.secretKey(), buyer, Map.of()));
     String tickets = "{\"kind\":\"tickets\"}";
-    taker.take("GET", order.path + "/holders", null, null);
-    taker.take("POST", order.path + "/mails", tickets, MailRequests.NewMail.class);
+    taker.take("GET", order.path + "/holders", null);
+    taker.take("POST", order.path + "/mails", tickets);
     String changed = "{\"kind\":\"changed\"}";
-    taker.take("POST", "/v1/events/shop/mails", changed, MailRequests.NewMail.class);
-    taker.take("GET", "/v1/mails/failures", null, null);
-    taker.take(
-        "POST",
-        "/v1/mails/failures/retries",
-        "{\"order\":\"GKY3-AGGH\"}",
-        MailRequests.MailRetry.class);
-    taker.take("GET", "/v1/mails/reminder", null, null);
-    taker.take("PUT", "/v1/mails/reminder", "{\"hours\":24}", MailRequests.Reminder.class);
+    taker.take("POST", "/v1/events/shop/mails", changed);
+    taker.take("GET", "/v1/mails/failures", null);
+    taker.take("POST", "/v1/mails/failures/retries", "{\"order\":\"GKY3-AGGH\"}");
+    taker.take("GET", "/v1/mails/reminder", null);
+    taker.take("PUT", "/v1/mails/reminder", "{\"hours\":24}");
     String own = "/v1/events/shop/mails/reminder";
-    taker.take("GET", own, null, null);
-    taker.take("PUT", own, "{\"hours\":48}", MailRequests.Reminder.class);
-    taker.take("DELETE", own, null, null);
+    taker.take("GET", own, null);
+    taker.take("PUT", own, "{\"hours\":48}");
+    taker.take("DELETE", own, null);
   }
 
-  private static void step(
-      Taker taker, Opened order, String step, String body, Class<? extends Record> type) {
-    taker.take("POST", order.path + "/" + step, body, type);
+  private static void step(Taker taker, Opened order, String step, String body) {
+    taker.take("POST", order.path + "/" + step, body);
   }
 
   /** A body whose token holds the seat it names. */

@@ -2,8 +2,6 @@ package io.seatkeeper.server.wire;
 
 import static io.seatkeeper.server.http.TestShop.sound;
 
-import io.seatkeeper.server.api.resale.ResaleBodies;
-import io.seatkeeper.server.api.tickets.ResalePolicy;
 import io.seatkeeper.server.http.TestPost;
 import io.seatkeeper.server.http.TestResale;
 import io.seatkeeper.server.http.TestResale.Link;
@@ -27,17 +25,16 @@ final class ResaleSkeletons {
     String list = resale.shop().path("/waiting-list");
     String fan =
         "{\"mail\":\"%s@example.org\",\"quantity\":1,\"categories\":[\"1\"],\"split\":true,\"language\":\"de\"}";
-    change.add("GET", resale.shop().path("/resale"), null, null);
-    change.add(
-        "PUT", resale.shop().path("/resale"), TestResale.ALL_ON, ResalePolicy.ResaleSettings.class);
-    change.add("GET", list, null, null);
-    change.add("GET", list + "/demand", null, null);
-    change.add("POST", list + "/requests", fan.formatted("third"), ResaleBodies.NewEntry.class);
-    change.add("POST", list + "/entries", fan.formatted("fourth"), ResaleBodies.NewEntry.class);
-    change.add("GET", waiting.withKey(), null, null);
-    change.add("PUT", waiting.path() + "/confirmation", "{}", ResaleBodies.EntryKey.class);
-    change.add("PUT", offered.path() + "/claim", "{}", ResaleBodies.EntryKey.class);
-    change.add("DELETE", waiting.withKey(), null, null);
+    change.add("GET", resale.shop().path("/resale"), null);
+    change.add("PUT", resale.shop().path("/resale"), TestResale.ALL_ON);
+    change.add("GET", list, null);
+    change.add("GET", list + "/demand", null);
+    change.add("POST", list + "/requests", fan.formatted("third"));
+    change.add("POST", list + "/entries", fan.formatted("fourth"));
+    change.add("GET", waiting.withKey(), null);
+    change.add("PUT", waiting.path() + "/confirmation", "{}");
+    change.add("PUT", offered.path() + "/claim", "{}");
+    change.add("DELETE", waiting.withKey(), null);
   }
 
   static void tickets(TestServer server, TestPost post, RoomSkeletons.Change change) {
@@ -47,23 +44,14 @@ final class ResaleSkeletons {
     Until.holds("the invitation arrives", () -> !post.lettersTo("friend@example.org").isEmpty());
     Link transfer =
         resale.transferIn(post.lettersTo("friend@example.org").getFirst().text("text/plain"));
-    change.add("GET", transfer.withKey(), null, null);
-    change.add(
-        "PUT", transfer.path() + "/acceptance", transfer.body(), ResaleBodies.TicketKey.class);
+    change.add("GET", transfer.withKey(), null);
+    change.add("PUT", transfer.path() + "/acceptance", transfer.body());
     Opened other = resale.sell("other@example.org", "A-2");
     String ticket = resale.ticket(other);
     String key = "?key=" + other.key();
-    change.add(
-        "PUT",
-        ticket + "/return",
-        "{\"key\":\"" + other.key() + "\"}",
-        ResaleBodies.TicketKey.class);
-    change.add("DELETE", ticket + "/return" + key, null, null);
-    change.add(
-        "PUT",
-        ticket + "/transfer",
-        "{\"mail\":\"ada@example.org\",\"language\":\"de\"}",
-        ResaleBodies.NewTransfer.class);
-    change.add("DELETE", ticket + "/transfer" + key, null, null);
+    change.add("PUT", ticket + "/return", "{\"key\":\"" + other.key() + "\"}");
+    change.add("DELETE", ticket + "/return" + key, null);
+    change.add("PUT", ticket + "/transfer", "{\"mail\":\"ada@example.org\",\"language\":\"de\"}");
+    change.add("DELETE", ticket + "/transfer" + key, null);
   }
 }

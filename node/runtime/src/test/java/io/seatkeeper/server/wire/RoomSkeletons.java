@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RoomCommand.MoveDoor;
 import io.seatkeeper.core.waitingroom.QueueDrawHasher;
-import io.seatkeeper.server.api.waitingroom.QueueRequests;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import java.util.Base64;
@@ -60,67 +59,41 @@ final class RoomSkeletons {
 
   /** Takes a request's method, target, body and the body's type. */
   interface Change {
-    void add(
-        String method,
-        String target,
-        @Nullable String body,
-        @Nullable Class<? extends Record> type);
+    void add(String method, String target, @Nullable String body);
   }
 
   void each(Change change) {
     String event = "/v1/events/queue/";
-    change.add("GET", event + "line", null, null);
-    change.add("GET", event + "line/draw", null, null);
-    change.add("GET", event + "line/batches?after=0&limit=5", null, null);
-    change.add("GET", event + "line/entries?after=0&limit=5", null, null);
-    change.add("GET", event + "waiting-room", null, null);
+    change.add("GET", event + "line", null);
+    change.add("GET", event + "line/draw", null);
+    change.add("GET", event + "line/batches?after=0&limit=5", null);
+    change.add("GET", event + "line/entries?after=0&limit=5", null);
+    change.add("GET", event + "waiting-room", null);
     change.add(
         "PUT",
         event + "waiting-room",
         """
         {"on":true,"opensBeforeMillis":600000,"drawBeforeMillis":60000,"insideMillis":60000,
          "puzzleBits":0}
-        """,
-        QueueRequests.WaitingRoom.class);
-    change.add(
-        "PUT",
-        event + "waiting-room/door",
-        "{\"paused\":true,\"perMinute\":60}",
-        QueueRequests.Door.class);
-    change.add(
-        "POST",
-        event + "waiting-room/guests",
-        "{\"buyer\":\"press-1\"}",
-        QueueRequests.Guest.class);
+        """);
+    change.add("PUT", event + "waiting-room/door", "{\"paused\":true,\"perMinute\":60}");
+    change.add("POST", event + "waiting-room/guests", "{\"buyer\":\"press-1\"}");
     change.add(
         "POST",
         event + "line",
-        "{\"slip\":\"%s\",\"answers\":[1,2],\"again\":false}".formatted(slip),
-        QueueRequests.Join.class);
-    change.add(
-        "PUT",
-        event + "waiting-room/message",
-        "{\"text\":\"Soon\"}",
-        QueueRequests.LineMessage.class);
-    change.add(
-        "POST",
-        event + "waiting-room/extensions",
-        "{\"millis\":1000}",
-        QueueRequests.MoreTime.class);
-    change.add(
-        "POST", event + "waiting-room/calls", "{\"people\":1}", QueueRequests.MorePeople.class);
-    change.add(
-        "POST", event + "waiting-room/codes", "{\"count\":1}", QueueRequests.NewLineCodes.class);
+        "{\"slip\":\"%s\",\"answers\":[1,2],\"again\":false}".formatted(slip));
+    change.add("PUT", event + "waiting-room/message", "{\"text\":\"Soon\"}");
+    change.add("POST", event + "waiting-room/extensions", "{\"millis\":1000}");
+    change.add("POST", event + "waiting-room/calls", "{\"people\":1}");
+    change.add("POST", event + "waiting-room/codes", "{\"count\":1}");
     change.add(
         "PUT",
         event + "waiting-room/registration",
-        "{\"mail\":false,\"smsUrl\":\"\",\"code\":false}",
-        QueueRequests.RegistrationWays.class);
+        "{\"mail\":false,\"smsUrl\":\"\",\"code\":false}");
     change.add(
         "POST",
         "/v1/events/members/line/registrations",
-        "{\"code\":\"%s\",\"language\":\"en\"}".formatted(code),
-        QueueRequests.Registering.class);
-    change.add("POST", event + "line/entries", entry, QueueRequests.Entry.class);
+        "{\"code\":\"%s\",\"language\":\"en\"}".formatted(code));
+    change.add("POST", event + "line/entries", entry);
   }
 }

@@ -1,7 +1,5 @@
 package io.seatkeeper.server.wire;
 
-import io.seatkeeper.server.api.changes.WebhookBodies;
-import io.seatkeeper.server.api.orders.BasketBodies;
 import io.seatkeeper.server.http.TestServer;
 import java.util.Map;
 
@@ -18,31 +16,26 @@ final class ShopSkeletons {
   }
 
   void each(RoomSkeletons.Change change) {
-    change.add("GET", "/v1/changes?after=now&event=show&types=order&limit=5&wait=0", null, null);
-    change.add("GET", "/v1/changes/stream?after=now", null, null);
+    change.add("GET", "/v1/changes?after=now&event=show&types=order&limit=5&wait=0", null);
+    change.add("GET", "/v1/changes/stream?after=now", null);
     String hook =
         "{\"url\":\"http://127.0.0.1:9/\",\"types\":[\"order\"],\"events\":[\"show\"],\"paused\":true}";
     server.send("PUT", "/v1/webhooks/kept", server.secretKey(), hook, Map.of());
-    change.add("PUT", "/v1/webhooks/shop", hook, WebhookBodies.NewWebhook.class);
-    change.add("GET", "/v1/webhooks", null, null);
-    change.add("POST", "/v1/webhooks/kept/deliveries", "{}", WebhookBodies.Redelivery.class);
-    change.add(
-        "POST",
-        "/v1/webhooks/kept/secret-rotations",
-        "{\"overlapHours\":1}",
-        WebhookBodies.SecretRotation.class);
-    change.add("DELETE", "/v1/webhooks/shop", null, null);
-    change.add("GET", "/v1/orders?state=open&reference=a&metadata=a:b&limit=5", null, null);
-    change.add("POST", "/v1/baskets", held(), BasketBodies.NewBasket.class);
+    change.add("PUT", "/v1/webhooks/shop", hook);
+    change.add("GET", "/v1/webhooks", null);
+    change.add("POST", "/v1/webhooks/kept/deliveries", "{}");
+    change.add("POST", "/v1/webhooks/kept/secret-rotations", "{\"overlapHours\":1}");
+    change.add("DELETE", "/v1/webhooks/shop", null);
+    change.add("GET", "/v1/orders?state=open&reference=a&metadata=a:b&limit=5", null);
+    change.add("POST", "/v1/baskets", held());
     String paid = open();
     String payment = "{\"payment\":\"own-1\"}";
-    change.add("GET", paid, null, null);
-    change.add("POST", paid + "/confirmation", payment, BasketBodies.BasketPayment.class);
-    change.add("POST", paid + "/payments", payment, BasketBodies.BasketPayment.class);
-    change.add("POST", paid + "/cancellation", "{}", BasketBodies.BasketStep.class);
-    change.add(
-        "POST", paid + "/refunds", "{\"refund\":\"back-1\"}", BasketBodies.BasketRefund.class);
-    change.add("POST", open() + "/failure", "{}", BasketBodies.BasketStep.class);
+    change.add("GET", paid, null);
+    change.add("POST", paid + "/confirmation", payment);
+    change.add("POST", paid + "/payments", payment);
+    change.add("POST", paid + "/cancellation", "{}");
+    change.add("POST", paid + "/refunds", "{\"refund\":\"back-1\"}");
+    change.add("POST", open() + "/failure", "{}");
   }
 
   private String held() {

@@ -1,8 +1,9 @@
 package io.seatkeeper.server.wire;
 
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.json.JsonShape;
+import io.seatkeeper.server.route.RouteAccess;
+import io.seatkeeper.server.route.RouteTrait;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -47,7 +48,7 @@ record Skeleton(
   }
 
   String contentType() {
-    boolean isTable = route.packed() && route.template().startsWith("/v1/events/");
+    boolean isTable = route.body().compressed() && route.template().startsWith("/v1/events/");
     return route.picture() ? "image/webp" : isTable ? "text/csv" : "application/json";
   }
 
@@ -68,11 +69,11 @@ record Skeleton(
   }
 
   boolean keyed() {
-    return route.keyed();
+    return route.has(RouteTrait.KEYED);
   }
 
   boolean causal() {
-    return route.causal();
+    return route.has(RouteTrait.CAUSAL);
   }
 
   boolean needsKey() {
@@ -95,7 +96,7 @@ record Skeleton(
   }
 
   boolean hasPages() {
-    return route.query().contains("limit");
+    return route.acceptsQuery("limit");
   }
 
   @Override

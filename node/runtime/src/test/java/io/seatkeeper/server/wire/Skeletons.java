@@ -2,27 +2,17 @@ package io.seatkeeper.server.wire;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.seatkeeper.server.api.access.KeyRequests;
-import io.seatkeeper.server.api.cluster.BackupResponses;
-import io.seatkeeper.server.api.cluster.ClusterResponses;
-import io.seatkeeper.server.api.events.DeletionBodies;
-import io.seatkeeper.server.api.events.EventRequests;
-import io.seatkeeper.server.api.restore.RestoreBodies;
-import io.seatkeeper.server.api.salesrules.SaleRequests;
-import io.seatkeeper.server.api.seats.SeatRequests;
-import io.seatkeeper.server.api.shows.EventCancellationBodies;
-import io.seatkeeper.server.api.shows.EventDetailsBodies;
-import io.seatkeeper.server.api.shows.SellerRequests;
-import io.seatkeeper.server.api.texts.TextRequests;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.http.TestPost;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestStaff;
 import io.seatkeeper.server.http.TestVenue;
 import io.seatkeeper.server.json.JsonBody;
-import io.seatkeeper.server.json.JsonShape;
+import io.seatkeeper.server.route.RouteAccess;
+import io.vertx.core.json.JsonObject;
+import io.vertx.core.json.pointer.JsonPointer;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -79,9 +69,31 @@ final class Skeletons {
     AudienceSkeletons.staff(server, skeletons::change);
     ResaleSkeletons.waitingList(server, skeletons::change);
     ResaleSkeletons.tickets(server, post, skeletons::change);
+    int beforeEnds = skeletons.all.size();
     skeletons.ends();
     SetupSkeletons.each(skeletons::change);
+    int handWritten = skeletons.all.size();
+    skeletons.examplesOfOtherRoutes();
+    Collections.rotate(
+        skeletons.all.subList(beforeEnds, skeletons.all.size()),
+        skeletons.all.size() - handWritten);
     return List.copyOf(skeletons.all);
+  }
+
+  /** A route that needs no fixture but an event gets its request from its OpenAPI example. */
+  private void examplesOfOtherRoutes() {
+    Set<String> covered = all.stream().map(each -> each.route().name()).collect(Collectors.toSet());
+    for (ApiDescription.Operation operation : ApiDescription.of(server).operations()) {
+      if (!covered.contains(operation.toString())) {
+        Object example =
+            JsonPointer.from("/requestBody/content/application~1json/example")
+                .queryJson(new JsonObject(operation.described()));
+        add(
+            operation.method(),
+            operation.path().replace("{event}", "show"),
+            example == null ? null : example.toString());
+      }
+    }
   }
 
   private void reads() {
@@ -132,10 +144,10 @@ final class Skeletons {
   }
 
   private void catalogue() {
-    add("POST", "/v1/charts/house", TestVenue.DRAWING, null);
-    change("PUT", "/v1/texts/de/shop.hold", "{\"text\":\"Sichern\"}", TextRequests.Wording.class);
-    add("POST", "/v1/drawings/preview?ask=true", TestVenue.DRAWING, null);
-    add("PUT", "/v1/charts/house/drawing", "{\"seatkeeperDrawing\":1,\"name\":\"Half\"}", null);
+    add("POST", "/v1/charts/house", TestVenue.DRAWING);
+    change("PUT", "/v1/texts/de/shop.hold", "{\"text\":\"Sichern\"}");
+    add("POST", "/v1/drawings/preview?ask=true", TestVenue.DRAWING);
+    add("PUT", "/v1/charts/house/drawing", "{\"seatkeeperDrawing\":1,\"name\":\"Half\"}");
     change(
         "POST",
         "/v1/events",
@@ -144,16 +156,14 @@ final class Skeletons {
          "settings":{"purchaseLimit":4,"objectsPerToken":10,"maxHoldMillis":3600000,
           "maxExtensions":3,"maxExtendedMillis":60000,"refuseLoneSeats":true,
            "mailOptional":true},"draft":false}
-        """,
-        EventRequests.NewEvent.class);
+        """);
     change(
         "PATCH",
         "/v1/events/show",
         """
         {"name":"Renamed","settings":{"purchaseLimit":40,"objectsPerToken":50,
          "maxHoldMillis":7200000}}
-        """,
-        EventRequests.EventPatch.class);
+        """);
     change(
         "PATCH",
         "/v1/events/show/objects",
@@ -161,19 +171,10 @@ final class Skeletons {
         {"updates":[{"label":"Stalls-B-8","forSale":true,"blockReason":"","channel":"press",
           "extraData":"row of honour"},
           {"label":"Floor","channelCapacities":[{"channel":"press","capacity":2}]}]}
-        """,
-        SeatRequests.ObjectsPatch.class);
-    change(
-        "POST",
-        "/admin/session",
-        "{\"secretKey\":\"" + server.secretKey() + "\"}",
-        KeyRequests.LogIn.class);
-    change("POST", "/v1/keys", "{\"name\":\"door\",\"kind\":\"public\"}", KeyRequests.NewKey.class);
-    change(
-        "POST",
-        "/v1/hold-tokens",
-        "{\"holdMillis\":60000,\"buyer\":\"b-1\"}",
-        SeatRequests.NewHoldToken.class);
+        """);
+    change("POST", "/admin/session", "{\"secretKey\":\"" + server.secretKey() + "\"}");
+    change("POST", "/v1/keys", "{\"name\":\"door\",\"kind\":\"public\"}");
+    change("POST", "/v1/hold-tokens", "{\"holdMillis\":60000,\"buyer\":\"b-1\"}");
   }
 
   private void saleStates() {
@@ -184,47 +185,34 @@ final class Skeletons {
         {"onSaleAt":"2099-12-01T10:00:00Z","timeZone":"Europe/Zurich","presales":[
           {"channel":"press","code":"SESAME","from":"2099-11-01T10:00:00Z",
            "until":"2099-12-01T10:00:00+01:00"}]}
-        """,
-        SaleRequests.Schedule.class);
-    change(
-        "PUT", "/v1/events/later/sale/state", "{\"state\":\"paused\"}", SaleRequests.State.class);
+        """);
+    change("PUT", "/v1/events/later/sale/state", "{\"state\":\"paused\"}");
   }
 
   private void holds() {
-    change(
-        "POST",
-        "/v1/events/show/kept",
-        "{\"channels\":[\"press\"],\"presaleCode\":\"SESAME\"}",
-        SeatRequests.Means.class);
-    change(
-        "POST",
-        "/v1/events/show/labels",
-        "{\"lines\":[\"Stalls-A-4 Stalls-A-5\"]}",
-        SeatRequests.Pasted.class);
+    change("POST", "/v1/events/show/kept", "{\"channels\":[\"press\"],\"presaleCode\":\"SESAME\"}");
+    change("POST", "/v1/events/show/labels", "{\"lines\":[\"Stalls-A-4 Stalls-A-5\"]}");
     change(
         "POST",
         "/v1/events/show/holds",
         """
         {"holdToken":"%s","objects":["Stalls-A-3",{"label":"Floor","quantity":2}],
          "channels":["press"],"ignoreChannels":false}
-        """,
-        SeatRequests.Hold.class);
+        """);
     change(
         "POST",
         "/v1/events/show/holds",
         """
         {"holdToken":"%s","bestAvailable":{"count":2,"categories":["2","1"],"section":"Stalls",
          "accessible":false,"fallbacks":["scattered"]}}
-        """,
-        SeatRequests.Hold.class);
+        """);
     change(
         "POST",
         "/v1/holds",
         """
         {"holdToken":"%s","selections":[{"event":"show","objects":["T1"]},
           {"event":"show.second","objects":["T1",{"label":"Floor","quantity":1}]}]}
-        """,
-        SeatRequests.HoldAcross.class);
+        """);
   }
 
   private void sales() {
@@ -233,8 +221,7 @@ final class Skeletons {
         "/v1/events/show/bookings",
         """
         {"holdToken":"%s","order":"o-1","objects":["Stalls-A-1",{"label":"Floor","quantity":2}]}
-        """,
-        SeatRequests.Book.class);
+        """);
     change(
         "POST",
         "/v1/bookings",
@@ -242,41 +229,33 @@ final class Skeletons {
         {"order":"o-2","buyer":"b-2","channels":["press"],
          "selections":[{"event":"show","objects":["Stalls-B-3"]},
           {"event":"show.second","objects":["Stalls-B-3",{"label":"Floor","quantity":1}]}]}
-        """,
-        SeatRequests.BookAcross.class);
-    change(
-        "POST",
-        "/v1/events/show/releases",
-        "{\"order\":\"sold\",\"objects\":[\"Stalls-B-1\"]}",
-        SeatRequests.Release.class);
+        """);
+    change("POST", "/v1/events/show/releases", "{\"order\":\"sold\",\"objects\":[\"Stalls-B-1\"]}");
     change(
         "POST",
         "/v1/releases",
         """
         {"holdToken":"%s","selections":[{"event":"show","objects":["Stalls-A-2"]},
           {"event":"show.second","objects":["Stalls-A-1"]}]}
-        """,
-        SeatRequests.ReleaseAcross.class);
+        """);
     change(
         "POST",
         "/v1/events/show/status-changes",
         """
         {"objects":["Stalls-B-4"],"status":"guests","allowedPrevious":["free"],
          "rejectedPrevious":["booked"]}
-        """,
-        SeatRequests.ChangeStatus.class);
+        """);
     change(
         "POST",
         "/v1/status-changes",
         """
         {"status":"guests","selections":[{"event":"show","objects":["Stalls-B-5"]},
           {"event":"show.second","objects":["Stalls-B-5"]}]}
-        """,
-        SeatRequests.ChangeStatusAcross.class);
+        """);
   }
 
   private void shows() {
-    add("POST", "/v1/pictures", PICTURE, null);
+    add("POST", "/v1/pictures", PICTURE);
     String picture = server.sendPicture(PICTURE.getBytes(UTF_8));
     get("/v1/pictures/" + picture);
     get("/v1/events/show/show");
@@ -291,15 +270,13 @@ final class Skeletons {
          "website":"https://theatre.example","ageLimit":6,"access":"Ask at the door.",
          "picture":"%s","listed":true,"saleEndsAt":"2099-03-05T19:00:00Z"}
         """
-            .formatted(picture),
-        EventDetailsBodies.Show.class);
+            .formatted(picture));
     change(
         "POST",
         "/v1/events/show/copies",
         """
         {"dates":[{"startsAt":"2099-03-06T19:30:00Z","key":"show-two"}],"sameSale":false}
-        """,
-        EventDetailsBodies.Copies.class);
+        """);
     get("/v1/events/show/daily-sales?timeZone=UTC");
     get("/v1/events/show/settlement");
     get("/v1/events/show/settlement.xlsx?lang=de");
@@ -312,69 +289,48 @@ final class Skeletons {
         """
         {"name":"Theatre Ltd","terms":"https://theatre.example/terms",
          "privacy":"https://theatre.example/privacy","imprint":"https://theatre.example/imprint"}
-        """,
-        SellerRequests.Seller.class);
+        """);
     get("/v1/events/gone/calling-off");
     change(
         "PUT",
         "/v1/events/gone/calling-off",
         """
         {"note":"The company is ill.","returnMoney":true}
-        """,
-        EventCancellationBodies.CallOff.class);
+        """);
   }
 
   private void ends() {
-    change(
-        "POST",
-        "/v1/hold-tokens/" + token + "/extensions",
-        "{\"extendMillis\":60000}",
-        SeatRequests.Extension.class);
-    change(
-        "POST",
-        "/v1/cluster/shards/main/transfer",
-        "{\"to\":\"node\"}",
-        ClusterResponses.Transfer.class);
-    change(
-        "PUT",
-        "/v1/cluster/nodes/node/drain",
-        "{\"draining\":false}",
-        ClusterResponses.Drain.class);
-    change("PUT", "/v1/cluster/backup", "{\"whole\":false}", BackupResponses.BackupStep.class);
+    change("POST", "/v1/hold-tokens/" + token + "/extensions", "{\"extendMillis\":60000}");
+    change("POST", "/v1/cluster/shards/main/transfer", "{\"to\":\"node\"}");
+    change("PUT", "/v1/cluster/nodes/node/drain", "{\"draining\":false}");
+    change("PUT", "/v1/cluster/backup", "{\"whole\":false}");
     change(
         "POST",
         "/v1/restore/reconciliations",
-        "{\"decision\":\"apply\",\"event\":\"show\",\"orders\":[\"K7Q2-9XFD\"]}",
-        RestoreBodies.ReconciliationRequest.class);
-    change("POST", "/v1/restore/promotion", "{}", RestoreBodies.Promotion.class);
-    add("DELETE", "/v1/hold-tokens/" + token, null, null);
-    add("DELETE", "/v1/events/show/hold-tokens/" + token, null, null);
-    add("DELETE", "/v1/events/gone", null, null);
+        "{\"decision\":\"apply\",\"event\":\"show\",\"orders\":[\"K7Q2-9XFD\"]}");
+    change("POST", "/v1/restore/promotion", "{}");
+    add("DELETE", "/v1/hold-tokens/" + token, null);
+    add("DELETE", "/v1/events/show/hold-tokens/" + token, null);
+    add("DELETE", "/v1/events/gone", null);
     get("/v1/deleted-events");
-    change("PUT", "/v1/deleted-events/gone", "{\"deleted\":true}", DeletionBodies.Deletion.class);
-    add("DELETE", "/v1/deleted-events/gone", null, null);
-    add("DELETE", "/v1/texts/de/shop.hold", null, null);
-    add("DELETE", "/v1/keys/door", null, null);
-    add("DELETE", "/v1/charts/house/drawing", null, null);
-    add("DELETE", "/v1/charts/house/unused-versions", null, null);
-    add("DELETE", "/admin/session", null, null);
+    change("PUT", "/v1/deleted-events/gone", "{\"deleted\":true}");
+    add("DELETE", "/v1/deleted-events/gone", null);
+    add("DELETE", "/v1/texts/de/shop.hold", null);
+    add("DELETE", "/v1/keys/door", null);
+    add("DELETE", "/v1/charts/house/drawing", null);
+    add("DELETE", "/v1/charts/house/unused-versions", null);
+    add("DELETE", "/admin/session", null);
   }
 
   private void get(String target) {
-    add("GET", target, null, null);
+    add("GET", target, null);
   }
 
-  private void change(
-      String method, String target, @Nullable String body, @Nullable Class<? extends Record> type) {
-    add(
-        method,
-        target,
-        body == null ? null : body.replace("%s", token),
-        type == null ? null : JsonBody.of(type).shape());
+  private void change(String method, String target, @Nullable String body) {
+    add(method, target, body == null ? null : body.replace("%s", token));
   }
 
-  private void add(
-      String method, String target, @Nullable String body, JsonShape.@Nullable Fields shape) {
+  private void add(String method, String target, @Nullable String body) {
     int question = target.indexOf('?');
     String path = question < 0 ? target : target.substring(0, question);
     List<String> segments = List.of(path.substring(1).split("/", -1));
@@ -396,6 +352,7 @@ final class Skeletons {
             .filter(other -> other.template().equals(route.template()))
             .map(other -> other.method().name())
             .collect(Collectors.toUnmodifiableSet());
+    JsonBody<?> reader = route.body().reader();
     all.add(
         new Skeleton(
             route,
@@ -404,7 +361,7 @@ final class Skeletons {
             query,
             key,
             body,
-            shape,
+            reader == null ? null : reader.shape(),
             methods,
             personal ? session : Map.of()));
   }

@@ -2,6 +2,9 @@ package io.seatkeeper.server.api.access;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+import static io.seatkeeper.server.route.RouteTrait.ALLOWED_IN_QUARANTINE;
+import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.core.command.Bytes;
@@ -24,12 +27,8 @@ import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.auth.KeyRoleNames;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.lifecycle.DocumentKind;
 import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
 import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
@@ -39,7 +38,7 @@ import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
-import io.vertx.core.http.HttpMethod;
+import io.seatkeeper.server.route.RouteAccess;
 import java.time.Instant;
 import java.util.List;
 import org.slf4j.Logger;
@@ -67,8 +66,6 @@ public final class KeyEndpoints {
   private static final String SECRET = "secret";
   private static final String PUBLIC = "public";
 
-  private static final JsonBody<KeyRequests.NewKey> NEW_KEY = JsonBody.of(KeyRequests.NewKey.class);
-
   private final ShardRouter shards;
   private final CommandDispatcher dispatcher;
   private final ApiKeyCache keys;
@@ -81,18 +78,27 @@ public final class KeyEndpoints {
 
   public List<Route> routes() {
     return List.of(
-        Route.read("/v1/keys", RouteAccess.SECRET, Endpoint.blocking(this::list))
-            .allowing(READER, BOX_OFFICE),
-        Route.change(HttpMethod.POST, "/v1/keys", RouteAccess.SECRET, Endpoint.blocking(this::add))
-            .replaying(Route.Replay.BY_ENDPOINT),
-        Route.delete("/v1/keys/{name}", RouteAccess.SECRET, Endpoint.blocking(this::revoke)));
+        Route.read("/v1/keys", WORKSPACE, RouteAccess.SECRET)
+            .allowing(READER, BOX_OFFICE)
+            .returning(200, AccessKeys.class)
+            .handle(this::list),
+        Route.post("/v1/keys", WORKSPACE, RouteAccess.SECRET)
+            .with(RETURNS_TOKEN, ALLOWED_IN_QUARANTINE)
+            .replaying(Route.Replay.BY_ENDPOINT)
+            .accepting(KeyRequests.NewKey.class)
+            .returning(201, NewAccessKey.class)
+            .handle(this::add),
+        Route.delete("/v1/keys/{name}", WORKSPACE, RouteAccess.SECRET)
+            .with(RETURNS_TOKEN, ALLOWED_IN_QUARANTINE)
+            .returning(204)
+            .handle(this::revoke));
   }
 
   private ApiResponse list(Exchange exchange) {
     Credential shown = exchange.credential();
     List<AccessKey> items =
         workspace(shown).keys().stream().map(key -> describe(key, shown)).toList();
-    return ApiResponse.json(200, Json.type(AccessKeys.class), new AccessKeys(items));
+    return ApiResponse.json(200, new AccessKeys(items));
   }
 
   private static AccessKey describe(WorkspaceKey key, Credential shown) {
@@ -121,7 +127,7 @@ public final class KeyEndpoints {
    * next one is made.
    */
   private ApiResponse add(Exchange exchange) throws InterruptedException {
-    KeyRequests.NewKey wanted = exchange.body(NEW_KEY);
+    KeyRequests.NewKey wanted = exchange.body(KeyRequests.NewKey.class);
     boolean secret = isSecret(wanted);
     KeyRole role = KeyRoleNames.of(wanted.role());
     if (!secret && role != KeyRole.OWNER) {
@@ -144,8 +150,7 @@ public final class KeyEndpoints {
     // The log may still know the request, and answer for the key that was revoked since.
     String told = isKnown(workspace(exchange.credential()), key) ? key : before;
     NewAccessKey added = new NewAccessKey(wanted.name(), secret ? SECRET : PUBLIC, told);
-    return CommandDispatcher.stamped(
-            ApiResponse.json(201, Json.type(NewAccessKey.class), added), reply)
+    return CommandDispatcher.stamped(ApiResponse.json(201, added), reply)
         .with("cache-control", "no-store");
   }
 

@@ -3,6 +3,10 @@ package io.seatkeeper.server.api.access;
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.DOOR;
 import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.OPEN;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+import static io.seatkeeper.server.route.RouteTrait.ALLOWED_IN_QUARANTINE;
 
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command.StorePaper;
@@ -24,14 +28,10 @@ import io.seatkeeper.server.auth.Session;
 import io.seatkeeper.server.auth.StaffGrants;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.exchange.SessionCookie;
 import io.seatkeeper.server.exchange.TrustedProxies;
-import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
@@ -51,7 +51,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class SessionEndpoints {
   private static final Logger LOG = LoggerFactory.getLogger(SessionEndpoints.class);
-  private static final JsonBody<KeyRequests.LogIn> LOG_IN = JsonBody.of(KeyRequests.LogIn.class);
   private static final String PATH = "/admin/session";
   private static final String SET_COOKIE = "set-cookie";
 
@@ -87,18 +86,27 @@ public final class SessionEndpoints {
   /** The three routes. */
   public List<Route> routes() {
     return List.of(
-        Route.ask(PATH, RouteAccess.OPEN, Endpoint.blocking(this::begin)),
-        Route.get(PATH, RouteAccess.SECRET, Endpoint.blocking(this::read))
-            .allowing(READER, DOOR, BOX_OFFICE),
-        Route.delete(PATH, RouteAccess.SECRET, Endpoint.blocking(this::end))
+        Route.postUnkeyed(PATH, WORKSPACE, OPEN)
+            .with(ALLOWED_IN_QUARANTINE)
+            .accepting(KeyRequests.LogIn.class)
+            .returning(200, LoggedIn.class)
+            .handle(this::begin),
+        Route.get(PATH, WORKSPACE, SECRET)
+            .allowing(READER, DOOR, BOX_OFFICE)
+            .returning(200, LoggedIn.class)
+            .handle(this::read),
+        Route.delete(PATH, WORKSPACE, SECRET)
+            .allowing(READER, DOOR, BOX_OFFICE)
+            .with(ALLOWED_IN_QUARANTINE)
             .replaying(Route.Replay.BY_ENDPOINT)
-            .allowing(READER, DOOR, BOX_OFFICE));
+            .returning(204)
+            .handle(this::end));
   }
 
   private ApiResponse begin(Exchange exchange) throws InterruptedException {
     HttpServerRequest request = exchange.request();
     SessionCookie.refuseForeign(request);
-    KeyRequests.LogIn body = exchange.body(LOG_IN);
+    KeyRequests.LogIn body = exchange.body(KeyRequests.LogIn.class);
     String key = body.secretKey();
     String mail = body.mail();
     String password = body.password();
@@ -212,7 +220,6 @@ public final class SessionEndpoints {
     long remaining = session == null ? 0 : Math.max(0, session.untilMillis() - time.millis());
     return ApiResponse.json(
         200,
-        Json.type(LoggedIn.class),
         new LoggedIn(
             credential.workspace(),
             credential.mode().name().toLowerCase(Locale.ROOT),

@@ -1,5 +1,8 @@
 package io.seatkeeper.server.api.analytics;
 
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+
 import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.ApiFeature;
 import io.seatkeeper.server.api.export.TableDownload;
@@ -8,9 +11,9 @@ import io.seatkeeper.server.api.shows.EventDetailsFeature;
 import io.seatkeeper.server.api.tickets.TicketsFeature;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.readmodel.Sql;
+import io.seatkeeper.server.route.Content;
 import io.seatkeeper.server.scheduling.BackgroundBudget;
 import io.seatkeeper.server.scheduling.BackgroundBudget.SlicedWork;
 import java.sql.SQLException;
@@ -41,7 +44,10 @@ public final class AnalyticsFeature extends ApiFeature {
     this.context = context;
     this.snapshot = new SqlSnapshot(context, shows, money.tills, tickets.scans);
     this.budget = context.background().share("snapshot");
-    addRoutes(Route.read("/v1/sales.sqlite", RouteAccess.SECRET, this::download));
+    addRoutes(
+        Route.read("/v1/sales.sqlite", WORKSPACE, SECRET)
+            .returning(200, Content.binary("application/vnd.sqlite3"))
+            .handleOnLoop(this::download));
   }
 
   private void download(Exchange exchange) {

@@ -1,6 +1,12 @@
 package io.seatkeeper.server.api.buyers;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.server.route.RouteAccess.OPTIONAL;
+import static io.seatkeeper.server.route.RouteAccess.PUBLIC;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.ORDER;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+import static io.seatkeeper.server.route.RouteTrait.NEEDS_LINK_KEY;
 
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.server.api.checkout.CheckoutFeature;
@@ -20,12 +26,8 @@ import io.seatkeeper.server.api.orders.OrderService;
 import io.seatkeeper.server.api.orders.OrderService.Found;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
@@ -45,7 +47,6 @@ import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.Search;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.Kept;
 import io.seatkeeper.server.ticketing.personaldata.ReceiptRecipientStore;
-import io.vertx.core.http.HttpMethod;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -60,10 +61,6 @@ public final class BuyerEndpoints {
   private static final String RULE = "/v1/people/rule";
   private static final int MAX_ATTEMPTS = 10;
   private static final int MAX_FOUND = 100;
-  private static final JsonBody<NewBuyer> NEW = JsonBody.of(NewBuyer.class);
-  private static final JsonBody<Search> SEARCH = JsonBody.of(Search.class);
-  private static final JsonBody<Person> PERSON = JsonBody.of(Person.class);
-  private static final JsonBody<KeepingRule> KEEPING = JsonBody.of(KeepingRule.class);
 
   private final MailGuard guard;
   private final OrderService orders;
@@ -95,23 +92,37 @@ public final class BuyerEndpoints {
 
   public List<Route> routes() {
     return List.of(
-        Route.get(BUYER, RouteAccess.OPTIONAL, Endpoint.blocking(this::read))
+        Route.get(BUYER, ORDER, OPTIONAL)
             .allowing(BOX_OFFICE)
-            .taking("key"),
-        Route.put(BUYER, RouteAccess.PUBLIC, Endpoint.blocking(this::set))
+            .with(NEEDS_LINK_KEY)
+            .query("key")
+            .returning(200, KeptBuyer.class)
+            .handle(this::read),
+        Route.put(BUYER, ORDER, PUBLIC)
+            .allowing(BOX_OFFICE)
+            .with(NEEDS_LINK_KEY)
             .replaying(Route.Replay.CURRENT_STATE)
-            .allowing(BOX_OFFICE),
-        Route.delete(BUYER, RouteAccess.SECRET, Endpoint.blocking(this::forget))
-            .allowing(BOX_OFFICE),
-        Route.ask("/v1/people/search", RouteAccess.SECRET, Endpoint.blocking(this::search))
-            .allowing(BOX_OFFICE),
-        Route.change(
-            HttpMethod.POST,
-            "/v1/people/removal",
-            RouteAccess.SECRET,
-            Endpoint.blocking(this::forgetPerson)),
-        Route.get(RULE, RouteAccess.SECRET, Endpoint.blocking(this::rule)).allowing(BOX_OFFICE),
-        Route.put(RULE, RouteAccess.SECRET, Endpoint.blocking(this::setRule)));
+            .accepting(NewBuyer.class)
+            .returning(200, KeptBuyer.class)
+            .handle(this::set),
+        Route.delete(BUYER, ORDER, SECRET).allowing(BOX_OFFICE).returning(204).handle(this::forget),
+        Route.postUnkeyed("/v1/people/search", WORKSPACE, SECRET)
+            .allowing(BOX_OFFICE)
+            .accepting(Search.class)
+            .returning(200, FoundBuyers.class)
+            .handle(this::search),
+        Route.post("/v1/people/removal", WORKSPACE, SECRET)
+            .accepting(Person.class)
+            .returning(200, Forgotten.class)
+            .handle(this::forgetPerson),
+        Route.get(RULE, WORKSPACE, SECRET)
+            .allowing(BOX_OFFICE)
+            .returning(200, KeepingRule.class)
+            .handle(this::rule),
+        Route.put(RULE, WORKSPACE, SECRET)
+            .accepting(KeepingRule.class)
+            .returning(200, KeepingRule.class)
+            .handle(this::setRule));
   }
 
   private ApiResponse read(Exchange exchange) {
@@ -156,7 +167,7 @@ public final class BuyerEndpoints {
   }
 
   private ApiResponse set(Exchange exchange) throws InterruptedException {
-    NewBuyer body = exchange.body(NEW);
+    NewBuyer body = exchange.body(NewBuyer.class);
     String order = OrderEndpoints.reference(exchange);
     EventMetadata event = orders.event(exchange, order);
     orders.permit(event, order, exchange.credential(), body.key());
@@ -265,7 +276,7 @@ public final class BuyerEndpoints {
   }
 
   private ApiResponse search(Exchange exchange) {
-    String text = exchange.body(SEARCH).text();
+    String text = exchange.body(Search.class).text();
     List<PersonalDataIndex.Match> found =
         people.index().search(exchange.credential().workspace(), text, MAX_FOUND + 1);
     List<KeptBuyer> items =
@@ -279,24 +290,23 @@ public final class BuyerEndpoints {
             .distinct()
             .toList();
     FoundBuyers buyers = new FoundBuyers(items, found.size() > MAX_FOUND ? true : null);
-    return ApiResponse.json(200, Json.type(FoundBuyers.class), buyers);
+    return ApiResponse.json(200, buyers);
   }
 
   private ApiResponse forgetPerson(Exchange exchange) throws InterruptedException {
-    String mail = exchange.body(PERSON).mail();
+    String mail = exchange.body(Person.class).mail();
     int records = people.forgetAll(exchange.credential().workspace(), mail);
-    return ApiResponse.json(200, Json.type(Forgotten.class), new Forgotten(records));
+    return ApiResponse.json(200, new Forgotten(records));
   }
 
   private ApiResponse rule(Exchange exchange) {
-    return ApiResponse.json(
-        200, Json.type(KeepingRule.class), policy.rule(exchange.credential().workspace()));
+    return ApiResponse.json(200, policy.rule(exchange.credential().workspace()));
   }
 
   private ApiResponse setRule(Exchange exchange) throws InterruptedException {
-    KeepingRule rule = exchange.body(KEEPING);
+    KeepingRule rule = exchange.body(KeepingRule.class);
     policy.setRule(exchange.credential().workspace(), rule);
-    return ApiResponse.json(200, Json.type(KeepingRule.class), rule);
+    return ApiResponse.json(200, rule);
   }
 
   private ApiResponse shown(Exchange exchange, Place place, String order) {
@@ -307,7 +317,7 @@ public final class BuyerEndpoints {
         kept == null
             ? new KeptBuyer(place.event, order, "", "", "", null, null, null, null, null)
             : document(place.workspace, kept, shop);
-    return ApiResponse.json(200, Json.type(KeptBuyer.class), document);
+    return ApiResponse.json(200, document);
   }
 
   private KeptBuyer document(String workspace, Kept kept, boolean shop) {

@@ -1,16 +1,16 @@
 package io.seatkeeper.server.api.buyers;
 
+import static io.seatkeeper.server.route.RouteAccess.OPEN;
+import static io.seatkeeper.server.route.RouteScope.ORDER;
+
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.mails.NotificationService;
 import io.seatkeeper.server.api.orders.OrderEndpoints;
 import io.seatkeeper.server.api.orders.OrderService;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
@@ -23,7 +23,6 @@ import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.Kept;
  * key would prove nothing, because whoever places the order has it.
  */
 public final class EmailVerificationEndpoint {
-  private static final JsonBody<Confirmation> CONFIRMATION = JsonBody.of(Confirmation.class);
 
   private final OrderService orders;
   private final PersonalDataStore people;
@@ -37,15 +36,15 @@ public final class EmailVerificationEndpoint {
   }
 
   public Route route() {
-    return Route.put(
-            "/v1/events/{event}/orders/{order}/buyer/confirmation",
-            RouteAccess.OPEN,
-            Endpoint.blocking(this::confirm))
-        .replaying(Route.Replay.BY_ENDPOINT);
+    return Route.put("/v1/events/{event}/orders/{order}/buyer/confirmation", ORDER, OPEN)
+        .replaying(Route.Replay.BY_ENDPOINT)
+        .accepting(Confirmation.class)
+        .returning(204)
+        .handle(this::confirm);
   }
 
   private ApiResponse confirm(Exchange exchange) throws InterruptedException {
-    String code = exchange.body(CONFIRMATION).code();
+    String code = exchange.body(Confirmation.class).code();
     String order = OrderEndpoints.reference(exchange);
     EventMetadata metadata = orders.event(exchange, order);
     boolean done = false;

@@ -1,5 +1,8 @@
 package io.seatkeeper.server.api.buyers;
 
+import static io.seatkeeper.server.route.RouteAccess.OPEN;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.mailguard.MailGuard;
 import io.seatkeeper.server.api.mails.NotificationService;
@@ -7,12 +10,9 @@ import io.seatkeeper.server.api.mails.OrderLinkRecovery;
 import io.seatkeeper.server.auth.FailedAttemptLimiter;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.ClientConnection;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.exchange.TrustedProxies;
-import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
@@ -23,8 +23,6 @@ import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.Person;
 public final class LostOrderEndpoint {
   /** So many addresses somebody may type in a minute: a whole school may be behind one network. */
   static final int MAX_ASKED = 10;
-
-  private static final JsonBody<Person> PERSON = JsonBody.of(Person.class);
 
   private final MailGuard guard;
   private final TimeSource time;
@@ -47,11 +45,14 @@ public final class LostOrderEndpoint {
   }
 
   public Route route() {
-    return Route.ask("/v1/mails/orders", RouteAccess.OPEN, Endpoint.blocking(this::ask));
+    return Route.postUnkeyed("/v1/mails/orders", WORKSPACE, OPEN)
+        .accepting(Person.class)
+        .returning(204)
+        .handle(this::ask);
   }
 
   private ApiResponse ask(Exchange exchange) {
-    String address = MailAddress.typed(exchange.body(PERSON).mail());
+    String address = MailAddress.typed(exchange.body(Person.class).mail());
     service.requireServer();
     ClientConnection connection = proxies.connection(exchange.request());
     String caller = connection == null ? "nobody" : Long.toHexString(connection.network());

@@ -1,5 +1,8 @@
 package io.seatkeeper.server.api.buyers;
 
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+
 import io.avaje.json.JsonWriter;
 import io.avaje.jsonb.JsonType;
 import io.seatkeeper.core.order.OrderCorrectionHistory.FurtherPayment;
@@ -12,14 +15,12 @@ import io.seatkeeper.server.api.orders.OrderService;
 import io.seatkeeper.server.api.orders.OrderService.Shown;
 import io.seatkeeper.server.api.receipts.ReceiptService;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.payment.OrderName;
 import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.route.Content;
 import io.seatkeeper.server.ticketing.personaldata.DataSubject;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.Person;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
@@ -33,7 +34,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Exports all data stored about a person: names, addresses and orders. */
 public final class PersonalDataExportEndpoint {
-  private static final JsonBody<Person> PERSON = JsonBody.of(Person.class);
   private static final JsonType<PersonsOrder> ORDER = Json.type(PersonsOrder.class);
   private static final int GONE = 404;
 
@@ -51,11 +51,14 @@ public final class PersonalDataExportEndpoint {
   }
 
   public Route route() {
-    return Route.ask("/v1/people/copy", RouteAccess.SECRET, Endpoint.blocking(this::copy));
+    return Route.postUnkeyed("/v1/people/copy", WORKSPACE, SECRET)
+        .accepting(Person.class)
+        .returning(200, Content.schema("PersonCopy", PersonsOrder.class))
+        .handle(this::copy);
   }
 
   private ApiResponse copy(Exchange exchange) {
-    String mail = exchange.body(PERSON).mail();
+    String mail = exchange.body(Person.class).mail();
     List<PersonalDataRecord> records =
         people.index().about(exchange.credential().workspace(), mail);
     List<PersonsOrder> theirs =

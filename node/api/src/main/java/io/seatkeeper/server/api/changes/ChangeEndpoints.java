@@ -2,6 +2,8 @@ package io.seatkeeper.server.api.changes;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
 import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.replication.time.TimeSource;
@@ -12,12 +14,12 @@ import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.route.Content;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
@@ -75,12 +77,18 @@ final class ChangeEndpoints implements AutoCloseable {
 
   List<Route> routes() {
     return List.of(
-        Route.read("/v1/changes", RouteAccess.SECRET, this::list)
+        Route.read("/v1/changes", WORKSPACE, SECRET)
             .allowing(READER, BOX_OFFICE)
-            .taking("after", "event", "types", "limit", "wait"),
-        Route.read("/v1/changes/stream", RouteAccess.SECRET, this::stream)
+            .query("after", "event", "types")
+            .integerQuery("limit", "wait")
+            .returning(200, ChangePage.class)
+            .handleOnLoop(this::list),
+        Route.read("/v1/changes/stream", WORKSPACE, SECRET)
             .allowing(READER, BOX_OFFICE)
-            .taking("after", "event", "types"));
+            .query("after", "event", "types")
+            .header("Last-Event-ID")
+            .returning(200, Content.EVENT_STREAM)
+            .handleOnLoop(this::stream));
   }
 
   private Asked asked(Exchange exchange, @Nullable String after) {
@@ -121,7 +129,7 @@ final class ChangeEndpoints implements AutoCloseable {
         },
         begun -> {
           if (wait.isZero() || isNews(begun.page)) {
-            exchange.answer(ApiResponse.json(200, Json.type(ChangePage.class), begun.page));
+            exchange.answer(ApiResponse.json(200, begun.page));
           } else {
             aside(
                 exchange,

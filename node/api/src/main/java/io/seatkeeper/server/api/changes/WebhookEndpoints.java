@@ -1,5 +1,8 @@
 package io.seatkeeper.server.api.changes;
 
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+
 import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.time.TimeSource;
@@ -18,16 +21,11 @@ import io.seatkeeper.server.api.changes.WebhookStore.PreviousSecret;
 import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.context.DocumentStore.Kept;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.webhook.WebhookUrlPolicy;
-import io.vertx.core.http.HttpMethod;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,9 +38,6 @@ import java.util.regex.Pattern;
 
 /** Endpoints that create, read, test and delete webhooks, and rotate their secrets. */
 final class WebhookEndpoints {
-  private static final JsonBody<NewWebhook> NEW = JsonBody.of(NewWebhook.class);
-  private static final JsonBody<Redelivery> AGAIN = JsonBody.of(Redelivery.class);
-  private static final JsonBody<SecretRotation> ROTATION = JsonBody.of(SecretRotation.class);
   private static final int OVERLAP_HOURS = 24;
   private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9-]{0,31}");
   private static final int MOST = 20;
@@ -66,16 +61,23 @@ final class WebhookEndpoints {
 
   List<Route> routes() {
     return List.of(
-        Route.read("/v1/webhooks", RouteAccess.SECRET, Endpoint.blocking(this::list)),
-        Route.put(ONE, RouteAccess.SECRET, Endpoint.blocking(this::set)),
-        Route.delete(ONE, RouteAccess.SECRET, Endpoint.blocking(this::remove)),
-        Route.change(
-            HttpMethod.POST,
-            ONE + "/secret-rotations",
-            RouteAccess.SECRET,
-            Endpoint.blocking(this::rotate)),
-        Route.ask(ONE + "/deliveries", RouteAccess.SECRET, Endpoint.blocking(this::deliver))
-            .replaying(Route.Replay.CACHED));
+        Route.read("/v1/webhooks", WORKSPACE, SECRET)
+            .returning(200, WebhookList.class)
+            .handle(this::list),
+        Route.put(ONE, WORKSPACE, SECRET)
+            .accepting(NewWebhook.class)
+            .returning(200, Webhook.class)
+            .handle(this::set),
+        Route.delete(ONE, WORKSPACE, SECRET).returning(204).handle(this::remove),
+        Route.post(ONE + "/secret-rotations", WORKSPACE, SECRET)
+            .accepting(SecretRotation.class)
+            .returning(200, RotatedSecret.class)
+            .handle(this::rotate),
+        Route.postUnkeyed(ONE + "/deliveries", WORKSPACE, SECRET)
+            .replaying(Route.Replay.CACHED)
+            .accepting(Redelivery.class)
+            .returning(200, Delivery.class)
+            .handle(this::deliver));
   }
 
   private ApiResponse list(Exchange exchange) {
@@ -83,11 +85,11 @@ final class WebhookEndpoints {
         store.hooks.all(exchange.credential().workspace()).values().stream()
             .map(this::shown)
             .toList();
-    return ApiResponse.json(200, Json.type(WebhookList.class), new WebhookList(all));
+    return ApiResponse.json(200, new WebhookList(all));
   }
 
   private ApiResponse set(Exchange exchange) throws InterruptedException {
-    NewWebhook body = exchange.body(NEW);
+    NewWebhook body = exchange.body(NewWebhook.class);
     String workspace = exchange.credential().workspace();
     String name = name(exchange);
     List<String> types = Objects.requireNonNullElse(body.types(), List.of());
@@ -118,12 +120,13 @@ final class WebhookEndpoints {
       store.note(before, WebhookProgress::unthrottled);
     }
     return CommandDispatcher.stamped(
-        ApiResponse.json(200, Json.type(Webhook.class), shown(store.hooks.of(workspace, name))),
-        reply);
+        ApiResponse.json(200, shown(store.hooks.of(workspace, name))), reply);
   }
 
   private ApiResponse rotate(Exchange exchange) throws InterruptedException {
-    int hours = Objects.requireNonNullElse(exchange.body(ROTATION).overlapHours(), OVERLAP_HOURS);
+    int hours =
+        Objects.requireNonNullElse(
+            exchange.body(SecretRotation.class).overlapHours(), OVERLAP_HOURS);
     String workspace = exchange.credential().workspace();
     Kept<Hook> kept = store.hooks.of(workspace, name(exchange));
     if (kept.revision() == 0) {
@@ -145,8 +148,7 @@ final class WebhookEndpoints {
     RotatedSecret response =
         new RotatedSecret(
             store.secret(workspace, rotated).text(), Instant.ofEpochMilli(untilMillis).toString());
-    return CommandDispatcher.stamped(
-        ApiResponse.json(200, Json.type(RotatedSecret.class), response), reply);
+    return CommandDispatcher.stamped(ApiResponse.json(200, response), reply);
   }
 
   private void beginNow(String workspace, String name) throws InterruptedException {
@@ -197,7 +199,7 @@ final class WebhookEndpoints {
   }
 
   private ApiResponse deliver(Exchange exchange) throws InterruptedException {
-    String id = exchange.body(AGAIN).change();
+    String id = exchange.body(Redelivery.class).change();
     Kept<Hook> hook = store.hooks.of(exchange.credential().workspace(), name(exchange));
     Optional<Parcel> parcel =
         id == null
@@ -215,8 +217,7 @@ final class WebhookEndpoints {
     if (id != null) {
       store.note(hook, now -> now.after(List.of(tried), now.cursor(), now.deferred()));
     }
-    return ApiResponse.json(
-        200, Json.type(Delivery.class), shown(tried, id != null && tried.waits()));
+    return ApiResponse.json(200, shown(tried, id != null && tried.waits()));
   }
 
   private WorkspaceChange test() {

@@ -2,6 +2,11 @@ package io.seatkeeper.server.api.charts;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.OPEN;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
 
 import io.seatkeeper.core.codec.VenueCodec;
 import io.seatkeeper.core.command.Bytes;
@@ -34,17 +39,15 @@ import io.seatkeeper.server.charts.ImportResult;
 import io.seatkeeper.server.charts.ImportResult.Imported;
 import io.seatkeeper.server.charts.SeatListImporter;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.Problem.DrawingFault;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.question.ListSample;
 import io.seatkeeper.server.question.SeatListImportQuestion;
+import io.seatkeeper.server.route.Content;
 import io.vertx.core.http.HttpHeaders;
-import io.vertx.core.http.HttpMethod;
 import java.io.ByteArrayInputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -85,22 +88,29 @@ public final class ChartEndpoints {
 
   public List<Route> routes() {
     return List.of(
-        Route.change(
-                HttpMethod.POST,
-                "/v1/charts/{chart}",
-                RouteAccess.SECRET,
-                Endpoint.blocking(this::store))
-            .withLongBody(DrawingImporter.MAX_BYTES)
-            .taking(SeatListQuery.names()),
-        Route.ask("/v1/drawings/preview", RouteAccess.SECRET, Endpoint.blocking(this::preview))
-            .withLongBody(DrawingImporter.MAX_BYTES)
-            .taking(SeatListQuery.names()),
-        Route.read("/v1/charts", RouteAccess.SECRET, Endpoint.blocking(this::list))
-            .allowing(READER, BOX_OFFICE),
-        Route.read("/v1/charts/{chart}", RouteAccess.SECRET, Endpoint.blocking(this::read))
-            .allowing(READER, BOX_OFFICE),
-        Route.read("/v1/events/{event}/chart", RouteAccess.OPEN, Endpoint.blocking(this::drawing))
-            .taking("version"));
+        SeatListQuery.addTo(Route.post("/v1/charts/{chart}", WORKSPACE, SECRET))
+            .with(RETURNS_TOKEN)
+            .acceptingUpload(Content.ANY_JSON, DrawingImporter.MAX_BYTES)
+            .returning(201, Chart.class)
+            .handle(this::store),
+        SeatListQuery.addTo(Route.postUnkeyed("/v1/drawings/preview", WORKSPACE, SECRET))
+            .acceptingUpload(Content.ANY_JSON, DrawingImporter.MAX_BYTES)
+            .returning(200, Content.schema("DrawingPreview", ListSample.class))
+            .handle(this::preview),
+        Route.read("/v1/charts", WORKSPACE, SECRET)
+            .allowing(READER, BOX_OFFICE)
+            .returning(200, Charts.class)
+            .handle(this::list),
+        Route.read("/v1/charts/{chart}", WORKSPACE, SECRET)
+            .allowing(READER, BOX_OFFICE)
+            .returning(200, Chart.class)
+            .handle(this::read),
+        Route.read("/v1/events/{event}/chart", EVENT, OPEN)
+            .integerQuery("version")
+            .header("If-None-Match")
+            .returning(200, Content.schema("Drawing"))
+            .returning(304)
+            .handle(this::drawing));
   }
 
   private ApiResponse store(Exchange exchange) throws InterruptedException, ExecutionException {
@@ -112,8 +122,7 @@ public final class ChartEndpoints {
       Reply reply = send(exchange, chart, ready.pieces);
       int version = ((ChartStored) reply.outcome()).version();
       Chart stored = describe(chart, version, ready.facts, ready.notes, ready.prices);
-      return CommandDispatcher.stamped(
-          ApiResponse.json(201, Json.type(Chart.class), stored), reply);
+      return CommandDispatcher.stamped(ApiResponse.json(201, stored), reply);
     } finally {
       importLimiter.end();
     }
@@ -316,7 +325,7 @@ public final class ChartEndpoints {
     for (ChartView chart : charts) {
       items.add(describe(chart));
     }
-    return ApiResponse.json(200, Json.type(Charts.class), new Charts(items));
+    return ApiResponse.json(200, new Charts(items));
   }
 
   private ApiResponse read(Exchange exchange) {
@@ -326,7 +335,7 @@ public final class ChartEndpoints {
     if (chart == null) {
       throw Problem.of(Rejection.CHART_UNKNOWN, key).thrown();
     }
-    return ApiResponse.json(200, Json.type(Chart.class), describe(chart));
+    return ApiResponse.json(200, describe(chart));
   }
 
   private static Chart describe(ChartView chart) {

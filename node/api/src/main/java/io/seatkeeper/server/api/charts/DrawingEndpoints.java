@@ -2,6 +2,10 @@ package io.seatkeeper.server.api.charts;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.OPEN;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.NODE;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
 import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.core.outcome.Rejection;
@@ -15,14 +19,12 @@ import io.seatkeeper.server.charts.DraftDrawingReader;
 import io.seatkeeper.server.charts.DraftDrawingReader.Draft;
 import io.seatkeeper.server.charts.NativeDrawingWriter;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.ReceivedBody;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.route.Content;
 import io.vertx.core.http.HttpHeaders;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -57,23 +59,31 @@ public final class DrawingEndpoints {
 
   public List<Route> routes() {
     return List.of(
-        Route.get(
-            "/v1/drawing.schema.json", RouteAccess.OPEN, Endpoint.blocking(_ -> Schema.ANSWER)),
-        Route.read("/v1/drawings", RouteAccess.SECRET, Endpoint.blocking(this::list))
-            .allowing(READER, BOX_OFFICE),
-        Route.read(PATH, RouteAccess.SECRET, Endpoint.blocking(this::read))
+        Route.get("/v1/drawing.schema.json", NODE, OPEN)
+            .returning(200, Content.ANY_JSON)
+            .handle(_ -> Schema.ANSWER),
+        Route.read("/v1/drawings", WORKSPACE, SECRET)
             .allowing(READER, BOX_OFFICE)
-            .taking(VERSION),
-        Route.put(PATH, RouteAccess.SECRET, Endpoint.blocking(this::save))
-            .withLongBody(DraftDrawingReader.MAX_BYTES),
-        Route.delete(PATH, RouteAccess.SECRET, Endpoint.blocking(this::forget)));
+            .returning(200, DrawingItems.class)
+            .handle(this::list),
+        Route.read(PATH, WORKSPACE, SECRET)
+            .allowing(READER, BOX_OFFICE)
+            .integerQuery(VERSION)
+            .returning(200, Content.schema("OwnDrawing"))
+            .handle(this::read),
+        Route.put(PATH, WORKSPACE, SECRET)
+            .requiredHeader("If-Match")
+            .acceptingUpload(Content.schema("OwnDrawing"), DraftDrawingReader.MAX_BYTES)
+            .returning(200, SavedDrawing.class)
+            .handle(this::save),
+        Route.delete(PATH, WORKSPACE, SECRET)
+            .requiredHeader("If-Match")
+            .returning(204)
+            .handle(this::forget));
   }
 
   private ApiResponse list(Exchange exchange) {
-    return ApiResponse.json(
-        200,
-        Json.type(DrawingItems.class),
-        new DrawingItems(store.list(exchange.credential().workspace())));
+    return ApiResponse.json(200, new DrawingItems(store.list(exchange.credential().workspace())));
   }
 
   /** The tag is what the next save must name, wherever the drawing comes from. */
@@ -142,8 +152,7 @@ public final class DrawingEndpoints {
     }
     long saved =
         store.save(exchange.credential().workspace(), chart, revision, exchange.body().packed());
-    return ApiResponse.json(200, Json.type(SavedDrawing.class), new SavedDrawing(saved))
-        .with("etag", "\"" + saved + "\"");
+    return ApiResponse.json(200, new SavedDrawing(saved)).with("etag", "\"" + saved + "\"");
   }
 
   private Draft read(ReceivedBody body) throws InterruptedException, ExecutionException {

@@ -1,5 +1,8 @@
 package io.seatkeeper.server.api.checkout;
 
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+
 import io.seatkeeper.core.command.KeyRole;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.state.OrderView;
@@ -21,7 +24,7 @@ import io.seatkeeper.server.api.tickets.HeldTicket;
 import io.seatkeeper.server.api.tickets.TicketHolders;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
+import io.seatkeeper.server.route.Content;
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
 import io.seatkeeper.server.ticketing.personaldata.CheckoutRecord;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
@@ -64,16 +67,14 @@ final class AttendeeEndpoints {
 
   List<Route> routes() {
     return List.of(
-        Route.read(
-                PATH + ".csv",
-                RouteAccess.SECRET,
-                exchange -> export(exchange, _ -> new CsvTable()))
-            .allowing(KeyRole.BOX_OFFICE),
-        Route.read(
-                PATH + ".xlsx",
-                RouteAccess.SECRET,
-                exchange -> export(exchange, zone -> new XlsxTable("Attendees", zone)))
-            .allowing(KeyRole.BOX_OFFICE));
+        Route.read(PATH + ".csv", EVENT, SECRET)
+            .allowing(KeyRole.BOX_OFFICE)
+            .returning(200, Content.CSV)
+            .handleOnLoop(exchange -> export(exchange, _ -> new CsvTable())),
+        Route.read(PATH + ".xlsx", EVENT, SECRET)
+            .allowing(KeyRole.BOX_OFFICE)
+            .returning(200, Content.XLSX)
+            .handleOnLoop(exchange -> export(exchange, zone -> new XlsxTable("Attendees", zone))));
   }
 
   private void export(Exchange exchange, Function<ZoneId, TableExport> format) {

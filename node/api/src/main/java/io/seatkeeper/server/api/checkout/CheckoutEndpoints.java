@@ -12,10 +12,9 @@ import io.seatkeeper.server.api.salesrules.CheckoutBodies.CheckoutQuestion;
 import io.seatkeeper.server.api.salesrules.CheckoutBodies.CheckoutSettings;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.route.RouteAccess;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -40,9 +39,9 @@ final class CheckoutEndpoints {
             context.events(),
             store,
             this::checked,
-            (_, _, kept) -> ApiResponse.json(200, Json.type(CheckoutSettings.class), kept.record()),
+            (_, _, kept) -> ApiResponse.json(200, kept.record()),
             context.time())
-        .routes("/v1/events/{event}/checkout", RouteAccess.OPEN);
+        .routes("/v1/events/{event}/checkout", RouteAccess.OPEN, CheckoutSettings.class);
   }
 
   private CheckoutSettings checked(EventMetadata event, CheckoutSettings wanted) {

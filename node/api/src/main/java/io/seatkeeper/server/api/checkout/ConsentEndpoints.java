@@ -1,5 +1,8 @@
 package io.seatkeeper.server.api.checkout;
 
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+
 import io.seatkeeper.core.command.KeyRole;
 import io.seatkeeper.server.api.export.CsvTable;
 import io.seatkeeper.server.api.export.DownloadSlots;
@@ -7,15 +10,11 @@ import io.seatkeeper.server.api.export.StreamedRows;
 import io.seatkeeper.server.api.export.TableExport;
 import io.seatkeeper.server.api.export.XlsxTable;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.json.JsonBody;
+import io.seatkeeper.server.route.Content;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.Forgotten;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.Person;
-import io.vertx.core.http.HttpMethod;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
@@ -24,7 +23,6 @@ import java.util.function.Supplier;
 /** Endpoints that export and withdraw marketing consents. */
 final class ConsentEndpoints {
   private static final String PATH = "/v1/marketing-consents";
-  private static final JsonBody<Person> PERSON = JsonBody.of(Person.class);
 
   private final MarketingConsents consents;
   private final DownloadSlots downloads = new DownloadSlots();
@@ -35,17 +33,18 @@ final class ConsentEndpoints {
 
   List<Route> routes() {
     return List.of(
-        Route.get(PATH + ".csv", RouteAccess.SECRET, exchange -> export(exchange, CsvTable::new)),
-        Route.get(
-            PATH + ".xlsx",
-            RouteAccess.SECRET,
-            exchange -> export(exchange, () -> new XlsxTable("Consents", ZoneId.of("UTC")))),
-        Route.change(
-                HttpMethod.POST,
-                PATH + "/withdrawals",
-                RouteAccess.SECRET,
-                Endpoint.blocking(this::withdraw))
-            .allowing(KeyRole.BOX_OFFICE));
+        Route.get(PATH + ".csv", WORKSPACE, SECRET)
+            .returning(200, Content.CSV)
+            .handleOnLoop(exchange -> export(exchange, CsvTable::new)),
+        Route.get(PATH + ".xlsx", WORKSPACE, SECRET)
+            .returning(200, Content.XLSX)
+            .handleOnLoop(
+                exchange -> export(exchange, () -> new XlsxTable("Consents", ZoneId.of("UTC")))),
+        Route.post(PATH + "/withdrawals", WORKSPACE, SECRET)
+            .allowing(KeyRole.BOX_OFFICE)
+            .accepting(Person.class)
+            .returning(200, Forgotten.class)
+            .handle(this::withdraw));
   }
 
   private void export(Exchange exchange, Supplier<TableExport> format) {
@@ -74,7 +73,7 @@ final class ConsentEndpoints {
 
   private ApiResponse withdraw(Exchange exchange) throws InterruptedException {
     int records =
-        consents.withdraw(exchange.credential().workspace(), exchange.body(PERSON).mail());
-    return ApiResponse.json(200, Json.type(Forgotten.class), new Forgotten(records));
+        consents.withdraw(exchange.credential().workspace(), exchange.body(Person.class).mail());
+    return ApiResponse.json(200, new Forgotten(records));
   }
 }

@@ -2,6 +2,8 @@ package io.seatkeeper.server.api.cluster;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.CLUSTER;
 
 import io.seatkeeper.replication.backup.ContinuousBackup;
 import io.seatkeeper.replication.cluster.ClusterBackup;
@@ -15,12 +17,8 @@ import io.seatkeeper.server.api.cluster.BackupResponses.BackupStatus;
 import io.seatkeeper.server.api.cluster.BackupResponses.BackupStep;
 import io.seatkeeper.server.api.cluster.BackupResponses.LogSnapshot;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import java.io.IOException;
@@ -36,7 +34,6 @@ import org.jspecify.annotations.Nullable;
  * directory of a node that has no peer to ask.
  */
 public final class BackupEndpoints {
-  private static final JsonBody<BackupStep> STEP = JsonBody.of(BackupStep.class);
 
   private final Node node;
   private final Supplier<@Nullable ContinuousBackup> follows;
@@ -51,16 +48,20 @@ public final class BackupEndpoints {
 
   public List<Route> routes() {
     return List.of(
-        Route.get("/v1/cluster/backup", RouteAccess.SECRET, Endpoint.blocking(this::read))
-            .allowing(READER, BOX_OFFICE),
-        Route.put("/v1/cluster/backup", RouteAccess.SECRET, Endpoint.blocking(this::takeStep)));
+        Route.get("/v1/cluster/backup", CLUSTER, SECRET)
+            .allowing(READER, BOX_OFFICE)
+            .returning(200, BackupStatus.class)
+            .handle(this::read),
+        Route.put("/v1/cluster/backup", CLUSTER, SECRET)
+            .accepting(BackupStep.class)
+            .returning(200, BackupState.class)
+            .handle(this::takeStep));
   }
 
   private ApiResponse read(Exchange exchange) {
     ContinuousBackup backup = follows.get();
     return ApiResponse.json(
         200,
-        Json.type(BackupStatus.class),
         backup == null
             ? new BackupStatus(null, null, null)
             : new BackupStatus(
@@ -74,7 +75,7 @@ public final class BackupEndpoints {
   }
 
   private ApiResponse takeStep(Exchange exchange) throws IOException, InterruptedException {
-    if (exchange.body(STEP).whole()) {
+    if (exchange.body(BackupStep.class).whole()) {
       node.backedUp();
       return answer(Map.of());
     }
@@ -92,7 +93,6 @@ public final class BackupEndpoints {
     NodeIdentity identity = node.identity();
     return ApiResponse.json(
         200,
-        Json.type(BackupState.class),
         new BackupState(
             identity.cluster().toString(),
             Long.toHexString(identity.incarnation()),

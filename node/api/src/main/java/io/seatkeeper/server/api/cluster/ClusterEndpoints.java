@@ -2,6 +2,8 @@ package io.seatkeeper.server.api.cluster;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.CLUSTER;
 
 import io.seatkeeper.replication.cluster.ClusterAdminClient;
 import io.seatkeeper.replication.cluster.ClusterAdminClient.Seen;
@@ -18,12 +20,9 @@ import io.seatkeeper.server.api.cluster.ClusterResponses.Drained;
 import io.seatkeeper.server.api.cluster.ClusterResponses.Transfer;
 import io.seatkeeper.server.api.cluster.ClusterResponses.Transferred;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.metrics.CommandRates;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
@@ -43,8 +42,6 @@ public final class ClusterEndpoints implements AutoCloseable {
   public static final String WHOLE = "cluster";
 
   private static final Logger LOG = LoggerFactory.getLogger(ClusterEndpoints.class);
-  private static final JsonBody<Transfer> TRANSFER = JsonBody.of(Transfer.class);
-  private static final JsonBody<Drain> DRAIN = JsonBody.of(Drain.class);
   private static final long SEEN_NANOS = Duration.ofSeconds(3).toNanos();
   private static final long LOOK_MILLIS = 50;
 
@@ -103,37 +100,45 @@ public final class ClusterEndpoints implements AutoCloseable {
   /** The routes; all ask for the secret key. */
   public List<Route> routes() {
     return List.of(
-        Route.get("/v1/cluster", RouteAccess.SECRET, Endpoint.blocking(this::read))
-            .allowing(READER, BOX_OFFICE),
-        Route.get("/v1/cluster/series", RouteAccess.SECRET, Endpoint.blocking(this::readSeries))
+        Route.get("/v1/cluster", CLUSTER, SECRET)
             .allowing(READER, BOX_OFFICE)
-            .taking("seconds"),
-        Route.get("/v1/cluster/alerts", RouteAccess.SECRET, Endpoint.blocking(this::readAlerts))
-            .allowing(READER, BOX_OFFICE),
-        Route.ask(
-            "/v1/cluster/shards/{shard}/transfer",
-            RouteAccess.SECRET,
-            Endpoint.blocking(this::transfer)),
-        Route.put(
-            "/v1/cluster/nodes/{node}/drain", RouteAccess.SECRET, Endpoint.blocking(this::drain)));
+            .returning(200, Cluster.class)
+            .handle(this::read),
+        Route.get("/v1/cluster/series", CLUSTER, SECRET)
+            .allowing(READER, BOX_OFFICE)
+            .integerQuery("seconds")
+            .returning(200, CommandSeries.class)
+            .handle(this::readSeries),
+        Route.get("/v1/cluster/alerts", CLUSTER, SECRET)
+            .allowing(READER, BOX_OFFICE)
+            .returning(200, Alerts.class)
+            .handle(this::readAlerts),
+        Route.postUnkeyed("/v1/cluster/shards/{shard}/transfer", CLUSTER, SECRET)
+            .accepting(Transfer.class)
+            .returning(200, Transferred.class)
+            .handle(this::transfer),
+        Route.put("/v1/cluster/nodes/{node}/drain", CLUSTER, SECRET)
+            .accepting(Drain.class)
+            .returning(200, Drained.class)
+            .handle(this::drain));
   }
 
   private ApiResponse read(Exchange exchange) {
-    return ApiResponse.json(200, Json.type(Cluster.class), state.now());
+    return ApiResponse.json(200, state.now());
   }
 
   private ApiResponse readSeries(Exchange exchange) {
     int seconds = (int) exchange.query("seconds", 1, CommandRates.SECONDS, CommandRates.SECONDS);
-    return ApiResponse.json(200, Json.type(CommandSeries.class), clusterCommandRates.of(seconds));
+    return ApiResponse.json(200, clusterCommandRates.of(seconds));
   }
 
   private ApiResponse readAlerts(Exchange exchange) {
-    return ApiResponse.json(200, Json.type(Alerts.class), alertmanager.alerts());
+    return ApiResponse.json(200, alertmanager.alerts());
   }
 
   private ApiResponse transfer(Exchange exchange) throws InterruptedException {
     String shard = exchange.param("shard");
-    String to = exchange.body(TRANSFER).to();
+    String to = exchange.body(Transfer.class).to();
     if (reporter.node().replicas().stream().noneMatch(each -> each.shard().equals(shard))) {
       throw Problem.of(
               ProblemCode.SHARD_UNKNOWN,
@@ -147,12 +152,12 @@ public final class ClusterEndpoints implements AutoCloseable {
       await(nodes -> Objects.equals(leader(nodes, shard), to));
     }
     String leader = clusterAdminClient == null ? to : leader(clusterAdminClient.nodes(), shard);
-    return ApiResponse.json(200, Json.type(Transferred.class), new Transferred(shard, leader));
+    return ApiResponse.json(200, new Transferred(shard, leader));
   }
 
   private ApiResponse drain(Exchange exchange) throws InterruptedException {
     String name = exchange.param("node");
-    boolean draining = exchange.body(DRAIN).draining();
+    boolean draining = exchange.body(Drain.class).draining();
     knownNode(name);
     LOG.info("An operator {} {}", draining ? "drains" : "stops draining", name);
     if (clusterAdminClient == null) {
@@ -163,7 +168,7 @@ public final class ClusterEndpoints implements AutoCloseable {
     }
     List<String> leads =
         clusterAdminClient == null ? state.now().nodes().getFirst().leads() : leads(name);
-    return ApiResponse.json(200, Json.type(Drained.class), new Drained(name, draining, leads));
+    return ApiResponse.json(200, new Drained(name, draining, leads));
   }
 
   private void knownNode(String name) {

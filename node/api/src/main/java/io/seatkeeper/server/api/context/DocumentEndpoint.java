@@ -8,11 +8,11 @@ import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.context.DocumentStore.Kept;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.JsonBody;
+import io.seatkeeper.server.route.RouteScope;
+import io.seatkeeper.server.route.RouteTrait;
 import java.util.List;
 
 /**
@@ -23,7 +23,6 @@ public final class DocumentEndpoint<T extends Record> {
   private final TimeSource time;
   private final EventDirectory events;
   private final DocumentStore<T> folder;
-  private final JsonBody<T> body;
   private final Check<T> check;
   private final View<T> view;
 
@@ -53,21 +52,23 @@ public final class DocumentEndpoint<T extends Record> {
     this.time = time;
     this.events = events;
     this.folder = folder;
-    this.body = JsonBody.of(folder.kind().type());
     this.check = check;
     this.view = view;
   }
 
-  /**
-   * Its routes.
-   *
-   * @param path with {@code {event}} in it
-   * @param readers who may read it; it is written with a secret key
-   */
-  public List<Route> routes(String path, RouteAccess readers) {
+  /** Declares a GET for {@code readers} and a PUT for owners, which both return the view. */
+  public List<Route> routes(
+      String path, RouteAccess readers, Class<? extends Record> viewType, RouteTrait... putTraits) {
     return List.of(
-        Route.read(path, readers, Endpoint.blocking(this::read)).allowing(READER, BOX_OFFICE),
-        Route.put(path, RouteAccess.SECRET, Endpoint.blocking(this::set)));
+        Route.read(path, RouteScope.EVENT, readers)
+            .allowing(READER, BOX_OFFICE)
+            .returning(200, viewType)
+            .handle(this::read),
+        Route.put(path, RouteScope.EVENT, RouteAccess.SECRET)
+            .with(putTraits)
+            .accepting(folder.kind().type())
+            .returning(200, viewType)
+            .handle(this::set));
   }
 
   private ApiResponse read(Exchange exchange) {
@@ -76,7 +77,7 @@ public final class DocumentEndpoint<T extends Record> {
   }
 
   private ApiResponse set(Exchange exchange) throws InterruptedException {
-    T typed = exchange.body(body);
+    T typed = exchange.body(folder.kind().type());
     EventMetadata metadata = events.find(exchange);
     T record = check.checked(metadata, typed);
     Reply reply =

@@ -2,13 +2,11 @@ package io.seatkeeper.server.api.context;
 
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.route.RouteTrait;
 import io.seatkeeper.server.scheduling.BackgroundBudget;
-import io.vertx.core.http.HttpMethod;
-import java.util.regex.Pattern;
 
 /** Tells the background budget how busy the sales are, and puts reports and exports under it. */
 public final class RushThrottle implements AutoCloseable {
-  private static final Pattern REPORT = Pattern.compile(".*(\\.csv|\\.xlsx|/report|/settlement)");
 
   private final Shard.Subscription subscription;
   private final BackgroundBudget.Share reports;
@@ -24,10 +22,10 @@ public final class RushThrottle implements AutoCloseable {
   }
 
   public Route around(Route route) {
-    if (!route.method().equals(HttpMethod.GET) || !REPORT.matcher(route.template()).matches()) {
+    if (!route.has(RouteTrait.BACKGROUND)) {
       return route;
     }
-    return route.answeredBy(
+    return route.withEndpoint(
         exchange -> {
           exchange.runWithin(reports);
           route.endpoint().handle(exchange);

@@ -2,6 +2,8 @@ package io.seatkeeper.server.api.events;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
 
 import io.seatkeeper.core.chart.ObjectKind;
 import io.seatkeeper.core.chart.VenueObject;
@@ -32,14 +34,12 @@ import io.seatkeeper.server.api.salesrules.SaleBodies;
 import io.seatkeeper.server.api.seats.SeatDetailsEndpoints;
 import io.seatkeeper.server.auth.OrderKeys;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.route.Content;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
@@ -64,21 +64,22 @@ public final class AuditEndpoint {
 
   public List<Route> routes() {
     return List.of(
-        Route.read("/v1/events/{event}/audit", RouteAccess.SECRET, Endpoint.blocking(this::audit))
+        Route.read("/v1/events/{event}/audit", EVENT, SECRET)
             .allowing(READER, BOX_OFFICE)
-            .taking("after", "limit", "object", "order", "direction"),
-        Route.read(
-                "/v1/events/{event}/audit.csv",
-                RouteAccess.SECRET,
-                exchange -> table(exchange, _ -> new CsvTable()))
+            .integerQuery("after", "limit")
+            .query("object", "order", "direction")
+            .returning(200, Audit.class)
+            .handle(this::audit),
+        Route.read("/v1/events/{event}/audit.csv", EVENT, SECRET)
             .allowing(READER, BOX_OFFICE)
-            .taking("object", "order", "direction"),
-        Route.read(
-                "/v1/events/{event}/audit.xlsx",
-                RouteAccess.SECRET,
-                exchange -> table(exchange, zone -> new XlsxTable("History", zone)))
+            .query("object", "order", "direction")
+            .returning(200, Content.CSV)
+            .handleOnLoop(exchange -> table(exchange, _ -> new CsvTable())),
+        Route.read("/v1/events/{event}/audit.xlsx", EVENT, SECRET)
             .allowing(READER, BOX_OFFICE)
-            .taking("object", "order", "direction"));
+            .query("object", "order", "direction")
+            .returning(200, Content.XLSX)
+            .handleOnLoop(exchange -> table(exchange, zone -> new XlsxTable("History", zone))));
   }
 
   /**
@@ -134,7 +135,7 @@ public final class AuditEndpoint {
     List<AuditItem> items =
         page.records().stream().map(entry -> describe(metadata, entry)).toList();
     Long next = page.next() == 0 ? null : page.next();
-    return ApiResponse.json(200, Json.type(Audit.class), new Audit(items, next));
+    return ApiResponse.json(200, new Audit(items, next));
   }
 
   private static About about(EventMetadata metadata, Exchange exchange) {

@@ -2,6 +2,10 @@ package io.seatkeeper.server.api.events;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
 
 import io.seatkeeper.core.command.Command.BringEventBack;
 import io.seatkeeper.core.command.Command.DeleteEvent;
@@ -26,12 +30,8 @@ import io.seatkeeper.server.api.events.DeletionBodies.Deletion;
 import io.seatkeeper.server.api.shows.EventDetailsStore;
 import io.seatkeeper.server.api.shows.ShowTimeParser;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
@@ -49,8 +49,6 @@ public final class DeletionEndpoints {
 
   /** A header, because a new parameter would change the method's signature in generated clients. */
   private static final String STRICT = "Seatkeeper-Strict";
-
-  private static final JsonBody<Deletion> DELETION = JsonBody.of(Deletion.class);
 
   private final TimeSource time;
   private final ShardRouter shards;
@@ -78,12 +76,24 @@ public final class DeletionEndpoints {
 
   public List<Route> routes() {
     return List.of(
-        Route.delete("/v1/events/{event}", RouteAccess.SECRET, Endpoint.blocking(this::delete))
-            .taking("over"),
-        Route.read(DELETED, RouteAccess.SECRET, Endpoint.blocking(this::list))
-            .allowing(READER, BOX_OFFICE),
-        Route.put(DELETED + "/{event}", RouteAccess.SECRET, Endpoint.blocking(this::bringBack)),
-        Route.delete(DELETED + "/{event}", RouteAccess.SECRET, Endpoint.blocking(this::forget)));
+        Route.delete("/v1/events/{event}", EVENT, SECRET)
+            .with(RETURNS_TOKEN)
+            .booleanQuery("over")
+            .returning(204)
+            .handle(this::delete),
+        Route.read(DELETED, WORKSPACE, SECRET)
+            .allowing(READER, BOX_OFFICE)
+            .returning(200, DeletedEvents.class)
+            .handle(this::list),
+        Route.put(DELETED + "/{event}", EVENT, SECRET)
+            .with(RETURNS_TOKEN)
+            .accepting(Deletion.class)
+            .returning(204)
+            .handle(this::bringBack),
+        Route.delete(DELETED + "/{event}", EVENT, SECRET)
+            .with(RETURNS_TOKEN)
+            .returning(204)
+            .handle(this::forget));
   }
 
   private ApiResponse delete(Exchange exchange) throws InterruptedException {
@@ -149,7 +159,7 @@ public final class DeletionEndpoints {
           .forEach((number, event) -> found.add(event.of(shows.ofDeleted(workspace, number))));
     }
     found.sort(Comparator.comparing(DeletedEvent::deletedAt).reversed());
-    return ApiResponse.json(200, Json.type(DeletedEvents.class), new DeletedEvents(found));
+    return ApiResponse.json(200, new DeletedEvents(found));
   }
 
   private static Map<Integer, DeletedEvent> deleted(ShardView view, String workspace) {
@@ -174,7 +184,7 @@ public final class DeletionEndpoints {
   }
 
   private ApiResponse bringBack(Exchange exchange) throws InterruptedException {
-    boolean stays = exchange.body(DELETION).deleted();
+    boolean stays = exchange.body(Deletion.class).deleted();
     return dispatcher.whileMoving(
         () -> {
           EventMetadata event = find(exchange);

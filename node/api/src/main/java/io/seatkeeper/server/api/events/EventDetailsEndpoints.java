@@ -1,5 +1,8 @@
 package io.seatkeeper.server.api.events;
 
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+
 import io.seatkeeper.core.command.WaitingListCommand;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.replication.time.TimeSource;
@@ -26,25 +29,20 @@ import io.seatkeeper.server.api.shows.SellerRequests.Seller;
 import io.seatkeeper.server.api.shows.ShowTimeParser;
 import io.seatkeeper.server.api.tickets.ResalePolicy;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.text.Letterhead;
 import io.seatkeeper.server.text.UrlInput;
-import io.vertx.core.http.HttpMethod;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Endpoints for an event's public details and for adding dates. */
 public final class EventDetailsEndpoints {
-  private static final JsonBody<Copies> COPIES = JsonBody.of(Copies.class);
 
   private final TimeSource time;
   private final ResalePolicy resale;
@@ -83,13 +81,12 @@ public final class EventDetailsEndpoints {
     List<Route> routes =
         new ArrayList<>(
             new DocumentEndpoint<>(events, book.papers(), this::checked, this::shown, time)
-                .routes("/v1/events/{event}/show", RouteAccess.OPEN));
+                .routes("/v1/events/{event}/show", RouteAccess.OPEN, KeptShow.class));
     routes.add(
-        Route.change(
-            HttpMethod.POST,
-            "/v1/events/{event}/copies",
-            RouteAccess.SECRET,
-            Endpoint.blocking(this::copy)));
+        Route.post("/v1/events/{event}/copies", EVENT, SECRET)
+            .accepting(Copies.class)
+            .returning(201, Copied.class)
+            .handle(this::copy));
     return routes;
   }
 
@@ -145,7 +142,6 @@ public final class EventDetailsEndpoints {
     List<FurtherDate> others = board.otherDates(metadata.key(), nameOf(metadata, name));
     return ApiResponse.json(
         200,
-        Json.type(KeptShow.class),
         new KeptShow(
             metadata.key(),
             nameOf(metadata, name),
@@ -175,8 +171,8 @@ public final class EventDetailsEndpoints {
   }
 
   private ApiResponse copy(Exchange exchange) throws InterruptedException {
-    Copies body = exchange.body(COPIES);
+    Copies body = exchange.body(Copies.class);
     EventMetadata metadata = events.find(exchange);
-    return ApiResponse.json(201, Json.type(Copied.class), copier.copy(exchange, metadata, body));
+    return ApiResponse.json(201, copier.copy(exchange, metadata, body));
   }
 }

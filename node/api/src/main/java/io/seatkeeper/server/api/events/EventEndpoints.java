@@ -1,5 +1,11 @@
 package io.seatkeeper.server.api.events;
 
+import static io.seatkeeper.server.route.RouteAccess.OPEN;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
+
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.command.Command.CreateEvent;
 import io.seatkeeper.core.command.Command.Mode;
@@ -27,12 +33,8 @@ import io.seatkeeper.server.api.shows.EventDetailsFeature;
 import io.seatkeeper.server.api.shows.ShowTimeParser;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.metrics.DoubleSaleDetector;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
@@ -49,10 +51,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Endpoints that create, read, list and update events. */
 public final class EventEndpoints {
-  private static final JsonBody<EventRequests.NewEvent> NEW =
-      JsonBody.of(EventRequests.NewEvent.class);
-  private static final JsonBody<EventRequests.EventPatch> PATCH =
-      JsonBody.of(EventRequests.EventPatch.class);
   private static final Pattern KEY =
       Pattern.compile("[a-z0-9][a-z0-9_-]{0,63}(\\.[a-z0-9][a-z0-9_-]{0,63})?");
 
@@ -90,18 +88,23 @@ public final class EventEndpoints {
 
   public List<Route> routes() {
     return List.of(
-        Route.change(
-            HttpMethod.POST, "/v1/events", RouteAccess.SECRET, Endpoint.blocking(this::create)),
-        Route.read("/v1/events/{event}", RouteAccess.OPEN, Endpoint.blocking(this::read)),
-        Route.change(
-            HttpMethod.PATCH,
-            "/v1/events/{event}",
-            RouteAccess.SECRET,
-            Endpoint.blocking(this::update)));
+        Route.post("/v1/events", WORKSPACE, SECRET)
+            .with(RETURNS_TOKEN)
+            .accepting(EventRequests.NewEvent.class)
+            .returning(201, Event.class)
+            .handle(this::create),
+        Route.read("/v1/events/{event}", EVENT, OPEN)
+            .returning(200, Event.class)
+            .handle(this::read),
+        Route.keyed(HttpMethod.PATCH, "/v1/events/{event}", EVENT, SECRET)
+            .with(RETURNS_TOKEN)
+            .accepting(EventRequests.EventPatch.class)
+            .returning(200, Event.class)
+            .handle(this::update));
   }
 
   private ApiResponse create(Exchange exchange) throws InterruptedException {
-    EventRequests.NewEvent body = exchange.body(NEW);
+    EventRequests.NewEvent body = exchange.body(EventRequests.NewEvent.class);
     if (!KEY.matcher(body.key()).matches()) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
@@ -148,7 +151,7 @@ public final class EventEndpoints {
     int number = ((EventCreated) reply.outcome()).event();
     Event event =
         described(seen(shard, number, body.key()), workspace, exchange.credential().mode());
-    return CommandDispatcher.stamped(ApiResponse.json(201, Json.type(Event.class), event), reply);
+    return CommandDispatcher.stamped(ApiResponse.json(201, event), reply);
   }
 
   /** An event of a key's workspace; empty if it is gone. */
@@ -164,12 +167,11 @@ public final class EventEndpoints {
   private ApiResponse read(Exchange exchange) {
     EventMetadata event = events.find(exchange);
     Seen seen = seen(event.shard(), event.number(), event.key());
-    return ApiResponse.json(
-        200, Json.type(Event.class), described(seen, event.workspace(), event.mode()));
+    return ApiResponse.json(200, described(seen, event.workspace(), event.mode()));
   }
 
   private ApiResponse update(Exchange exchange) throws InterruptedException {
-    EventRequests.EventPatch body = exchange.body(PATCH);
+    EventRequests.EventPatch body = exchange.body(EventRequests.EventPatch.class);
     boolean describes = body.name() != null || body.settings() != null;
     if (!describes && body.chartVersion() == null) {
       throw Problem.of(
@@ -204,7 +206,7 @@ public final class EventEndpoints {
     ask(event.workspace(), event.key(), body.settings());
     Event updated =
         described(seen(shard, event.number(), event.key()), event.workspace(), event.mode());
-    return CommandDispatcher.stamped(ApiResponse.json(200, Json.type(Event.class), updated), reply);
+    return CommandDispatcher.stamped(ApiResponse.json(200, updated), reply);
   }
 
   /** Keeps what the event's page asks for; the sale itself need not know. */

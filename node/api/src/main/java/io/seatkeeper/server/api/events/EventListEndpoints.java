@@ -3,6 +3,8 @@ package io.seatkeeper.server.api.events;
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.DOOR;
 import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.events.EventIndex.Position;
@@ -10,11 +12,8 @@ import io.seatkeeper.server.api.events.EventIndex.Search;
 import io.seatkeeper.server.api.events.EventResponses.Event;
 import io.seatkeeper.server.api.events.EventResponses.Events;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import java.math.BigInteger;
@@ -44,15 +43,24 @@ final class EventListEndpoints {
 
   List<Route> routes() {
     return List.of(
-        route("/v1/events", Endpoint.blocking(this::byKey)).taking("limit", "after"),
-        route("/v1/upcoming-events", Endpoint.blocking(exchange -> byDate(exchange, false)))
-            .taking("search", "limit", "after"),
-        route("/v1/past-events", Endpoint.blocking(exchange -> byDate(exchange, true)))
-            .taking("search", "limit", "after"));
-  }
-
-  private static Route route(String path, Endpoint endpoint) {
-    return Route.read(path, RouteAccess.SECRET, endpoint).allowing(READER, DOOR, BOX_OFFICE);
+        Route.read("/v1/events", WORKSPACE, SECRET)
+            .allowing(READER, DOOR, BOX_OFFICE)
+            .integerQuery("limit")
+            .query("after")
+            .returning(200, Events.class)
+            .handle(this::byKey),
+        Route.read("/v1/upcoming-events", WORKSPACE, SECRET)
+            .allowing(READER, DOOR, BOX_OFFICE)
+            .query("search", "after")
+            .integerQuery("limit")
+            .returning(200, Events.class)
+            .handle(exchange -> byDate(exchange, false)),
+        Route.read("/v1/past-events", WORKSPACE, SECRET)
+            .allowing(READER, DOOR, BOX_OFFICE)
+            .query("search", "after")
+            .integerQuery("limit")
+            .returning(200, Events.class)
+            .handle(exchange -> byDate(exchange, true)));
   }
 
   private ApiResponse byKey(Exchange exchange) {
@@ -102,6 +110,6 @@ final class EventListEndpoints {
   private ApiResponse page(Exchange exchange, Stream<String> keys, @Nullable String next) {
     List<Event> items =
         keys.flatMap(key -> events.describe(exchange.credential(), key).stream()).toList();
-    return ApiResponse.json(200, Json.type(Events.class), new Events(items, next));
+    return ApiResponse.json(200, new Events(items, next));
   }
 }

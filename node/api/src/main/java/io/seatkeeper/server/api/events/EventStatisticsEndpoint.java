@@ -2,6 +2,8 @@ package io.seatkeeper.server.api.events;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
 
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.chart.VenueObject;
@@ -16,11 +18,8 @@ import io.seatkeeper.server.api.events.EventResponses.Figures;
 import io.seatkeeper.server.api.events.EventResponses.Money;
 import io.seatkeeper.server.api.events.EventResponses.Series;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.live.LiveFeed;
 import io.seatkeeper.server.metrics.EventRates;
 import io.seatkeeper.server.metrics.MetricRegistry;
@@ -65,9 +64,10 @@ public final class EventStatisticsEndpoint {
   /** The one route. */
   public List<Route> routes() {
     return List.of(
-        Route.read(
-                "/v1/events/{event}/figures", RouteAccess.SECRET, Endpoint.blocking(this::figures))
-            .allowing(READER, BOX_OFFICE));
+        Route.read("/v1/events/{event}/figures", EVENT, SECRET)
+            .allowing(READER, BOX_OFFICE)
+            .returning(200, Figures.class)
+            .handle(this::figures));
   }
 
   private ApiResponse figures(Exchange exchange) {
@@ -92,7 +92,7 @@ public final class EventStatisticsEndpoint {
                 series.expired(),
                 series.askedToWait()),
             Duration.ofSeconds(series.standstillSeconds()).toMillis());
-    return ApiResponse.json(200, Json.type(Figures.class), figures);
+    return ApiResponse.json(200, figures);
   }
 
   /** How many watch where the request came from, if a gateway says so: they share a feed there. */

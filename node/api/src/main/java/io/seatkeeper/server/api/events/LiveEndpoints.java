@@ -1,14 +1,17 @@
 package io.seatkeeper.server.api.events;
 
+import static io.seatkeeper.server.route.RouteAccess.OPEN;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+
 import io.seatkeeper.replication.CausalToken;
 import io.seatkeeper.replication.CausalTokenException;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.seats.SeatResponses.AreaState;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.CausalReads;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.RequestPipeline;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.live.EncodedSeatMap;
 import io.seatkeeper.server.live.EncodedSeatMapCache;
 import io.seatkeeper.server.live.EncodedSeatMapCache.Reading;
@@ -17,6 +20,7 @@ import io.seatkeeper.server.live.LiveFeed;
 import io.seatkeeper.server.live.TooManyWatchersException;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.route.Content;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
@@ -51,8 +55,15 @@ public final class LiveEndpoints {
   /** The two routes. */
   public List<Route> routes() {
     return List.of(
-        Route.read("/v1/events/{event}/objects", RouteAccess.OPEN, this::map),
-        Route.get("/v1/events/{event}/changes", RouteAccess.OPEN, this::changes));
+        Route.read("/v1/events/{event}/objects", EVENT, OPEN)
+            .header("If-None-Match")
+            .returning(200, Content.schema("ObjectMap", AreaState.class))
+            .returning(304)
+            .handleOnLoop(this::map),
+        Route.get("/v1/events/{event}/changes", EVENT, OPEN)
+            .header("Last-Event-ID")
+            .returning(200, Content.EVENT_STREAM)
+            .handleOnLoop(this::changes));
   }
 
   private void map(Exchange exchange) {

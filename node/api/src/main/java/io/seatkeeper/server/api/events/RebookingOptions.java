@@ -2,6 +2,8 @@ package io.seatkeeper.server.api.events;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.ORDER;
 
 import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.state.EventView;
@@ -23,11 +25,8 @@ import io.seatkeeper.server.api.shows.EventDetailsStore;
 import io.seatkeeper.server.api.shows.ShowTimeParser;
 import io.seatkeeper.server.api.tickets.ScannerTokenExpiry;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -75,11 +74,10 @@ public final class RebookingOptions {
   }
 
   public Route route() {
-    return Route.read(
-            "/v1/events/{event}/orders/{order}/other-dates",
-            RouteAccess.SECRET,
-            Endpoint.blocking(this::list))
-        .allowing(READER, BOX_OFFICE);
+    return Route.read("/v1/events/{event}/orders/{order}/other-dates", ORDER, SECRET)
+        .allowing(READER, BOX_OFFICE)
+        .returning(200, OtherDateList.class)
+        .handle(this::list);
   }
 
   private ApiResponse list(Exchange exchange) {
@@ -100,7 +98,7 @@ public final class RebookingOptions {
     items.sort(
         Comparator.comparing(
             RebookingOptions::begins, Comparator.nullsLast(Comparator.<Instant>naturalOrder())));
-    return ApiResponse.json(200, Json.type(OtherDateList.class), new OtherDateList(items));
+    return ApiResponse.json(200, new OtherDateList(items));
   }
 
   private static @Nullable Instant begins(OtherDate date) {

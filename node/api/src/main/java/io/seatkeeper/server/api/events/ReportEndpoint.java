@@ -2,6 +2,9 @@ package io.seatkeeper.server.api.events;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+import static io.seatkeeper.server.route.RouteTrait.BACKGROUND;
 
 import io.avaje.json.JsonWriter;
 import io.seatkeeper.core.chart.ObjectKind;
@@ -14,11 +17,10 @@ import io.seatkeeper.server.api.export.CsvTable;
 import io.seatkeeper.server.api.export.TableExport;
 import io.seatkeeper.server.api.export.XlsxTable;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.route.Content;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,19 +37,19 @@ public final class ReportEndpoint {
 
   public List<Route> routes() {
     return List.of(
-        Route.read("/v1/events/{event}/report", RouteAccess.SECRET, Endpoint.blocking(this::report))
-            .allowing(READER, BOX_OFFICE),
-        Route.read(
-                "/v1/events/{event}/report.csv",
-                RouteAccess.SECRET,
-                Endpoint.blocking(exchange -> table(exchange, new CsvTable())))
-            .allowing(READER, BOX_OFFICE),
-        Route.read(
-                "/v1/events/{event}/report.xlsx",
-                RouteAccess.SECRET,
-                Endpoint.blocking(
-                    exchange -> table(exchange, new XlsxTable("Report", ZoneOffset.UTC))))
-            .allowing(READER, BOX_OFFICE));
+        Route.read("/v1/events/{event}/report", EVENT, SECRET)
+            .allowing(READER, BOX_OFFICE)
+            .with(BACKGROUND)
+            .returning(200, Content.schema("Report"))
+            .handle(this::report),
+        Route.read("/v1/events/{event}/report.csv", EVENT, SECRET)
+            .allowing(READER, BOX_OFFICE)
+            .returning(200, Content.CSV)
+            .handle(exchange -> table(exchange, new CsvTable())),
+        Route.read("/v1/events/{event}/report.xlsx", EVENT, SECRET)
+            .allowing(READER, BOX_OFFICE)
+            .returning(200, Content.XLSX)
+            .handle(exchange -> table(exchange, new XlsxTable("Report", ZoneOffset.UTC))));
   }
 
   private ApiResponse report(Exchange exchange) {

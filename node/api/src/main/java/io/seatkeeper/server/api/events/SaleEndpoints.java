@@ -1,5 +1,11 @@
 package io.seatkeeper.server.api.events;
 
+import static io.seatkeeper.server.route.RouteAccess.OPEN;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+import static io.seatkeeper.server.route.RouteTrait.ALLOWED_IN_QUARANTINE;
+import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
+
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.ScheduleSale;
 import io.seatkeeper.core.command.Command.SetSaleState;
@@ -12,15 +18,13 @@ import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.salesrules.SaleBodies;
+import io.seatkeeper.server.api.salesrules.SaleBodies.Sale;
 import io.seatkeeper.server.api.salesrules.SaleRequests;
 import io.seatkeeper.server.api.salesrules.SaleScheduleBuilder;
 import io.seatkeeper.server.api.salesrules.SaleWarnings;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.problem.Problems;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -28,9 +32,6 @@ import java.util.function.Function;
 
 /** Endpoints that read, schedule, pause and stop an event's sale. */
 public final class SaleEndpoints {
-  private static final JsonBody<SaleRequests.Schedule> SCHEDULE =
-      JsonBody.of(SaleRequests.Schedule.class);
-  private static final JsonBody<SaleRequests.State> STATE = JsonBody.of(SaleRequests.State.class);
 
   /** The step that stops everybody; what it makes of the sale is told beside its state. */
   private static final String STOPPED = "stopped";
@@ -47,13 +48,19 @@ public final class SaleEndpoints {
 
   public List<Route> routes() {
     return List.of(
-        Route.read("/v1/events/{event}/sale", RouteAccess.OPEN, Endpoint.blocking(this::read)),
-        Route.put(
-            "/v1/events/{event}/sale/schedule",
-            RouteAccess.SECRET,
-            Endpoint.blocking(this::schedule)),
-        Route.put(
-            "/v1/events/{event}/sale/state", RouteAccess.SECRET, Endpoint.blocking(this::turn)));
+        Route.read("/v1/events/{event}/sale", EVENT, OPEN)
+            .returning(200, Sale.class)
+            .handle(this::read),
+        Route.put("/v1/events/{event}/sale/schedule", EVENT, SECRET)
+            .with(RETURNS_TOKEN, ALLOWED_IN_QUARANTINE)
+            .accepting(SaleRequests.Schedule.class)
+            .returning(200, Sale.class)
+            .handle(this::schedule),
+        Route.put("/v1/events/{event}/sale/state", EVENT, SECRET)
+            .with(RETURNS_TOKEN, ALLOWED_IN_QUARANTINE)
+            .accepting(SaleRequests.State.class)
+            .returning(200, Sale.class)
+            .handle(this::turn));
   }
 
   private ApiResponse read(Exchange exchange) {
@@ -61,7 +68,7 @@ public final class SaleEndpoints {
   }
 
   private ApiResponse schedule(Exchange exchange) throws InterruptedException {
-    SaleRequests.Schedule body = exchange.body(SCHEDULE);
+    SaleRequests.Schedule body = exchange.body(SaleRequests.Schedule.class);
     return change(
         exchange,
         (metadata, before) ->
@@ -69,7 +76,7 @@ public final class SaleEndpoints {
   }
 
   private ApiResponse turn(Exchange exchange) throws InterruptedException {
-    String wanted = exchange.body(STATE).state();
+    String wanted = exchange.body(SaleRequests.State.class).state();
     return change(
         exchange,
         (metadata, _) ->

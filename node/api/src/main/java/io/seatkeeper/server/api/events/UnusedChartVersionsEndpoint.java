@@ -1,5 +1,8 @@
 package io.seatkeeper.server.api.events;
 
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+
 import io.seatkeeper.core.command.Command.RemoveChartVersion;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Outcome.Refused;
@@ -12,10 +15,8 @@ import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.receipts.ReceiptsFeature;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.problem.Problem;
 import java.time.Duration;
 import java.util.HashSet;
@@ -38,8 +39,9 @@ final class UnusedChartVersionsEndpoint {
   }
 
   Route route() {
-    return Route.delete(
-        "/v1/charts/{chart}/unused-versions", RouteAccess.SECRET, Endpoint.blocking(this::delete));
+    return Route.delete("/v1/charts/{chart}/unused-versions", WORKSPACE, SECRET)
+        .returning(204)
+        .handle(this::delete);
   }
 
   private ApiResponse delete(Exchange exchange) throws InterruptedException {

@@ -3,6 +3,7 @@ package io.seatkeeper.server.api.export;
 import io.seatkeeper.server.charts.SeatListImportOptions;
 import io.seatkeeper.server.charts.SeatListImporter;
 import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.RouteBuilder;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import java.util.HashSet;
@@ -24,9 +25,9 @@ public final class SeatListQuery {
 
   private SeatListQuery() {}
 
-  /** Its parameters. */
-  public static String[] names() {
-    return new String[] {ENCODING, SHEET, COLUMNS, ASK, ORDER, VENUE};
+  /** Declares these parameters on a route. */
+  public static RouteBuilder addTo(RouteBuilder route) {
+    return route.query(ENCODING, SHEET, COLUMNS).booleanQuery(ASK).query(ORDER, VENUE);
   }
 
   /**

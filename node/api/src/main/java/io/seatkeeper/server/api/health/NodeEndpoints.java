@@ -1,8 +1,10 @@
 package io.seatkeeper.server.api.health;
 
-import io.seatkeeper.server.api.openapi.OpenApiDocument;
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.INSIDE;
+import static io.seatkeeper.server.route.RouteAccess.OPEN;
+import static io.seatkeeper.server.route.RouteScope.NODE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.avaje.json.JsonWriter;
@@ -11,26 +13,20 @@ import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.ShardStatus;
 import io.seatkeeper.replication.storage.Stop;
 import io.seatkeeper.server.api.cluster.Readiness;
-import io.seatkeeper.server.api.context.ClasspathFile;
 import io.seatkeeper.server.api.quarantine.Restores;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.metrics.MetricRegistry;
+import io.seatkeeper.server.route.Content;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Endpoints for a node's health, metrics and API description. */
+/** Endpoints for a node's health and metrics. */
 public final class NodeEndpoints {
   private static final String PROMETHEUS = "text/plain; version=0.0.4; charset=utf-8";
-  private static final String HTML = "text/html; charset=utf-8";
-  private static final String POLICY =
-      "default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline'; connect-src 'self';"
-          + " frame-ancestors 'none'; base-uri 'none'; form-action 'none'";
 
   private final ShardRouter shards;
   private final MetricRegistry metricRegistry;
@@ -49,20 +45,23 @@ public final class NodeEndpoints {
   }
 
   public List<Route> routes() {
-    ApiResponse docs =
-        ApiResponse.of(200, HTML, ClasspathFile.read("docs.html"))
-            .with("content-security-policy", POLICY);
-    ApiResponse script =
-        ApiResponse.of(200, "text/javascript; charset=utf-8", ClasspathFile.read("docs.js"));
     return List.of(
-        Route.get("/health/live", RouteAccess.OPEN, exchange -> exchange.answer(live())),
-        Route.get("/health/ready", RouteAccess.OPEN, exchange -> exchange.answer(ready())),
-        Route.get("/health/serving", RouteAccess.OPEN, exchange -> exchange.answer(serving())),
-        Route.get("/metrics", RouteAccess.INSIDE, Endpoint.blocking(this::scrape))
-            .allowing(READER, BOX_OFFICE),
-        Route.get("/openapi.json", RouteAccess.OPEN, Endpoint.blocking(_ -> Description.ANSWER)),
-        Route.get("/docs", RouteAccess.OPEN, exchange -> exchange.answer(docs)),
-        Route.get("/docs.js", RouteAccess.OPEN, exchange -> exchange.answer(script)));
+        Route.get("/health/live", NODE, OPEN)
+            .returning(200, Content.schema("Live"))
+            .returning(503, Content.schema("Live"))
+            .handleOnLoop(exchange -> exchange.answer(live())),
+        Route.get("/health/ready", NODE, OPEN)
+            .returning(200, Content.schema("Ready"))
+            .returning(503, Content.schema("Ready"))
+            .handleOnLoop(exchange -> exchange.answer(ready())),
+        Route.get("/health/serving", NODE, OPEN)
+            .returning(200, Content.schema("Serving"))
+            .returning(503, Content.schema("Serving"))
+            .handleOnLoop(exchange -> exchange.answer(serving())),
+        Route.get("/metrics", NODE, INSIDE)
+            .allowing(READER, BOX_OFFICE)
+            .returning(200, Content.text("text/plain"))
+            .handle(this::scrape));
   }
 
   /** The line that says more is in the log: whoever asks for health may be anybody. */
@@ -149,11 +148,5 @@ public final class NodeEndpoints {
 
   private ApiResponse scrape(Exchange exchange) {
     return ApiResponse.of(200, PROMETHEUS, metricRegistry.scrape().getBytes(UTF_8));
-  }
-
-  /** Put together for the first who asks: a start need not wait for it. */
-  private static final class Description {
-    static final ApiResponse ANSWER =
-        ApiResponse.json(200, OpenApiDocument.bytes(ClasspathFile.read("openapi.json")));
   }
 }

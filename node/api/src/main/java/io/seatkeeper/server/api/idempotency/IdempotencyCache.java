@@ -135,7 +135,7 @@ public final class IdempotencyCache {
   }
 
   private Route cached(Route route, BiConsumer<Exchange, ApiResponse> replay) {
-    return route.answeredBy(
+    return route.withEndpoint(
         exchange -> {
           Credential caller = exchange.credentialOrNull();
           // Browsers share one public key, so their idempotency keys are no names of requests.

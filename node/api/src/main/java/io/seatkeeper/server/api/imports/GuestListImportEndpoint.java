@@ -1,5 +1,8 @@
 package io.seatkeeper.server.api.imports;
 
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+
 import io.seatkeeper.core.command.EventSettings;
 import io.seatkeeper.core.engine.Limits;
 import io.seatkeeper.core.state.EventView;
@@ -21,14 +24,12 @@ import io.seatkeeper.server.auth.CurrentApiKey;
 import io.seatkeeper.server.cells.ExampleCollector;
 import io.seatkeeper.server.charts.ImportError;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.route.Content;
 import io.seatkeeper.server.sheets.TableFile;
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
 import java.time.Duration;
@@ -84,21 +85,16 @@ final class GuestListImportEndpoint {
   }
 
   Route route(String path) {
-    return Route.ask(path, RouteAccess.SECRET, Endpoint.blocking(this::take))
-        .withLongBody(TableFile.MAX_BYTES)
-        .taking(
-            UploadedSpreadsheetRows.CHECK,
-            MAILS,
-            LANGUAGE,
-            UPDATE,
-            BARCODES,
-            GuestListReader.UNPAID,
-            GuestListDifference.SIMILAR,
-            UploadedSpreadsheetRows.COLUMNS,
-            UploadedSpreadsheetRows.ASK,
-            GuestListReader.WHICH_SHOW,
-            UploadedSpreadsheetRows.SHEET,
-            UploadedSpreadsheetRows.ENCODING);
+    return Route.postUnkeyed(path, EVENT, SECRET)
+        .booleanQuery(UploadedSpreadsheetRows.CHECK, MAILS)
+        .query(LANGUAGE, GuestListReader.WHICH_SHOW)
+        .booleanQuery(UPDATE, BARCODES)
+        .query(GuestListReader.UNPAID, GuestListDifference.SIMILAR, UploadedSpreadsheetRows.COLUMNS)
+        .booleanQuery(UploadedSpreadsheetRows.ASK)
+        .query(UploadedSpreadsheetRows.SHEET, UploadedSpreadsheetRows.ENCODING)
+        .acceptingUpload(Content.binary("text/csv"), TableFile.MAX_BYTES)
+        .returning(200, BroughtGuests.class)
+        .handle(this::take);
   }
 
   /** A list that can be imported. */
@@ -171,7 +167,6 @@ final class GuestListImportEndpoint {
     long mailed = booked.stream().filter(each -> mails && !each.party().mail().isEmpty()).count();
     return ApiResponse.json(
         200,
-        Json.type(BroughtGuests.class),
         new BroughtGuests(
             booked.size(),
             booked.stream().mapToInt(each -> each.party().people()).sum(),

@@ -1,5 +1,9 @@
 package io.seatkeeper.server.api.imports;
 
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
+
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.charts.ImportLimiter;
@@ -19,13 +23,12 @@ import io.seatkeeper.server.api.salesrules.PromoCodeStore;
 import io.seatkeeper.server.api.shows.EventDetailsStore;
 import io.seatkeeper.server.charts.ImportError;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.route.Content;
 import io.seatkeeper.server.sheets.TableFile;
 import io.seatkeeper.server.ticketing.personaldata.PromoCodeHolderStore;
 import java.time.ZoneId;
@@ -63,14 +66,15 @@ final class PromoCodeImportEndpoint {
   }
 
   Route route(String path) {
-    return Route.put(path, RouteAccess.SECRET, Endpoint.blocking(this::set))
-        .withLongBody(TableFile.MAX_BYTES)
-        .taking(
-            UploadedSpreadsheetRows.COLUMNS,
-            UploadedSpreadsheetRows.ASK,
-            UploadedSpreadsheetRows.CHECK,
-            UploadedSpreadsheetRows.SHEET,
-            UploadedSpreadsheetRows.ENCODING);
+    return Route.put(path, EVENT, SECRET)
+        .with(RETURNS_TOKEN)
+        .booleanQuery(UploadedSpreadsheetRows.CHECK)
+        .query(UploadedSpreadsheetRows.COLUMNS)
+        .booleanQuery(UploadedSpreadsheetRows.ASK)
+        .query(UploadedSpreadsheetRows.SHEET, UploadedSpreadsheetRows.ENCODING)
+        .acceptingUpload(Content.binary("text/csv"), TableFile.MAX_BYTES)
+        .returning(200, BroughtCodes.class)
+        .handle(this::set);
   }
 
   private ApiResponse set(Exchange exchange) throws InterruptedException, ExecutionException {
@@ -84,7 +88,7 @@ final class PromoCodeImportEndpoint {
     Checked checked =
         importLimiter.readTable(exchange.body().bytes(), () -> check(exchange, metadata, report));
     MemberCodeReader.Read read = checked.read;
-    ApiResponse response = ApiResponse.json(200, Json.type(BroughtCodes.class), checked.result);
+    ApiResponse response = ApiResponse.json(200, checked.result);
     if (list == null) {
       return response;
     }

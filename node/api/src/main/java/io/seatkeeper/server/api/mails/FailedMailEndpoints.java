@@ -1,14 +1,12 @@
 package io.seatkeeper.server.api.mails;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
 import io.seatkeeper.server.ticketing.personaldata.MailOutbox;
 import io.seatkeeper.server.ticketing.personaldata.MailRequests.FailedMail;
@@ -19,7 +17,6 @@ import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.Kept;
 import io.seatkeeper.server.ticketing.personaldata.QueuedEmail;
 import io.seatkeeper.server.ticketing.personaldata.UndeliveredMails;
-import io.vertx.core.http.HttpMethod;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -29,7 +26,6 @@ import java.util.stream.Stream;
 /** Endpoints that list and resend the emails that did not reach their recipients. */
 final class FailedMailEndpoints {
   private static final String PATH = "/v1/mails/failures";
-  private static final JsonBody<MailRetry> RETRY = JsonBody.of(MailRetry.class);
   private static final int MAX_LISTED = 1_000;
 
   /** Buyers per log entry. */
@@ -47,13 +43,15 @@ final class FailedMailEndpoints {
 
   List<Route> routes() {
     return List.of(
-        Route.get(PATH, RouteAccess.SECRET, Endpoint.blocking(this::list)).allowing(BOX_OFFICE),
-        Route.change(
-                HttpMethod.POST,
-                PATH + "/retries",
-                RouteAccess.SECRET,
-                Endpoint.blocking(this::retry))
-            .allowing(BOX_OFFICE));
+        Route.get(PATH, WORKSPACE, SECRET)
+            .allowing(BOX_OFFICE)
+            .returning(200, FailedMailList.class)
+            .handle(this::list),
+        Route.post(PATH + "/retries", WORKSPACE, SECRET)
+            .allowing(BOX_OFFICE)
+            .accepting(MailRetry.class)
+            .returning(200, WrittenTo.class)
+            .handle(this::retry));
   }
 
   private ApiResponse list(Exchange exchange) {
@@ -80,11 +78,11 @@ final class FailedMailEndpoints {
         Math.max(all.size(), (int) people.index().failedMailCount(workspace) + others.size());
     FailedMailList list =
         new FailedMailList(all.subList(0, Math.min(all.size(), MAX_LISTED)), total);
-    return ApiResponse.json(200, Json.type(FailedMailList.class), list);
+    return ApiResponse.json(200, list);
   }
 
   private ApiResponse retry(Exchange exchange) throws InterruptedException {
-    String order = exchange.body(RETRY).order();
+    String order = exchange.body(MailRetry.class).order();
     service.requireServer();
     String workspace = exchange.credential().workspace();
     List<Kept> failed =
@@ -96,7 +94,7 @@ final class FailedMailEndpoints {
       requeue(workspace, failed.subList(first, Math.min(failed.size(), first + BATCH)));
     }
     int others = order == null ? outbox.undelivered().requeue(workspace) : 0;
-    return ApiResponse.json(200, Json.type(WrittenTo.class), new WrittenTo(failed.size() + others));
+    return ApiResponse.json(200, new WrittenTo(failed.size() + others));
   }
 
   /** Reads the buyers again whenever one of them has changed meanwhile. */

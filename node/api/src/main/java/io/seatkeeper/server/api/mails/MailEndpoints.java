@@ -2,6 +2,10 @@ package io.seatkeeper.server.api.mails;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+import static io.seatkeeper.server.route.RouteScope.ORDER;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.orders.OrderEndpoints;
@@ -9,12 +13,8 @@ import io.seatkeeper.server.api.orders.OrderService;
 import io.seatkeeper.server.api.orders.OrderService.Found;
 import io.seatkeeper.server.api.shows.EventDetailsStore;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.ticketing.personaldata.MailRequests.MailRule;
@@ -23,15 +23,12 @@ import io.seatkeeper.server.ticketing.personaldata.MailRequests.Reminder;
 import io.seatkeeper.server.ticketing.personaldata.MailRequests.ShowReminder;
 import io.seatkeeper.server.ticketing.personaldata.MailRequests.WrittenTo;
 import io.seatkeeper.server.ticketing.ticket.TicketEligibility;
-import io.vertx.core.http.HttpMethod;
 import java.util.List;
 
 /** Endpoints for emails to buyers that the organiser requests. */
 public final class MailEndpoints {
   private static final String REMINDER = "/v1/mails/reminder";
   private static final String SHOW_REMINDER = "/v1/events/{event}/mails/reminder";
-  private static final JsonBody<NewMail> NEW = JsonBody.of(NewMail.class);
-  private static final JsonBody<Reminder> HOURS = JsonBody.of(Reminder.class);
 
   private final OrderService orders;
   private final EventDetailsStore shows;
@@ -51,29 +48,36 @@ public final class MailEndpoints {
 
   public List<Route> routes() {
     return List.of(
-        Route.change(
-                HttpMethod.POST,
-                "/v1/events/{event}/orders/{order}/mails",
-                RouteAccess.SECRET,
-                Endpoint.blocking(this::write))
-            .allowing(BOX_OFFICE),
-        Route.change(
-            HttpMethod.POST,
-            "/v1/events/{event}/mails",
-            RouteAccess.SECRET,
-            Endpoint.blocking(this::writeToAll)),
-        Route.get(REMINDER, RouteAccess.SECRET, Endpoint.blocking(this::reminder))
-            .allowing(READER, BOX_OFFICE),
-        Route.put(REMINDER, RouteAccess.SECRET, Endpoint.blocking(this::setReminder)),
-        Route.get(SHOW_REMINDER, RouteAccess.SECRET, Endpoint.blocking(this::showReminder))
-            .allowing(READER, BOX_OFFICE),
-        Route.put(SHOW_REMINDER, RouteAccess.SECRET, Endpoint.blocking(this::setShowReminder)),
-        Route.delete(
-            SHOW_REMINDER, RouteAccess.SECRET, Endpoint.blocking(this::forgetShowReminder)));
+        Route.post("/v1/events/{event}/orders/{order}/mails", ORDER, SECRET)
+            .allowing(BOX_OFFICE)
+            .accepting(NewMail.class)
+            .returning(200, WrittenTo.class)
+            .handle(this::write),
+        Route.post("/v1/events/{event}/mails", EVENT, SECRET)
+            .accepting(NewMail.class)
+            .returning(200, WrittenTo.class)
+            .handle(this::writeToAll),
+        Route.get(REMINDER, WORKSPACE, SECRET)
+            .allowing(READER, BOX_OFFICE)
+            .returning(200, MailRule.class)
+            .handle(this::reminder),
+        Route.put(REMINDER, WORKSPACE, SECRET)
+            .accepting(Reminder.class)
+            .returning(200, MailRule.class)
+            .handle(this::setReminder),
+        Route.get(SHOW_REMINDER, EVENT, SECRET)
+            .allowing(READER, BOX_OFFICE)
+            .returning(200, ShowReminder.class)
+            .handle(this::showReminder),
+        Route.put(SHOW_REMINDER, EVENT, SECRET)
+            .accepting(Reminder.class)
+            .returning(200, ShowReminder.class)
+            .handle(this::setShowReminder),
+        Route.delete(SHOW_REMINDER, EVENT, SECRET).returning(204).handle(this::forgetShowReminder));
   }
 
   private ApiResponse write(Exchange exchange) throws InterruptedException {
-    String kind = exchange.body(NEW).kind();
+    String kind = exchange.body(NewMail.class).kind();
     service.requireServer();
     EventMetadata metadata = orders.events().find(exchange);
     Found found = orders.find(metadata, OrderEndpoints.reference(exchange));
@@ -94,7 +98,7 @@ public final class MailEndpoints {
   }
 
   private ApiResponse writeToAll(Exchange exchange) throws InterruptedException {
-    String kind = exchange.body(NEW).kind();
+    String kind = exchange.body(NewMail.class).kind();
     service.requireServer();
     EventMetadata metadata = orders.events().find(exchange);
     return answer(service.writeToAll(metadata, kind, leastNumber(metadata, kind), _ -> true));
@@ -108,7 +112,7 @@ public final class MailEndpoints {
   }
 
   private static ApiResponse answer(int buyers) {
-    return ApiResponse.json(200, Json.type(WrittenTo.class), new WrittenTo(buyers));
+    return ApiResponse.json(200, new WrittenTo(buyers));
   }
 
   private ApiResponse reminder(Exchange exchange) {
@@ -116,7 +120,7 @@ public final class MailEndpoints {
   }
 
   private ApiResponse setReminder(Exchange exchange) throws InterruptedException {
-    Reminder reminder = exchange.body(HOURS);
+    Reminder reminder = exchange.body(Reminder.class);
     reminders.setHours(exchange.credential().workspace(), reminder);
     return told(reminder.hours());
   }
@@ -126,7 +130,7 @@ public final class MailEndpoints {
   }
 
   private ApiResponse setShowReminder(Exchange exchange) throws InterruptedException {
-    Reminder reminder = exchange.body(HOURS);
+    Reminder reminder = exchange.body(Reminder.class);
     EventMetadata metadata = event(exchange);
     reminders.setHours(metadata, reminder);
     return told(metadata);
@@ -145,11 +149,10 @@ public final class MailEndpoints {
   private ApiResponse told(EventMetadata metadata) {
     return ApiResponse.json(
         200,
-        Json.type(ShowReminder.class),
         new ShowReminder(reminders.hours(metadata), reminders.hasOwn(metadata), service.sends()));
   }
 
   private ApiResponse told(int hours) {
-    return ApiResponse.json(200, Json.type(MailRule.class), new MailRule(hours, service.sends()));
+    return ApiResponse.json(200, new MailRule(hours, service.sends()));
   }
 }

@@ -1,5 +1,8 @@
 package io.seatkeeper.server.api.messages;
 
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+
 import io.seatkeeper.core.command.KeyRole;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.version.VersionedFeature;
@@ -19,12 +22,8 @@ import io.seatkeeper.server.api.messages.MessageBodies.NewMessage;
 import io.seatkeeper.server.api.messages.MessageBodies.SentMessage;
 import io.seatkeeper.server.api.messages.MessageBodies.SentMessages;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.mail.DirectMail;
 import io.seatkeeper.server.mail.EmailBody;
 import io.seatkeeper.server.mail.MailSettings;
@@ -33,7 +32,6 @@ import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.text.NormalizedText;
 import io.seatkeeper.server.ticketing.personaldata.MailAddress;
-import io.vertx.core.http.HttpMethod;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
@@ -43,8 +41,6 @@ import java.util.stream.Stream;
 /** Endpoints that preview, send and list messages to an event's buyers. */
 final class MessageEndpoints {
   private static final String PATH = "/v1/events/{event}/messages";
-  private static final JsonBody<NewMessage> NEW = JsonBody.of(NewMessage.class);
-  private static final JsonBody<MessageDraft> DRAFT = JsonBody.of(MessageDraft.class);
 
   /** Every buyer's record notes each message. */
   private static final int MAX_PER_EVENT = 30;
@@ -67,10 +63,18 @@ final class MessageEndpoints {
 
   List<Route> routes() {
     return List.of(
-        Route.read(PATH, RouteAccess.SECRET, Endpoint.blocking(this::list))
-            .allowing(KeyRole.READER, KeyRole.BOX_OFFICE),
-        Route.change(HttpMethod.POST, PATH, RouteAccess.SECRET, Endpoint.blocking(this::send)),
-        Route.ask(PATH + "/previews", RouteAccess.SECRET, Endpoint.blocking(this::preview)));
+        Route.read(PATH, EVENT, SECRET)
+            .allowing(KeyRole.READER, KeyRole.BOX_OFFICE)
+            .returning(200, SentMessages.class)
+            .handle(this::list),
+        Route.post(PATH, EVENT, SECRET)
+            .accepting(NewMessage.class)
+            .returning(201, SentMessage.class)
+            .handle(this::send),
+        Route.postUnkeyed(PATH + "/previews", EVENT, SECRET)
+            .accepting(MessageDraft.class)
+            .returning(200, MessagePreview.class)
+            .handle(this::preview));
   }
 
   private ApiResponse list(Exchange exchange) {
@@ -79,7 +83,7 @@ final class MessageEndpoints {
         messages.store().of(event.workspace(), event.key()).record().messages().reversed().stream()
             .map(message -> describe(event, message))
             .toList();
-    return ApiResponse.json(200, Json.type(SentMessages.class), new SentMessages(items));
+    return ApiResponse.json(200, new SentMessages(items));
   }
 
   private SentMessage describe(EventMetadata event, Message message) {
@@ -96,7 +100,7 @@ final class MessageEndpoints {
   }
 
   private ApiResponse send(Exchange exchange) throws InterruptedException {
-    NewMessage body = exchange.body(NEW);
+    NewMessage body = exchange.body(NewMessage.class);
     String subject = checkedSubject(body.subject(), body.text());
     EventMetadata event = context.events().find(exchange);
     CommandVersionGuard.require(context.catalogue(), VersionedFeature.CHECKOUT_AND_STAFF);
@@ -122,8 +126,7 @@ final class MessageEndpoints {
             .filter(each -> each.id().equals(id))
             .findFirst()
             .orElse(message);
-    return CommandDispatcher.stamped(
-        ApiResponse.json(201, Json.type(SentMessage.class), describe(event, stored)), reply);
+    return CommandDispatcher.stamped(ApiResponse.json(201, describe(event, stored)), reply);
   }
 
   private static Stored with(Stored before, Message message) {
@@ -142,7 +145,7 @@ final class MessageEndpoints {
   }
 
   private ApiResponse preview(Exchange exchange) throws InterruptedException {
-    MessageDraft draft = exchange.body(DRAFT);
+    MessageDraft draft = exchange.body(MessageDraft.class);
     String subject = checkedSubject(draft.subject(), draft.text());
     EventMetadata event = context.events().find(exchange);
     String language = Objects.requireNonNullElse(draft.language(), "en");
@@ -164,9 +167,7 @@ final class MessageEndpoints {
     }
     int recipients = delivery.audience(event, "", Long.MAX_VALUE).size();
     return ApiResponse.json(
-        200,
-        Json.type(MessagePreview.class),
-        new MessagePreview(recipients, subject, body.plain(), body.html(language)));
+        200, new MessagePreview(recipients, subject, body.plain(), body.html(language)));
   }
 
   private MailSettings server(EventMetadata event) {

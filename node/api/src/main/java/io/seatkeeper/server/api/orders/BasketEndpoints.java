@@ -2,6 +2,8 @@ package io.seatkeeper.server.api.orders;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
 import io.seatkeeper.core.command.OrderCommand.ShopNote;
 import io.seatkeeper.core.command.OrderItem;
@@ -23,15 +25,10 @@ import io.seatkeeper.server.api.orders.BasketBodies.NewBasket;
 import io.seatkeeper.server.api.orders.OrderBodies.Order;
 import io.seatkeeper.server.api.orders.OrderBodies.Ticket;
 import io.seatkeeper.server.api.orders.OrderService.Found;
-import io.seatkeeper.server.api.salesrules.SaleRequestSupport;
 import io.seatkeeper.server.auth.HoldToken;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
@@ -44,7 +41,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Endpoints for a basket that spans several events, for shops that process payments themselves. */
 final class BasketEndpoints {
-  private static final JsonBody<NewBasket> NEW = JsonBody.of(NewBasket.class);
   private static final String ONE = "/v1/baskets/{basket}";
 
   private final ShardRouter shards;
@@ -72,15 +68,16 @@ final class BasketEndpoints {
 
   List<Route> routes() {
     return List.of(
-        SaleRequestSupport.route("/v1/baskets", RouteAccess.SECRET, Endpoint.blocking(this::open))
+        Route.post("/v1/baskets", WORKSPACE, SECRET)
             .allowing(BOX_OFFICE)
-            .replaying(Route.Replay.BY_ENDPOINT),
-        Route.get(
-                ONE,
-                RouteAccess.SECRET,
-                Endpoint.blocking(
-                    exchange -> shown(exchange, 200, exchange.param("basket"), find(exchange))))
-            .allowing(READER, BOX_OFFICE),
+            .replaying(Route.Replay.BY_ENDPOINT)
+            .accepting(NewBasket.class)
+            .returning(201, Basket.class)
+            .handle(this::open),
+        Route.get(ONE, WORKSPACE, SECRET)
+            .allowing(READER, BOX_OFFICE)
+            .returning(200, Basket.class)
+            .handle(exchange -> shown(exchange, 200, exchange.param("basket"), find(exchange))),
         step(
             "confirmation",
             BasketPayment.class,
@@ -99,22 +96,18 @@ final class BasketEndpoints {
   }
 
   private <T extends Record> Route step(String name, Class<T> type, Step<T> step) {
-    JsonBody<T> body = JsonBody.of(type);
-    return SaleRequestSupport.route(
-            ONE + "/" + name,
-            RouteAccess.SECRET,
-            Endpoint.blocking(
-                exchange -> {
-                  T asked = exchange.body(body);
-                  step.take(find(exchange), asked, exchange);
-                  String basket = exchange.param("basket");
-                  return shown(
-                      exchange,
-                      200,
-                      basket,
-                      baskets.orders(exchange.credential().workspace(), basket));
-                }))
-        .allowing(BOX_OFFICE);
+    return Route.post(ONE + "/" + name, WORKSPACE, SECRET)
+        .allowing(BOX_OFFICE)
+        .accepting(type)
+        .returning(200, Basket.class)
+        .handle(
+            exchange -> {
+              T asked = exchange.body(type);
+              step.take(find(exchange), asked, exchange);
+              String basket = exchange.param("basket");
+              return shown(
+                  exchange, 200, basket, baskets.orders(exchange.credential().workspace(), basket));
+            });
   }
 
   private List<Found> find(Exchange exchange) {
@@ -131,7 +124,7 @@ final class BasketEndpoints {
   }
 
   private ApiResponse open(Exchange exchange) throws InterruptedException {
-    NewBasket body = exchange.body(NEW);
+    NewBasket body = exchange.body(NewBasket.class);
     HoldToken token = exchange.holdToken(body.holdToken());
     String workspace = exchange.credential().workspace();
     String basket = BasketService.name(exchange.requestKey("", token));
@@ -209,7 +202,6 @@ final class BasketEndpoints {
                     each.state().equals(first.state()) || (each.total() == 0 && first.total() > 0));
     return ApiResponse.json(
         status,
-        Json.type(Basket.class),
         new Basket(
             name,
             alike ? first.state() : "mixed",

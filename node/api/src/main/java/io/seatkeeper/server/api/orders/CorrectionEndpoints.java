@@ -1,6 +1,9 @@
 package io.seatkeeper.server.api.orders;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.ORDER;
+import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
 
 import io.seatkeeper.core.command.OrderCommand.NewPlace;
 import io.seatkeeper.core.command.OrderItem;
@@ -14,15 +17,10 @@ import io.seatkeeper.server.api.orders.CorrectionBodies.ReturnedPlace;
 import io.seatkeeper.server.api.orders.CorrectionBodies.TakenPlace;
 import io.seatkeeper.server.api.orders.OrderBodies.Order;
 import io.seatkeeper.server.api.orders.OrderService.Found;
-import io.seatkeeper.server.api.salesrules.SaleRequestSupport;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.problem.Problems;
@@ -35,7 +33,6 @@ import org.slf4j.LoggerFactory;
 
 /** Endpoints that let the organiser change part of an order that is paid or is to be paid later. */
 public final class CorrectionEndpoints {
-  private static final JsonBody<Correction> CORRECTION = JsonBody.of(Correction.class);
 
   private static final Logger LOG = LoggerFactory.getLogger(CorrectionEndpoints.class);
 
@@ -51,15 +48,16 @@ public final class CorrectionEndpoints {
   }
 
   public Route route() {
-    return SaleRequestSupport.route(
-            "/v1/events/{event}/orders/{order}/corrections",
-            RouteAccess.SECRET,
-            Endpoint.blocking(this::correct))
-        .allowing(BOX_OFFICE);
+    return Route.post("/v1/events/{event}/orders/{order}/corrections", ORDER, SECRET)
+        .allowing(BOX_OFFICE)
+        .with(RETURNS_TOKEN)
+        .accepting(Correction.class)
+        .returning(200, Order.class)
+        .handle(this::correct);
   }
 
   private ApiResponse correct(Exchange exchange) throws InterruptedException {
-    Correction body = exchange.body(CORRECTION);
+    Correction body = exchange.body(Correction.class);
     String reference = OrderEndpoints.reference(exchange);
     EventMetadata metadata = orderService.event(exchange, reference);
     orderService.permit(metadata, reference, exchange.credential(), null);
@@ -90,7 +88,7 @@ public final class CorrectionEndpoints {
       follow(found);
     }
     Order order = found.document(exchange, true);
-    return CommandDispatcher.stamped(ApiResponse.json(200, Json.type(Order.class), order), reply);
+    return CommandDispatcher.stamped(ApiResponse.json(200, order), reply);
   }
 
   /** The order is changed, whatever becomes of this. */

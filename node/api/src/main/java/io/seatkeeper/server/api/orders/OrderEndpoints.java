@@ -2,6 +2,12 @@ package io.seatkeeper.server.api.orders;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.OPTIONAL;
+import static io.seatkeeper.server.route.RouteAccess.PUBLIC;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+import static io.seatkeeper.server.route.RouteScope.ORDER;
+import static io.seatkeeper.server.route.RouteTrait.NEEDS_LINK_KEY;
+import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
 
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.outcome.OrderState;
@@ -19,12 +25,8 @@ import io.seatkeeper.server.api.salesrules.SaleRequestSupport;
 import io.seatkeeper.server.auth.HoldToken;
 import io.seatkeeper.server.auth.OrderKeys;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.payment.OfflinePayment;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
@@ -32,8 +34,6 @@ import java.util.List;
 
 /** The buyer's endpoints for orders: open one with a hold token, read it, or cancel it. */
 public final class OrderEndpoints {
-  private static final JsonBody<NewOrder> NEW = JsonBody.of(NewOrder.class);
-  private static final JsonBody<Shown> SHOWN = JsonBody.of(Shown.class);
 
   private final OrderService orderService;
   private final OrderOpener opener;
@@ -53,30 +53,35 @@ public final class OrderEndpoints {
 
   public List<Route> routes() {
     return List.of(
-        SaleRequestSupport.route(
-                "/v1/events/{event}/orders", RouteAccess.PUBLIC, Endpoint.blocking(this::open))
+        Route.post("/v1/events/{event}/orders", EVENT, PUBLIC)
             .allowing(BOX_OFFICE)
-            .replaying(Route.Replay.BY_ENDPOINT),
-        Route.read(
-                "/v1/events/{event}/orders/{order}",
-                RouteAccess.OPTIONAL,
-                Endpoint.blocking(this::read))
+            .with(RETURNS_TOKEN)
+            .replaying(Route.Replay.BY_ENDPOINT)
+            .accepting(NewOrder.class)
+            .returning(201, Order.class)
+            .handle(this::open),
+        Route.read("/v1/events/{event}/orders/{order}", ORDER, OPTIONAL)
             .allowing(READER, BOX_OFFICE)
-            .taking("key"),
-        SaleRequestSupport.route(
-                "/v1/events/{event}/orders/{order}/cancellation",
-                RouteAccess.PUBLIC,
-                Endpoint.blocking(this::cancel))
-            .allowing(BOX_OFFICE),
-        SaleRequestSupport.route(
-                "/v1/events/{event}/orders/{order}/withdrawal",
-                RouteAccess.PUBLIC,
-                Endpoint.blocking(this::withdraw))
-            .allowing(BOX_OFFICE));
+            .with(NEEDS_LINK_KEY)
+            .query("key")
+            .returning(200, Order.class)
+            .handle(this::read),
+        Route.post("/v1/events/{event}/orders/{order}/cancellation", ORDER, PUBLIC)
+            .allowing(BOX_OFFICE)
+            .with(NEEDS_LINK_KEY, RETURNS_TOKEN)
+            .accepting(Shown.class)
+            .returning(200, Order.class)
+            .handle(this::cancel),
+        Route.post("/v1/events/{event}/orders/{order}/withdrawal", ORDER, PUBLIC)
+            .allowing(BOX_OFFICE)
+            .with(NEEDS_LINK_KEY, RETURNS_TOKEN)
+            .accepting(Shown.class)
+            .returning(200, Order.class)
+            .handle(this::withdraw));
   }
 
   private ApiResponse open(Exchange exchange) throws InterruptedException {
-    NewOrder body = exchange.body(NEW);
+    NewOrder body = exchange.body(NewOrder.class);
     HoldToken token = exchange.holdToken(body.holdToken());
     String eventKey = exchange.param("event");
     RequestKey key = exchange.requestKey(EventDirectory.groupOf(eventKey), token);
@@ -120,12 +125,11 @@ public final class OrderEndpoints {
   private ApiResponse read(Exchange exchange) {
     String reference = reference(exchange);
     Order order = orderService.read(exchange, reference);
-    return ApiResponse.json(
-        200, Json.type(Order.class), paymentQueueStatus.shown(exchange.param("event"), order));
+    return ApiResponse.json(200, paymentQueueStatus.shown(exchange.param("event"), order));
   }
 
   private ApiResponse cancel(Exchange exchange) throws InterruptedException {
-    Shown body = exchange.body(SHOWN);
+    Shown body = exchange.body(Shown.class);
     String reference = reference(exchange);
     EventMetadata metadata = orderService.event(exchange, reference);
     boolean secret = orderService.permit(metadata, reference, exchange.credential(), body.key());
@@ -143,7 +147,7 @@ public final class OrderEndpoints {
 
   /** The engine voids only a confirmed order, so a payment that arrives first is kept. */
   private ApiResponse withdraw(Exchange exchange) throws InterruptedException {
-    Shown body = exchange.body(SHOWN);
+    Shown body = exchange.body(Shown.class);
     String reference = reference(exchange);
     EventMetadata metadata = orderService.event(exchange, reference);
     orderService.permit(metadata, reference, exchange.credential(), body.key());
@@ -164,8 +168,6 @@ public final class OrderEndpoints {
     Order order =
         orderService.find(metadata, reference).document(exchange, exchange.credential().secret());
     return CommandDispatcher.stamped(
-        ApiResponse.json(
-            status, Json.type(Order.class), paymentQueueStatus.shown(metadata.key(), order)),
-        reply);
+        ApiResponse.json(status, paymentQueueStatus.shown(metadata.key(), order)), reply);
   }
 }

@@ -2,6 +2,9 @@ package io.seatkeeper.server.api.orders;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.OrderView;
@@ -22,13 +25,11 @@ import io.seatkeeper.server.api.shows.EventDetailsStore;
 import io.seatkeeper.server.auth.OrderKeys;
 import io.seatkeeper.server.auth.Secret;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.route.Content;
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import java.time.ZoneId;
@@ -72,22 +73,26 @@ public final class OrderLists {
 
   public List<Route> routes() {
     return List.of(
-        Route.read("/v1/events/{event}/orders", RouteAccess.SECRET, Endpoint.blocking(this::list))
+        Route.read("/v1/events/{event}/orders", EVENT, SECRET)
             .allowing(READER, BOX_OFFICE)
-            .taking("state", "direction", "after", "limit"),
-        Route.read("/v1/refunds-due", RouteAccess.SECRET, Endpoint.blocking(this::refundsDue))
+            .query("state", "direction", "after")
+            .integerQuery("limit")
+            .returning(200, OrderPage.class)
+            .handle(this::list),
+        Route.read("/v1/refunds-due", WORKSPACE, SECRET)
             .allowing(READER, BOX_OFFICE)
-            .taking("after", "limit"),
-        Route.read(
-                "/v1/events/{event}/orders.csv",
-                RouteAccess.SECRET,
-                exchange -> table(exchange, _ -> new CsvTable()))
-            .allowing(READER, BOX_OFFICE),
-        Route.read(
-                "/v1/events/{event}/orders.xlsx",
-                RouteAccess.SECRET,
-                exchange -> table(exchange, zone -> new XlsxTable("Orders", zone)))
-            .allowing(READER, BOX_OFFICE));
+            .query("after")
+            .integerQuery("limit")
+            .returning(200, OrderPage.class)
+            .handle(this::refundsDue),
+        Route.read("/v1/events/{event}/orders.csv", EVENT, SECRET)
+            .allowing(READER, BOX_OFFICE)
+            .returning(200, Content.CSV)
+            .handleOnLoop(exchange -> table(exchange, _ -> new CsvTable())),
+        Route.read("/v1/events/{event}/orders.xlsx", EVENT, SECRET)
+            .allowing(READER, BOX_OFFICE)
+            .returning(200, Content.XLSX)
+            .handleOnLoop(exchange -> table(exchange, zone -> new XlsxTable("Orders", zone))));
   }
 
   private ApiResponse list(Exchange exchange) {
@@ -116,9 +121,7 @@ public final class OrderLists {
             .toList();
     String next = found.size() > limit ? place.apply(found.get(limit - 1)) : null;
     return ApiResponse.json(
-        200,
-        Json.type(OrderPage.class),
-        new OrderPage(items, next, OrderPages.names(people, found.subList(0, items.size()))));
+        200, new OrderPage(items, next, OrderPages.names(people, found.subList(0, items.size()))));
   }
 
   /** Orders are exported without their buyers while personal data is unavailable. */
@@ -174,7 +177,6 @@ public final class OrderLists {
     String next = found.size() > limit ? places.getLast() : null;
     return ApiResponse.json(
         200,
-        Json.type(OrderPage.class),
         new OrderPage(
             items, next, OrderPages.names(people, places.stream().map(views::get).toList())));
   }

@@ -12,7 +12,6 @@ import io.seatkeeper.server.auth.OrderKeys;
 import io.seatkeeper.server.auth.Secret;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
-import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -79,7 +78,6 @@ final class OrderPages {
             .toList();
     return ApiResponse.json(
         200,
-        Json.type(OrderPage.class),
         new OrderPage(
             items,
             next,

@@ -2,6 +2,8 @@ package io.seatkeeper.server.api.orders;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
 import io.seatkeeper.core.command.OrderCommand.ShopNote;
 import io.seatkeeper.core.outcome.OrderState;
@@ -14,13 +16,12 @@ import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.index.OrderIndex;
 import io.seatkeeper.server.api.index.OrderProjection;
+import io.seatkeeper.server.api.orders.OrderBodies.OrderPage;
 import io.seatkeeper.server.api.orders.OrderPages.Row;
 import io.seatkeeper.server.auth.OrderKeys;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.readmodel.Sql;
@@ -107,11 +108,16 @@ public final class OrderSearch implements OrderProjection {
 
   List<Route> routes() {
     return List.of(
-        Route.read("/v1/orders", RouteAccess.SECRET, Endpoint.blocking(this::list))
+        Route.read("/v1/orders", WORKSPACE, SECRET)
             .allowing(READER, BOX_OFFICE)
-            .taking("event", "state", "reference", "metadata", "changedSince", "after", "limit"),
-        Route.read("/v1/orders/{order}", RouteAccess.SECRET, Endpoint.blocking(this::find))
-            .allowing(READER, BOX_OFFICE));
+            .query("event", "state", "reference", "metadata", "changedSince", "after")
+            .integerQuery("limit")
+            .returning(200, OrderPage.class)
+            .handle(this::list),
+        Route.read("/v1/orders/{order}", WORKSPACE, SECRET)
+            .allowing(READER, BOX_OFFICE)
+            .returning(200, OrderPage.class)
+            .handle(this::find));
   }
 
   private ApiResponse find(Exchange exchange) {

@@ -1,6 +1,9 @@
 package io.seatkeeper.server.api.orders;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.ORDER;
+import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
 
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.replication.Reply;
@@ -13,16 +16,11 @@ import io.seatkeeper.server.api.orders.OrderBodies.ReservationExtension;
 import io.seatkeeper.server.api.orders.OrderBodies.Shown;
 import io.seatkeeper.server.api.orders.OrderBodies.TakenPayment;
 import io.seatkeeper.server.api.orders.OrderService.Found;
-import io.seatkeeper.server.api.salesrules.SaleRequestSupport;
 import io.seatkeeper.server.api.salesrules.SaleScheduleBuilder;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.exchange.Route.Replay;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.json.JsonBody;
 import java.util.List;
 import java.util.Objects;
 
@@ -30,12 +28,6 @@ import java.util.Objects;
  * One endpoint per order step, for shops that process payments themselves. Requires the secret key.
  */
 public final class OrderStepEndpoints {
-  private static final JsonBody<OwnPayment> PAYMENT = JsonBody.of(OwnPayment.class);
-  private static final JsonBody<TakenPayment> TAKEN = JsonBody.of(TakenPayment.class);
-  private static final JsonBody<OwnRefund> REFUND = JsonBody.of(OwnRefund.class);
-  private static final JsonBody<ReservationExtension> EXTENSION =
-      JsonBody.of(ReservationExtension.class);
-  private static final JsonBody<Shown> SHOWN = JsonBody.of(Shown.class);
 
   private final OrderService orderService;
   private final OrderOperations operations;
@@ -53,29 +45,37 @@ public final class OrderStepEndpoints {
   public List<Route> routes() {
     return List.of(
         step(
-                "confirmation",
-                PAYMENT,
-                (order, body, key) -> operations.confirm(order, body.payment(), key))
-            .replaying(Replay.BY_ENDPOINT),
-        step("failure", SHOWN, (order, _, key) -> operations.fail(order, key))
-            .replaying(Replay.BY_ENDPOINT),
-        step("voiding", SHOWN, (order, _, key) -> operations.voidPayment(order, key))
-            .replaying(Replay.BY_ENDPOINT),
+            "confirmation",
+            Replay.BY_ENDPOINT,
+            OwnPayment.class,
+            (order, body, key) -> operations.confirm(order, body.payment(), key)),
         step(
-                "payments",
-                TAKEN,
-                (order, body, key) ->
-                    operations.capture(
-                        order, body.payment(), Objects.requireNonNullElse(body.amount(), 0L), key))
-            .replaying(Replay.BY_ENDPOINT),
+            "failure",
+            Replay.BY_ENDPOINT,
+            Shown.class,
+            (order, _, key) -> operations.fail(order, key)),
+        step(
+            "voiding",
+            Replay.BY_ENDPOINT,
+            Shown.class,
+            (order, _, key) -> operations.voidPayment(order, key)),
+        step(
+            "payments",
+            Replay.BY_ENDPOINT,
+            TakenPayment.class,
+            (order, body, key) ->
+                operations.capture(
+                    order, body.payment(), Objects.requireNonNullElse(body.amount(), 0L), key)),
         step(
             "extensions",
-            EXTENSION,
+            Replay.CACHED,
+            ReservationExtension.class,
             (order, body, key) ->
                 operations.extend(order, SaleScheduleBuilder.millis(body.until(), "/until"), key)),
         step(
             "refunds",
-            REFUND,
+            Replay.CACHED,
+            OwnRefund.class,
             (order, body, key) ->
                 operations.refund(
                     order,
@@ -85,12 +85,14 @@ public final class OrderStepEndpoints {
                     key)));
   }
 
-  private <T extends Record> Route step(String name, JsonBody<T> type, Step<T> step) {
-    return SaleRequestSupport.route(
-            "/v1/events/{event}/orders/{order}/" + name,
-            RouteAccess.SECRET,
-            Endpoint.blocking(exchange -> take(exchange, exchange.body(type), step)))
-        .allowing(BOX_OFFICE);
+  private <T extends Record> Route step(String name, Replay replay, Class<T> type, Step<T> step) {
+    return Route.post("/v1/events/{event}/orders/{order}/" + name, ORDER, SECRET)
+        .allowing(BOX_OFFICE)
+        .with(RETURNS_TOKEN)
+        .replaying(replay)
+        .accepting(type)
+        .returning(200, Order.class)
+        .handle(exchange -> take(exchange, exchange.body(type), step));
   }
 
   private <T> ApiResponse take(Exchange exchange, T body, Step<T> step)
@@ -108,6 +110,6 @@ public final class OrderStepEndpoints {
             body,
             exchange.requestKey(metadata.group(), null));
     Order order = orderService.find(metadata, reference).document(exchange, true);
-    return CommandDispatcher.stamped(ApiResponse.json(200, Json.type(Order.class), order), reply);
+    return CommandDispatcher.stamped(ApiResponse.json(200, order), reply);
   }
 }

@@ -2,19 +2,20 @@ package io.seatkeeper.server.api.orders;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView.OrderKey;
 import io.seatkeeper.server.api.index.OrderIndex;
 import io.seatkeeper.server.api.index.OrderProjection;
+import io.seatkeeper.server.api.orders.OrderBodies.OrderPage;
 import io.seatkeeper.server.api.orders.OrderPages.Row;
 import io.seatkeeper.server.api.salesrules.PriceBodies;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.payment.OfflinePayment;
 import io.seatkeeper.server.readmodel.Sql;
 import io.seatkeeper.server.text.AmountInput;
@@ -118,9 +119,12 @@ public final class UnpaidOrderSearch implements OrderProjection {
   }
 
   Route route() {
-    return Route.read("/v1/payments-due", RouteAccess.SECRET, Endpoint.blocking(this::list))
+    return Route.read("/v1/payments-due", WORKSPACE, SECRET)
         .allowing(READER, BOX_OFFICE)
-        .taking("search", "after", "limit");
+        .query("search", "after")
+        .integerQuery("limit")
+        .returning(200, OrderPage.class)
+        .handle(this::list);
   }
 
   private ApiResponse list(Exchange exchange) {

@@ -2,6 +2,8 @@ package io.seatkeeper.server.api.payments;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
@@ -18,11 +20,8 @@ import io.seatkeeper.server.api.payments.DisputeBodies.Disputes;
 import io.seatkeeper.server.api.payments.DisputeBodies.KeptDispute;
 import io.seatkeeper.server.api.salesrules.PriceBodies;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.lifecycle.DocumentKind;
 import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
 import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
@@ -93,8 +92,10 @@ public final class DisputeStore implements DisputeDesk {
   }
 
   public Route route() {
-    return Route.read("/v1/disputes", RouteAccess.SECRET, Endpoint.blocking(this::list))
-        .allowing(READER, BOX_OFFICE);
+    return Route.read("/v1/disputes", WORKSPACE, SECRET)
+        .allowing(READER, BOX_OFFICE)
+        .returning(200, Disputes.class)
+        .handle(this::list);
   }
 
   private ApiResponse list(Exchange exchange) {
@@ -103,7 +104,7 @@ public final class DisputeStore implements DisputeDesk {
             .map(paper -> document(paper.getKey(), paper.getValue().record()))
             .sorted(URGENT_FIRST)
             .toList();
-    return ApiResponse.json(200, Json.type(Disputes.class), new Disputes(items));
+    return ApiResponse.json(200, new Disputes(items));
   }
 
   private static DisputedPayment document(String id, KeptDispute kept) {

@@ -2,6 +2,8 @@ package io.seatkeeper.server.api.payments;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
 
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.outcome.OrderState;
@@ -16,19 +18,14 @@ import io.seatkeeper.server.api.shows.EventCancellationBodies.CallOffProgress;
 import io.seatkeeper.server.api.shows.EventCancellationBodies.CalledOff;
 import io.seatkeeper.server.api.shows.EventCancellationStore;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.json.JsonBody;
 import java.util.List;
 import java.util.Objects;
 
 /** Endpoints that cancel an event, which cancels and refunds all its orders. */
 public final class EventCancellationEndpoints {
   private static final String PATH = "/v1/events/{event}/calling-off";
-  private static final JsonBody<CallOff> BODY = JsonBody.of(CallOff.class);
 
   private static final CallOffProgress NOT_CALLED_OFF =
       new CallOffProgress(null, "", false, 0, 0, 0, 0);
@@ -46,21 +43,24 @@ public final class EventCancellationEndpoints {
 
   public List<Route> routes() {
     return List.of(
-        Route.read(PATH, RouteAccess.SECRET, Endpoint.blocking(this::read))
-            .allowing(READER, BOX_OFFICE),
-        Route.put(PATH, RouteAccess.SECRET, Endpoint.blocking(this::callOff)));
+        Route.read(PATH, EVENT, SECRET)
+            .allowing(READER, BOX_OFFICE)
+            .returning(200, CallOffProgress.class)
+            .handle(this::read),
+        Route.put(PATH, EVENT, SECRET)
+            .accepting(CallOff.class)
+            .returning(200, CallOffProgress.class)
+            .handle(this::callOff));
   }
 
   private ApiResponse read(Exchange exchange) {
     EventMetadata event = events.find(exchange);
     CalledOff said = store.of(event.workspace(), event.key());
-    return said == null
-        ? ApiResponse.json(200, Json.type(CallOffProgress.class), NOT_CALLED_OFF)
-        : progress(event, said);
+    return said == null ? ApiResponse.json(200, NOT_CALLED_OFF) : progress(event, said);
   }
 
   private ApiResponse callOff(Exchange exchange) throws InterruptedException {
-    CallOff body = exchange.body(BODY);
+    CallOff body = exchange.body(CallOff.class);
     EventMetadata event = events.find(exchange);
     CalledOff said =
         new CalledOff(
@@ -73,7 +73,7 @@ public final class EventCancellationEndpoints {
   private static ApiResponse progress(EventMetadata event, CalledOff said) {
     Count count = new Count(event.number());
     event.shard().read(view -> view.orders(event.number())).forEach(count::add);
-    return ApiResponse.json(200, Json.type(CallOffProgress.class), count.progress(said));
+    return ApiResponse.json(200, count.progress(said));
   }
 
   /** Counts the orders of a show by how far they are. */

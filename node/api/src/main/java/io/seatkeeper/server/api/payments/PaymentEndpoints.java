@@ -1,6 +1,11 @@
 package io.seatkeeper.server.api.payments;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.server.route.RouteAccess.PUBLIC;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.ORDER;
+import static io.seatkeeper.server.route.RouteTrait.NEEDS_LINK_KEY;
+import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
 
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.outcome.OrderState;
@@ -18,15 +23,10 @@ import io.seatkeeper.server.api.orders.OrderEndpoints;
 import io.seatkeeper.server.api.orders.OrderOperations;
 import io.seatkeeper.server.api.orders.OrderService;
 import io.seatkeeper.server.api.orders.PaymentQueueStatus;
-import io.seatkeeper.server.api.salesrules.SaleRequestSupport;
 import io.seatkeeper.server.api.tickets.ResalePolicy;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.payment.Card;
 import io.seatkeeper.server.payment.OfflinePayment.Way;
 import io.seatkeeper.server.payment.OrderName;
@@ -51,9 +51,6 @@ import org.jspecify.annotations.Nullable;
 public final class PaymentEndpoints {
   /** How long a buyer's request waits for the payment; then the buyer looks at the order. */
   private static final long PATIENCE_MILLIS = 5_000;
-
-  private static final JsonBody<NewPayment> PAY = JsonBody.of(NewPayment.class);
-  private static final JsonBody<Shown> SHOWN = JsonBody.of(Shown.class);
 
   private final OrderService orderService;
   private final PaymentProcessor payments;
@@ -95,15 +92,20 @@ public final class PaymentEndpoints {
 
   public List<Route> routes() {
     return List.of(
-        SaleRequestSupport.route(
-                "/v1/events/{event}/orders/{order}/payment", RouteAccess.PUBLIC, this::pay)
+        Route.post("/v1/events/{event}/orders/{order}/payment", ORDER, PUBLIC)
             .allowing(BOX_OFFICE)
-            .replaying(Route.Replay.BY_ENDPOINT),
-        SaleRequestSupport.route(
-                "/v1/events/{event}/orders/{order}/refund",
-                RouteAccess.SECRET,
-                Endpoint.blocking(this::refund))
-            .allowing(BOX_OFFICE));
+            .with(NEEDS_LINK_KEY, RETURNS_TOKEN)
+            .replaying(Route.Replay.BY_ENDPOINT)
+            .accepting(NewPayment.class)
+            .returning(200, Order.class)
+            .returning(202, Order.class)
+            .handleOnLoop(this::pay),
+        Route.post("/v1/events/{event}/orders/{order}/refund", ORDER, SECRET)
+            .allowing(BOX_OFFICE)
+            .with(RETURNS_TOKEN)
+            .accepting(Shown.class)
+            .returning(200, Order.class)
+            .handle(this::refund));
   }
 
   private void pay(Exchange exchange) {
@@ -111,7 +113,7 @@ public final class PaymentEndpoints {
   }
 
   private Begun begin(Exchange exchange) throws InterruptedException {
-    NewPayment body = exchange.body(PAY);
+    NewPayment body = exchange.body(NewPayment.class);
     String reference = OrderEndpoints.reference(exchange);
     EventMetadata event = orderService.event(exchange, reference);
     orderService.permit(event, reference, exchange.credential(), body.key());
@@ -246,7 +248,7 @@ public final class PaymentEndpoints {
     PaymentLine line = open ? status.before(begun.event, begun.reference) : null;
     Order order =
         found.document(exchange, exchange.credential().secret()).toApprove(approval).behind(line);
-    ApiResponse response = ApiResponse.json(open ? 202 : 200, Json.type(Order.class), order);
+    ApiResponse response = ApiResponse.json(open ? 202 : 200, order);
     ApiResponse stamped =
         CommandDispatcher.stamped(response, found.event().shard().status().token());
     return open
@@ -255,14 +257,14 @@ public final class PaymentEndpoints {
   }
 
   private ApiResponse refund(Exchange exchange) throws InterruptedException {
-    Shown body = exchange.body(SHOWN);
+    Shown body = exchange.body(Shown.class);
     String reference = OrderEndpoints.reference(exchange);
     EventMetadata event = orderService.event(exchange, reference);
     orderService.permit(event, reference, exchange.credential(), body.key());
     payments.refund(new OrderName(event.key(), reference));
     OrderService.Found found = orderService.find(event, reference);
     return CommandDispatcher.stamped(
-        ApiResponse.json(200, Json.type(Order.class), found.document(exchange, true)),
+        ApiResponse.json(200, found.document(exchange, true)),
         found.event().shard().status().token());
   }
 }

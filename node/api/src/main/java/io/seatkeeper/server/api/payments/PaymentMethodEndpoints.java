@@ -2,6 +2,9 @@ package io.seatkeeper.server.api.payments;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.OPTIONAL;
+import static io.seatkeeper.server.route.RouteScope.ORDER;
+import static io.seatkeeper.server.route.RouteTrait.NEEDS_LINK_KEY;
 
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Rejection;
@@ -19,14 +22,12 @@ import io.seatkeeper.server.api.payments.PaymentMethodRequests.Ways;
 import io.seatkeeper.server.api.receipts.SellerEndpoints;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.payment.OfflinePayment;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.route.RouteAccess;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -65,14 +66,14 @@ public final class PaymentMethodEndpoints {
                     (_, typed) -> checked(typed),
                     this::shown,
                     time)
-                .routes("/v1/events/{event}/payment-ways", RouteAccess.OPTIONAL));
+                .routes("/v1/events/{event}/payment-ways", RouteAccess.OPTIONAL, KeptWays.class));
     routes.add(
-        Route.read(
-                "/v1/events/{event}/orders/{order}/payment",
-                RouteAccess.OPTIONAL,
-                Endpoint.blocking(this::instructions))
+        Route.read("/v1/events/{event}/orders/{order}/payment", ORDER, OPTIONAL)
             .allowing(READER, BOX_OFFICE)
-            .taking("key"));
+            .with(NEEDS_LINK_KEY)
+            .query("key")
+            .returning(200, Instructions.class)
+            .handle(this::instructions));
     return routes;
   }
 
@@ -85,7 +86,6 @@ public final class PaymentMethodEndpoints {
             && credential.workspace().equals(metadata.workspace());
     return ApiResponse.json(
         200,
-        Json.type(KeptWays.class),
         new KeptWays(
             metadata.key(),
             kept.revision(),
@@ -144,7 +144,6 @@ public final class PaymentMethodEndpoints {
     if (payment == null) {
       throw Problem.of(Rejection.ORDER_STEP_NOT_POSSIBLE, order.state().name()).thrown();
     }
-    return ApiResponse.json(
-        200, Json.type(Instructions.class), methods.instructions(metadata, order, payment));
+    return ApiResponse.json(200, methods.instructions(metadata, order, payment));
   }
 }

@@ -1,16 +1,19 @@
 package io.seatkeeper.server.api.payments;
 
+import static io.seatkeeper.server.route.RouteAccess.OPEN;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.exchange.Route.Step;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.ResponseSchema;
 import io.seatkeeper.server.payment.PaymentProvider;
 import io.seatkeeper.server.payment.Providers;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.route.Content;
+import io.seatkeeper.server.route.RequestBody;
 import java.io.InputStream;
 import java.util.Map;
 import java.util.TreeMap;
@@ -29,7 +32,14 @@ public final class PaymentWebhookEndpoint {
   record Received(boolean received) {}
 
   public Route route() {
-    return Route.ask("/v1/payments/webhook", RouteAccess.OPEN, this::take).as(Step.REPORTS);
+    return Route.postUnkeyed("/v1/payments/webhook", WORKSPACE, OPEN)
+        .purchaseStep(Step.REPORTS)
+        .accepting(
+            new Content.Inline(
+                Content.JSON, Map.of("type", "object", "additionalProperties", true)),
+            RequestBody.DEFAULT_MAX_BYTES)
+        .returning(200, Received.class)
+        .handleOnLoop(this::take);
   }
 
   private void take(Exchange exchange) {
@@ -47,7 +57,7 @@ public final class PaymentWebhookEndpoint {
     for (PaymentProvider provider : providers.all()) {
       fault = provider.hear(headers::get, body);
       if (fault == null) {
-        return ApiResponse.json(200, Json.type(Received.class), new Received(true));
+        return ApiResponse.json(200, new Received(true));
       }
     }
     throw Problem.of(ProblemCode.WEBHOOK_INVALID, fault).thrown();

@@ -2,6 +2,9 @@ package io.seatkeeper.server.api.payments;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
 
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.order.OrderCorrectionHistory.FurtherPayment;
@@ -23,15 +26,10 @@ import io.seatkeeper.server.api.payments.TillRequests.TillPayment;
 import io.seatkeeper.server.api.payments.TillRequests.TillRefund;
 import io.seatkeeper.server.api.payments.TillRequests.Tills;
 import io.seatkeeper.server.api.salesrules.PriceBodies;
-import io.seatkeeper.server.api.salesrules.SaleRequestSupport;
 import io.seatkeeper.server.auth.OrderKeys;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.payment.OfflinePayment;
 import io.seatkeeper.server.payment.OfflinePayment.Way;
 import io.seatkeeper.server.problem.Problem;
@@ -47,10 +45,6 @@ public final class TillEndpoints {
   private static final int ID = 8;
   private static final int PAGE = 100;
   private static final int LARGEST_PAGE = 1000;
-  private static final JsonBody<NewTill> NEW = JsonBody.of(NewTill.class);
-  private static final JsonBody<TillPayment> PAYMENT = JsonBody.of(TillPayment.class);
-  private static final JsonBody<TillRefund> REFUND = JsonBody.of(TillRefund.class);
-  private static final JsonBody<TillClosing> CLOSING = JsonBody.of(TillClosing.class);
 
   private final OrderService orderService;
   private final OrderOperations operations;
@@ -64,43 +58,58 @@ public final class TillEndpoints {
 
   public List<Route> routes() {
     return List.of(
-        Route.read(PATH, RouteAccess.SECRET, Endpoint.blocking(this::list))
-            .allowing(READER, BOX_OFFICE),
+        Route.read(PATH, WORKSPACE, SECRET)
+            .allowing(READER, BOX_OFFICE)
+            .returning(200, Tills.class)
+            .handle(this::list),
         page("/v1/open-tills", true),
         page("/v1/closed-tills", false),
-        SaleRequestSupport.route(PATH, RouteAccess.SECRET, Endpoint.blocking(this::open))
-            .allowing(BOX_OFFICE),
-        SaleRequestSupport.route(
-                PATH + "/{till}/payments", RouteAccess.SECRET, Endpoint.blocking(this::pay))
-            .allowing(BOX_OFFICE),
-        SaleRequestSupport.route(
-                PATH + "/{till}/refunds", RouteAccess.SECRET, Endpoint.blocking(this::refund))
-            .allowing(BOX_OFFICE),
-        SaleRequestSupport.route(
-                PATH + "/{till}/closing", RouteAccess.SECRET, Endpoint.blocking(this::close))
-            .allowing(BOX_OFFICE));
+        Route.post(PATH, WORKSPACE, SECRET)
+            .allowing(BOX_OFFICE)
+            .accepting(NewTill.class)
+            .returning(201, Till.class)
+            .handle(this::open),
+        Route.post(PATH + "/{till}/payments", WORKSPACE, SECRET)
+            .allowing(BOX_OFFICE)
+            .with(RETURNS_TOKEN)
+            .accepting(TillPayment.class)
+            .returning(200, Order.class)
+            .handle(this::pay),
+        Route.post(PATH + "/{till}/refunds", WORKSPACE, SECRET)
+            .allowing(BOX_OFFICE)
+            .with(RETURNS_TOKEN)
+            .accepting(TillRefund.class)
+            .returning(200, Order.class)
+            .handle(this::refund),
+        Route.post(PATH + "/{till}/closing", WORKSPACE, SECRET)
+            .allowing(BOX_OFFICE)
+            .accepting(TillClosing.class)
+            .returning(200, Till.class)
+            .handle(this::close));
   }
 
   private Route page(String path, boolean open) {
-    return Route.read(path, RouteAccess.SECRET, Endpoint.blocking(exchange -> page(exchange, open)))
+    return Route.read(path, WORKSPACE, SECRET)
         .allowing(READER, BOX_OFFICE)
-        .taking("after", "limit");
+        .query("after")
+        .integerQuery("limit")
+        .returning(200, TillPage.class)
+        .handle(exchange -> page(exchange, open));
   }
 
   private ApiResponse page(Exchange exchange, boolean open) {
     String workspace = exchange.credential().workspace();
     int limit = (int) exchange.query("limit", 1, LARGEST_PAGE, PAGE);
     TillPage page = tills.page(workspace, open, exchange.query(Route.AFTER), limit);
-    return ApiResponse.json(200, Json.type(TillPage.class), page);
+    return ApiResponse.json(200, page);
   }
 
   private ApiResponse list(Exchange exchange) {
-    return ApiResponse.json(
-        200, Json.type(Tills.class), new Tills(tills.all(exchange.credential().workspace())));
+    return ApiResponse.json(200, new Tills(tills.all(exchange.credential().workspace())));
   }
 
   private ApiResponse open(Exchange exchange) throws InterruptedException {
-    NewTill body = exchange.body(NEW);
+    NewTill body = exchange.body(NewTill.class);
     if (body.name().isBlank()) {
       throw Problem.of(ProblemCode.VALUE_INVALID, "Give the till a name.").at("/name").thrown();
     }
@@ -118,17 +127,17 @@ public final class TillEndpoints {
   }
 
   private static ApiResponse answer(int status, Till till) {
-    return ApiResponse.json(status, Json.type(Till.class), till);
+    return ApiResponse.json(status, till);
   }
 
   private ApiResponse close(Exchange exchange) throws InterruptedException {
-    TillClosing body = exchange.body(CLOSING);
+    TillClosing body = exchange.body(TillClosing.class);
     String workspace = exchange.credential().workspace();
     return answer(200, tills.close(workspace, exchange.param("till"), body.counted()));
   }
 
   private ApiResponse pay(Exchange exchange) throws InterruptedException {
-    TillPayment body = exchange.body(PAYMENT);
+    TillPayment body = exchange.body(TillPayment.class);
     String till = exchange.param("till");
     String reference = OrderKeys.reference(body.order());
     EventMetadata metadata = event(exchange, body.event(), reference);
@@ -172,7 +181,7 @@ public final class TillEndpoints {
   }
 
   private ApiResponse refund(Exchange exchange) throws InterruptedException {
-    TillRefund body = exchange.body(REFUND);
+    TillRefund body = exchange.body(TillRefund.class);
     String till = exchange.param("till");
     String reference = OrderKeys.reference(body.order());
     EventMetadata metadata = event(exchange, body.event(), reference);
@@ -203,7 +212,7 @@ public final class TillEndpoints {
     tills.settle(metadata.workspace(), till);
     Found found = orderService.find(metadata, reference);
     return CommandDispatcher.stamped(
-        ApiResponse.json(200, Json.type(Order.class), found.document(exchange, true)),
+        ApiResponse.json(200, found.document(exchange, true)),
         found.event().shard().status().token());
   }
 }

@@ -2,6 +2,13 @@ package io.seatkeeper.server.api.prices;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.OPEN;
+import static io.seatkeeper.server.route.RouteAccess.OPTIONAL;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteAccess.TOLERANT;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+import static io.seatkeeper.server.route.RouteScope.NODE;
+import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
 
 import io.seatkeeper.core.command.Command.SetPrices;
 import io.seatkeeper.core.command.Prices;
@@ -26,12 +33,8 @@ import io.seatkeeper.server.api.salesrules.PromoCodeValidator;
 import io.seatkeeper.server.api.salesrules.TierAvailability;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.payment.PaymentProvider;
 import io.seatkeeper.server.payment.Providers;
 import io.seatkeeper.server.problem.Problem;
@@ -47,8 +50,6 @@ import java.util.Set;
 /** Endpoints for an event's ticket prices, which anyone can read and the organiser sets. */
 public final class PriceEndpoints {
   private static final String PATH = "/v1/events/{event}/prices";
-  private static final JsonBody<NewPriceList> NEW = JsonBody.of(NewPriceList.class);
-  private static final JsonBody<TypedCode> TYPED = JsonBody.of(TypedCode.class);
   private static final List<String> ORDERS_KEEP_PRICES = List.of("Open orders keep their prices.");
 
   private final TimeSource time;
@@ -74,15 +75,25 @@ public final class PriceEndpoints {
   }
 
   public List<Route> routes() {
-    ApiResponse currencies =
-        ApiResponse.json(200, Json.type(CurrencyList.class), CurrencyList.all());
+    ApiResponse currencies = ApiResponse.json(200, CurrencyList.all());
     return List.of(
-        Route.get("/v1/currencies", RouteAccess.OPEN, exchange -> exchange.answer(currencies)),
-        Route.read(PATH, RouteAccess.TOLERANT, Endpoint.blocking(this::read))
-            .allowing(READER, BOX_OFFICE),
-        Route.ask(PATH, RouteAccess.OPTIONAL, Endpoint.blocking(this::readWithCode))
-            .allowing(BOX_OFFICE),
-        Route.put(PATH, RouteAccess.SECRET, Endpoint.blocking(this::set)));
+        Route.get("/v1/currencies", NODE, OPEN)
+            .returning(200, CurrencyList.class)
+            .handleOnLoop(exchange -> exchange.answer(currencies)),
+        Route.read(PATH, EVENT, TOLERANT)
+            .allowing(READER, BOX_OFFICE)
+            .returning(200, PriceList.class)
+            .handle(this::read),
+        Route.postUnkeyed(PATH, EVENT, OPTIONAL)
+            .allowing(BOX_OFFICE)
+            .accepting(TypedCode.class)
+            .returning(200, PriceList.class)
+            .handle(this::readWithCode),
+        Route.put(PATH, EVENT, SECRET)
+            .with(RETURNS_TOKEN)
+            .accepting(NewPriceList.class)
+            .returning(200, PriceList.class)
+            .handle(this::set));
   }
 
   private ApiResponse read(Exchange exchange) {
@@ -99,7 +110,7 @@ public final class PriceEndpoints {
 
   /** What a buyer with a code sees and pays, unless others have used it up. */
   private ApiResponse readWithCode(Exchange exchange) {
-    String typed = exchange.body(TYPED).code();
+    String typed = exchange.body(TypedCode.class).code();
     EventMetadata metadata = events.find(exchange);
     EventPromoCodes.Found code = validator.find(exchange, metadata, typed);
     Seen seen = find(metadata, code.name());
@@ -110,7 +121,7 @@ public final class PriceEndpoints {
   }
 
   private ApiResponse set(Exchange exchange) throws InterruptedException {
-    NewPriceList body = exchange.body(NEW);
+    NewPriceList body = exchange.body(NewPriceList.class);
     EventMetadata metadata = events.find(exchange);
     Prices prices = body.checked(PromoCodeStore.pricesOf(metadata));
     PaymentProvider provider = providers.of(metadata.mode());
@@ -245,6 +256,6 @@ public final class PriceEndpoints {
   }
 
   private static ApiResponse answer(PriceList list) {
-    return ApiResponse.json(200, Json.type(PriceList.class), list);
+    return ApiResponse.json(200, list);
   }
 }

@@ -1,6 +1,9 @@
 package io.seatkeeper.server.api.prices;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
 
 import io.seatkeeper.core.order.PromoCodeUsage;
 import io.seatkeeper.replication.Reply;
@@ -22,15 +25,12 @@ import io.seatkeeper.server.api.salesrules.PromoCodeStore;
 import io.seatkeeper.server.api.salesrules.SaleRequests;
 import io.seatkeeper.server.auth.SignedPromoCodes;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.payment.Providers;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.route.Content;
 import io.seatkeeper.server.text.NormalizedText;
 import io.seatkeeper.server.ticketing.personaldata.PromoCodeHolderStore;
 import java.security.SecureRandom;
@@ -54,8 +54,6 @@ public final class PromoCodeEndpoints {
   private static final String CODES = "/v1/events/{event}/codes";
   private static final String CODE = CODES + "/{code}";
   private static final String LIST = "/v1/events/{event}/code-lists/{list}";
-  private static final JsonBody<CodeTerms> TERMS = JsonBody.of(CodeTerms.class);
-  private static final JsonBody<NewCodeList> NEW_LIST = JsonBody.of(NewCodeList.class);
   private static final Pattern NUMBER = Pattern.compile("\\d+");
   private static final Pattern LIST_KEY = Pattern.compile("[A-Za-z0-9_-]{1,64}");
 
@@ -78,25 +76,39 @@ public final class PromoCodeEndpoints {
 
   public List<Route> routes() {
     return List.of(
-        Route.read(CODES, RouteAccess.SECRET, Endpoint.blocking(this::read)).allowing(BOX_OFFICE),
-        Route.put(CODE, RouteAccess.SECRET, Endpoint.blocking(this::set)),
-        Route.delete(CODE, RouteAccess.SECRET, Endpoint.blocking(this::end)),
-        Route.put(LIST, RouteAccess.SECRET, Endpoint.blocking(this::setList)),
-        Route.delete(LIST, RouteAccess.SECRET, Endpoint.blocking(this::endList)),
-        Route.read(
-                LIST + "/codes.csv",
-                RouteAccess.SECRET,
-                Endpoint.blocking(
-                    exchange -> table.answer(exchange, event(exchange), new CsvTable())))
-            .allowing(BOX_OFFICE),
-        Route.read(
-                LIST + "/codes.xlsx",
-                RouteAccess.SECRET,
-                Endpoint.blocking(
-                    exchange ->
-                        table.answer(
-                            exchange, event(exchange), new XlsxTable("Codes", ZoneOffset.UTC))))
-            .allowing(BOX_OFFICE));
+        Route.read(CODES, EVENT, SECRET)
+            .allowing(BOX_OFFICE)
+            .returning(200, Codes.class)
+            .handle(this::read),
+        Route.put(CODE, EVENT, SECRET)
+            .with(RETURNS_TOKEN)
+            .accepting(CodeTerms.class)
+            .returning(200, Codes.class)
+            .handle(this::set),
+        Route.delete(CODE, EVENT, SECRET)
+            .with(RETURNS_TOKEN)
+            .returning(200, Codes.class)
+            .handle(this::end),
+        Route.put(LIST, EVENT, SECRET)
+            .with(RETURNS_TOKEN)
+            .accepting(NewCodeList.class)
+            .returning(200, Codes.class)
+            .handle(this::setList),
+        Route.delete(LIST, EVENT, SECRET)
+            .with(RETURNS_TOKEN)
+            .returning(200, Codes.class)
+            .handle(this::endList),
+        Route.read(LIST + "/codes.csv", EVENT, SECRET)
+            .allowing(BOX_OFFICE)
+            .returning(200, Content.CSV)
+            .handle(exchange -> table.answer(exchange, event(exchange), new CsvTable())),
+        Route.read(LIST + "/codes.xlsx", EVENT, SECRET)
+            .allowing(BOX_OFFICE)
+            .returning(200, Content.XLSX)
+            .handle(
+                exchange ->
+                    table.answer(
+                        exchange, event(exchange), new XlsxTable("Codes", ZoneOffset.UTC))));
   }
 
   private EventMetadata event(Exchange exchange) {
@@ -111,7 +123,7 @@ public final class PromoCodeEndpoints {
   // ---- codes with a text of the organiser's choice ----
 
   private ApiResponse set(Exchange exchange) throws InterruptedException {
-    CodeTerms terms = exchange.body(TERMS);
+    CodeTerms terms = exchange.body(CodeTerms.class);
     EventMetadata metadata = event(exchange);
     String text = exchange.param("code").strip();
     String plain = EventPromoCodes.plain(text);
@@ -203,7 +215,7 @@ public final class PromoCodeEndpoints {
   // ---- lists ----
 
   private ApiResponse setList(Exchange exchange) throws InterruptedException {
-    NewCodeList wanted = exchange.body(NEW_LIST);
+    NewCodeList wanted = exchange.body(NewCodeList.class);
     EventMetadata metadata = event(exchange);
     String key = exchange.param("list");
     if (!LIST_KEY.matcher(key).matches()) {
@@ -300,7 +312,6 @@ public final class PromoCodeEndpoints {
     }
     return ApiResponse.json(
         200,
-        Json.type(Codes.class),
         new Codes(
             kept.codes().stream()
                 .map(

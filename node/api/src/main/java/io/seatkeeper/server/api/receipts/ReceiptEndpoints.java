@@ -1,6 +1,9 @@
 package io.seatkeeper.server.api.receipts;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.server.route.RouteAccess.OPTIONAL;
+import static io.seatkeeper.server.route.RouteScope.ORDER;
+import static io.seatkeeper.server.route.RouteTrait.NEEDS_LINK_KEY;
 
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.orders.BuyerRetentionPolicy;
@@ -8,14 +11,11 @@ import io.seatkeeper.server.api.orders.OrderEndpoints;
 import io.seatkeeper.server.api.orders.OrderService;
 import io.seatkeeper.server.api.orders.OrderService.Found;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.route.Content;
 import io.seatkeeper.server.text.NormalizedText;
 import io.seatkeeper.server.ticketing.page.PageTexts;
 import io.seatkeeper.server.ticketing.page.ReceiptTexts;
@@ -38,7 +38,6 @@ public final class ReceiptEndpoints {
   private static final String PATH = "/v1/events/{event}/orders/{order}/receipt";
   private static final String CORRECTION = "correction";
   private static final int MAX_CORRECTIONS = 1000;
-  private static final JsonBody<NewRecipient> RECIPIENT = JsonBody.of(NewRecipient.class);
 
   private final OrderService orders;
   private final ReceiptService receipts;
@@ -66,18 +65,30 @@ public final class ReceiptEndpoints {
 
   public List<Route> routes() {
     return List.of(
-        Route.read(PATH, RouteAccess.OPTIONAL, Endpoint.blocking(this::read))
+        Route.read(PATH, ORDER, OPTIONAL)
             .allowing(BOX_OFFICE)
-            .taking("key"),
-        Route.read(PATH + ".pdf", RouteAccess.OPTIONAL, Endpoint.blocking(this::print))
+            .with(NEEDS_LINK_KEY)
+            .query("key")
+            .returning(200, Receipts.class)
+            .handle(this::read),
+        Route.read(PATH + ".pdf", ORDER, OPTIONAL)
             .allowing(BOX_OFFICE)
-            .taking("key", CORRECTION, "lang"),
-        Route.put(PATH + "/recipient", RouteAccess.OPTIONAL, Endpoint.blocking(this::makeOutTo))
-            .allowing(BOX_OFFICE));
+            .with(NEEDS_LINK_KEY)
+            .query("key")
+            .integerQuery(CORRECTION)
+            .query("lang")
+            .returning(200, Content.PDF)
+            .handle(this::print),
+        Route.put(PATH + "/recipient", ORDER, OPTIONAL)
+            .allowing(BOX_OFFICE)
+            .with(NEEDS_LINK_KEY)
+            .accepting(NewRecipient.class)
+            .returning(204)
+            .handle(this::makeOutTo));
   }
 
   private ApiResponse read(Exchange exchange) {
-    return ApiResponse.json(200, Json.type(Receipts.class), find(exchange));
+    return ApiResponse.json(200, find(exchange));
   }
 
   private Receipts find(Exchange exchange) {
@@ -112,7 +123,7 @@ public final class ReceiptEndpoints {
   }
 
   private ApiResponse makeOutTo(Exchange exchange) throws InterruptedException {
-    NewRecipient body = exchange.body(RECIPIENT);
+    NewRecipient body = exchange.body(NewRecipient.class);
     String order = OrderEndpoints.reference(exchange);
     EventMetadata metadata = orders.event(exchange, order);
     orders.permit(metadata, order, exchange, body.key());

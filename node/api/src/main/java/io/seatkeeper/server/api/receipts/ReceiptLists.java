@@ -2,6 +2,9 @@ package io.seatkeeper.server.api.receipts;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.api.export.CsvTable;
@@ -11,10 +14,10 @@ import io.seatkeeper.server.api.export.XlsxTable;
 import io.seatkeeper.server.api.receipts.ReceiptRows.Source;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.route.Content;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -56,18 +59,26 @@ public final class ReceiptLists {
                 : paid.ofMonth(each.credential().workspace(), YearMonth.parse(month(each)));
     String ofEvent = "/v1/events/{event}/receipts";
     return List.of(
-        Route.read(ofEvent + ".csv", RouteAccess.SECRET, each -> send(each, csv, one))
+        Route.read(ofEvent + ".csv", EVENT, SECRET)
             .allowing(READER, BOX_OFFICE)
-            .taking(MONTH),
-        Route.read(ofEvent + ".xlsx", RouteAccess.SECRET, each -> send(each, sheet, one))
+            .query(MONTH)
+            .returning(200, Content.CSV)
+            .handleOnLoop(each -> send(each, csv, one)),
+        Route.read(ofEvent + ".xlsx", EVENT, SECRET)
             .allowing(READER, BOX_OFFICE)
-            .taking(MONTH),
-        Route.read("/v1/receipts.csv", RouteAccess.SECRET, each -> send(each, csv, all))
+            .query(MONTH)
+            .returning(200, Content.XLSX)
+            .handleOnLoop(each -> send(each, sheet, one)),
+        Route.read("/v1/receipts.csv", WORKSPACE, SECRET)
             .allowing(READER, BOX_OFFICE)
-            .taking(MONTH),
-        Route.read("/v1/receipts.xlsx", RouteAccess.SECRET, each -> send(each, sheet, all))
+            .query(MONTH)
+            .returning(200, Content.CSV)
+            .handleOnLoop(each -> send(each, csv, all)),
+        Route.read("/v1/receipts.xlsx", WORKSPACE, SECRET)
             .allowing(READER, BOX_OFFICE)
-            .taking(MONTH));
+            .query(MONTH)
+            .returning(200, Content.XLSX)
+            .handleOnLoop(each -> send(each, sheet, all)));
   }
 
   private void send(

@@ -2,6 +2,8 @@ package io.seatkeeper.server.api.receipts;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
 import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.server.api.context.CommandDispatcher;
@@ -9,12 +11,8 @@ import io.seatkeeper.server.api.context.DocumentStore;
 import io.seatkeeper.server.api.shows.SellerRequests;
 import io.seatkeeper.server.api.shows.SellerRequests.Seller;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.text.UrlInput;
@@ -26,7 +24,6 @@ public final class SellerEndpoints {
   private static final String PATH = "/v1/seller";
   private static final String NAME = "workspace";
   static final String DOCUMENT = SellerRequests.SELLER.prefix() + NAME;
-  private static final JsonBody<Seller> BODY = JsonBody.of(Seller.class);
 
   private final DocumentStore<Seller> folder;
 
@@ -36,9 +33,14 @@ public final class SellerEndpoints {
 
   public List<Route> routes() {
     return List.of(
-        Route.read(PATH, RouteAccess.SECRET, Endpoint.blocking(this::read))
-            .allowing(READER, BOX_OFFICE),
-        Route.put(PATH, RouteAccess.SECRET, Endpoint.blocking(this::set)));
+        Route.read(PATH, WORKSPACE, SECRET)
+            .allowing(READER, BOX_OFFICE)
+            .returning(200, Seller.class)
+            .handle(this::read),
+        Route.put(PATH, WORKSPACE, SECRET)
+            .accepting(Seller.class)
+            .returning(200, Seller.class)
+            .handle(this::set));
   }
 
   /** What buyers read of a workspace's seller. */
@@ -47,16 +49,16 @@ public final class SellerEndpoints {
   }
 
   private ApiResponse read(Exchange exchange) {
-    return ApiResponse.json(200, Json.type(Seller.class), of(exchange.credential().workspace()));
+    return ApiResponse.json(200, of(exchange.credential().workspace()));
   }
 
   private ApiResponse set(Exchange exchange) throws InterruptedException {
-    Seller seller = exchange.body(BODY);
+    Seller seller = exchange.body(Seller.class);
     check("/terms", seller.terms());
     check("/privacy", seller.privacy());
     check("/imprint", seller.imprint());
     return CommandDispatcher.stamped(
-        ApiResponse.json(200, Json.type(Seller.class), seller),
+        ApiResponse.json(200, seller),
         folder.store(exchange.credential().workspace(), NAME, PaperCommand.ANY_REVISION, seller));
   }
 

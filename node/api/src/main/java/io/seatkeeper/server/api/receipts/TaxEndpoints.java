@@ -1,14 +1,14 @@
 package io.seatkeeper.server.api.receipts;
 
+import static io.seatkeeper.server.route.RouteAccess.OPEN;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+
 import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.ticketing.receipt.TaxHistory.TaxVersion;
@@ -29,7 +29,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TaxEndpoints {
   private static final String PATH = "/v1/events/{event}/taxes";
-  private static final JsonBody<Taxes> BODY = JsonBody.of(Taxes.class);
 
   private final EventDirectory events;
   private final TaxStore store;
@@ -41,8 +40,11 @@ public final class TaxEndpoints {
 
   public List<Route> routes() {
     return List.of(
-        Route.read(PATH, RouteAccess.OPEN, Endpoint.blocking(this::read)),
-        Route.put(PATH, RouteAccess.SECRET, Endpoint.blocking(this::set)));
+        Route.read(PATH, EVENT, OPEN).returning(200, KeptTaxes.class).handle(this::read),
+        Route.put(PATH, EVENT, SECRET)
+            .accepting(Taxes.class)
+            .returning(200, KeptTaxes.class)
+            .handle(this::set));
   }
 
   private ApiResponse read(Exchange exchange) {
@@ -50,7 +52,7 @@ public final class TaxEndpoints {
   }
 
   private ApiResponse set(Exchange exchange) throws InterruptedException {
-    Taxes taxes = exchange.body(BODY);
+    Taxes taxes = exchange.body(Taxes.class);
     EventMetadata metadata = events.find(exchange);
     check(taxes);
     store.tell(metadata, taxes);
@@ -61,7 +63,6 @@ public final class TaxEndpoints {
     TaxVersion latest = store.of(metadata.workspace(), metadata.number()).latest();
     return ApiResponse.json(
         200,
-        Json.type(KeptTaxes.class),
         latest == null
             ? new KeptTaxes(metadata.key(), null, null)
             : new KeptTaxes(metadata.key(), latest.since(), latest.taxes()));

@@ -1,5 +1,8 @@
 package io.seatkeeper.server.api.resale;
 
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+
 import io.seatkeeper.core.chart.Category;
 import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.core.command.KeyRole;
@@ -24,12 +27,8 @@ import io.seatkeeper.server.api.resale.ResaleBodies.ListDemand;
 import io.seatkeeper.server.api.tickets.ResalePolicy;
 import io.seatkeeper.server.api.tickets.ResalePolicy.ResaleSettings;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.json.JsonBody;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
@@ -38,7 +37,6 @@ import org.jspecify.annotations.Nullable;
 /** The organiser's settings and report for the waiting list, returns and transfers. */
 final class ResaleSettingsEndpoints {
   private static final String PATH = "/v1/events/{event}/resale";
-  private static final JsonBody<ResaleSettings> SETTINGS = JsonBody.of(ResaleSettings.class);
 
   private final ApiContext context;
   private final ResalePolicy policy;
@@ -52,33 +50,33 @@ final class ResaleSettingsEndpoints {
 
   List<Route> routes() {
     return List.of(
-        Route.read(PATH, RouteAccess.SECRET, Endpoint.blocking(this::read))
-            .allowing(KeyRole.READER, KeyRole.BOX_OFFICE),
-        Route.put(PATH, RouteAccess.SECRET, Endpoint.blocking(this::set)),
-        Route.read(
-                "/v1/events/{event}/waiting-list/demand",
-                RouteAccess.SECRET,
-                Endpoint.blocking(this::demand))
-            .allowing(KeyRole.READER, KeyRole.BOX_OFFICE));
+        Route.read(PATH, EVENT, SECRET)
+            .allowing(KeyRole.READER, KeyRole.BOX_OFFICE)
+            .returning(200, ResaleSettings.class)
+            .handle(this::read),
+        Route.put(PATH, EVENT, SECRET)
+            .accepting(ResaleSettings.class)
+            .returning(200, ResaleSettings.class)
+            .handle(this::set),
+        Route.read("/v1/events/{event}/waiting-list/demand", EVENT, SECRET)
+            .allowing(KeyRole.READER, KeyRole.BOX_OFFICE)
+            .returning(200, ListDemand.class)
+            .handle(this::demand));
   }
 
   private ApiResponse read(Exchange exchange) {
     EventMetadata event = context.events().find(exchange);
-    return ApiResponse.json(
-        200,
-        Json.type(ResaleSettings.class),
-        policy.store().of(event.workspace(), event.key()).record());
+    return ApiResponse.json(200, policy.store().of(event.workspace(), event.key()).record());
   }
 
   private ApiResponse set(Exchange exchange) throws InterruptedException {
-    ResaleSettings settings = exchange.body(SETTINGS);
+    ResaleSettings settings = exchange.body(ResaleSettings.class);
     EventMetadata event = context.events().find(exchange);
     CommandVersionGuard.require(context.catalogue(), VersionedFeature.RESALE);
     Reply reply =
         policy.store().store(event.workspace(), event.key(), PaperCommand.ANY_REVISION, settings);
     service.applySettings(event);
-    return CommandDispatcher.stamped(
-        ApiResponse.json(200, Json.type(ResaleSettings.class), settings), reply);
+    return CommandDispatcher.stamped(ApiResponse.json(200, settings), reply);
   }
 
   private ApiResponse demand(Exchange exchange) {
@@ -109,7 +107,7 @@ final class ResaleSettingsEndpoints {
                   count(changes, TicketAction.TRANSFER),
                   context.mail().sends());
             });
-    return ApiResponse.json(200, Json.type(ListDemand.class), demand);
+    return ApiResponse.json(200, demand);
   }
 
   private static int count(List<TicketChange> changes, TicketAction action) {

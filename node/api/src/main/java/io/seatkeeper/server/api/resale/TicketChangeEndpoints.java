@@ -1,5 +1,10 @@
 package io.seatkeeper.server.api.resale;
 
+import static io.seatkeeper.server.route.RouteAccess.OPEN;
+import static io.seatkeeper.server.route.RouteAccess.OPTIONAL;
+import static io.seatkeeper.server.route.RouteScope.ORDER;
+import static io.seatkeeper.server.route.RouteTrait.NEEDS_LINK_KEY;
+
 import io.seatkeeper.core.command.KeyRole;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.replication.Reply;
@@ -17,12 +22,8 @@ import io.seatkeeper.server.api.tickets.TicketAccess.Holder;
 import io.seatkeeper.server.api.tickets.TicketService;
 import io.seatkeeper.server.api.tickets.TicketsFeature;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.text.NormalizedText;
@@ -35,8 +36,6 @@ import org.jspecify.annotations.Nullable;
 /** The endpoints that return and transfer single tickets. */
 final class TicketChangeEndpoints {
   private static final String TICKET = "/v1/events/{event}/orders/{order}/tickets/{ticket}";
-  private static final JsonBody<TicketKey> KEY = JsonBody.of(TicketKey.class);
-  private static final JsonBody<NewTransfer> TRANSFER = JsonBody.of(NewTransfer.class);
 
   private final MailGuard guard;
   private final OrdersFeature orders;
@@ -59,25 +58,43 @@ final class TicketChangeEndpoints {
 
   List<Route> routes() {
     return List.of(
-        Route.put(TICKET + "/return", RouteAccess.OPTIONAL, Endpoint.blocking(this::offer))
-            .allowing(KeyRole.BOX_OFFICE),
-        Route.delete(TICKET + "/return", RouteAccess.OPTIONAL, Endpoint.blocking(this::withdraw))
+        Route.put(TICKET + "/return", ORDER, OPTIONAL)
             .allowing(KeyRole.BOX_OFFICE)
-            .taking("key"),
-        Route.put(TICKET + "/transfer", RouteAccess.OPTIONAL, Endpoint.blocking(this::send))
-            .allowing(KeyRole.BOX_OFFICE),
-        Route.delete(TICKET + "/transfer", RouteAccess.OPTIONAL, Endpoint.blocking(this::cancel))
+            .with(NEEDS_LINK_KEY)
+            .accepting(TicketKey.class)
+            .returning(204)
+            .handle(this::offer),
+        Route.delete(TICKET + "/return", ORDER, OPTIONAL)
             .allowing(KeyRole.BOX_OFFICE)
-            .taking("key"),
-        Route.read(TICKET + "/transfer", RouteAccess.OPEN, Endpoint.blocking(this::show))
-            .taking("key"),
-        Route.put(
-                TICKET + "/transfer/acceptance", RouteAccess.OPEN, Endpoint.blocking(this::accept))
-            .replaying(Route.Replay.BY_ENDPOINT));
+            .with(NEEDS_LINK_KEY)
+            .query("key")
+            .returning(204)
+            .handle(this::withdraw),
+        Route.put(TICKET + "/transfer", ORDER, OPTIONAL)
+            .allowing(KeyRole.BOX_OFFICE)
+            .with(NEEDS_LINK_KEY)
+            .accepting(NewTransfer.class)
+            .returning(204)
+            .handle(this::send),
+        Route.delete(TICKET + "/transfer", ORDER, OPTIONAL)
+            .allowing(KeyRole.BOX_OFFICE)
+            .with(NEEDS_LINK_KEY)
+            .query("key")
+            .returning(204)
+            .handle(this::cancel),
+        Route.read(TICKET + "/transfer", ORDER, OPEN)
+            .query("key")
+            .returning(200, Transfer.class)
+            .handle(this::show),
+        Route.put(TICKET + "/transfer/acceptance", ORDER, OPEN)
+            .replaying(Route.Replay.BY_ENDPOINT)
+            .accepting(TicketKey.class)
+            .returning(200, Transfer.class)
+            .handle(this::accept));
   }
 
   private ApiResponse offer(Exchange exchange) throws InterruptedException {
-    return done(returns.offer(ticket(exchange, exchange.body(KEY).key(), false)));
+    return done(returns.offer(ticket(exchange, exchange.body(TicketKey.class).key(), false)));
   }
 
   private ApiResponse withdraw(Exchange exchange) throws InterruptedException {
@@ -89,7 +106,7 @@ final class TicketChangeEndpoints {
   }
 
   private ApiResponse send(Exchange exchange) throws InterruptedException {
-    NewTransfer body = exchange.body(TRANSFER);
+    NewTransfer body = exchange.body(NewTransfer.class);
     String mail = MailAddress.required(body.mail(), "/mail");
     OrderTicket ticket = ticket(exchange, body.key(), true);
     guard.admit(exchange, mail, ticket.order().event(), ticket.order().order().reference());
@@ -113,7 +130,7 @@ final class TicketChangeEndpoints {
   }
 
   private ApiResponse accept(Exchange exchange) throws InterruptedException {
-    TicketKey body = exchange.body(KEY);
+    TicketKey body = exchange.body(TicketKey.class);
     String name = NormalizedText.clean(Objects.requireNonNullElse(body.name(), "").strip());
     if (NormalizedText.hasControls(name)) {
       throw Problem.of(ProblemCode.VALUE_INVALID, "Enter the name on one line.")
@@ -127,8 +144,7 @@ final class TicketChangeEndpoints {
   }
 
   private ApiResponse describe(Found order, Stored invitation) {
-    return ApiResponse.json(
-        200, Json.type(Transfer.class), transfers.describe(order, invitation.recipient()));
+    return ApiResponse.json(200, transfers.describe(order, invitation.recipient()));
   }
 
   private Found order(Exchange exchange) {

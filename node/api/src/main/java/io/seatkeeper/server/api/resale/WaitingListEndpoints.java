@@ -1,5 +1,11 @@
 package io.seatkeeper.server.api.resale;
 
+import static io.seatkeeper.server.route.RouteAccess.OPEN;
+import static io.seatkeeper.server.route.RouteAccess.OPTIONAL;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+import static io.seatkeeper.server.route.RouteTrait.NEEDS_LINK_KEY;
+
 import io.seatkeeper.core.command.KeyRole;
 import io.seatkeeper.core.command.WaitingListCommand.Demand;
 import io.seatkeeper.core.command.WaitingListCommand.Mode;
@@ -25,12 +31,8 @@ import io.seatkeeper.server.api.waitingroom.QueueRequests;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.CacheHeaders;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
@@ -47,8 +49,6 @@ import org.jspecify.annotations.Nullable;
 final class WaitingListEndpoints {
   private static final String LIST = "/v1/events/{event}/waiting-list";
   private static final String ENTRY = LIST + "/entries/{entry}";
-  private static final JsonBody<NewEntry> NEW = JsonBody.of(NewEntry.class);
-  private static final JsonBody<EntryKey> KEY = JsonBody.of(EntryKey.class);
   private static final Pattern ID = Pattern.compile("[0-9a-f]{16}");
 
   private final MailGuard guard;
@@ -78,22 +78,42 @@ final class WaitingListEndpoints {
 
   List<Route> routes() {
     return List.of(
-        Route.read(LIST, RouteAccess.OPEN, Endpoint.blocking(this::status)),
-        Route.ask(LIST + "/requests", RouteAccess.OPEN, Endpoint.blocking(this::request)),
-        Route.ask(LIST + "/entries", RouteAccess.SECRET, Endpoint.blocking(this::add))
-            .allowing(KeyRole.BOX_OFFICE),
-        Route.read(ENTRY, RouteAccess.OPTIONAL, Endpoint.blocking(this::show))
+        Route.read(LIST, EVENT, OPEN).returning(200, ListStatus.class).handle(this::status),
+        Route.postUnkeyed(LIST + "/requests", EVENT, OPEN)
+            .accepting(NewEntry.class)
+            .returning(204)
+            .handle(this::request),
+        Route.postUnkeyed(LIST + "/entries", EVENT, SECRET)
             .allowing(KeyRole.BOX_OFFICE)
-            .taking("key"),
-        Route.delete(ENTRY, RouteAccess.OPTIONAL, Endpoint.blocking(this::leave))
+            .accepting(NewEntry.class)
+            .returning(200, Entry.class)
+            .handle(this::add),
+        Route.read(ENTRY, EVENT, OPTIONAL)
             .allowing(KeyRole.BOX_OFFICE)
-            .taking("key"),
-        Route.put(ENTRY + "/confirmation", RouteAccess.OPTIONAL, Endpoint.blocking(this::confirm))
+            .with(NEEDS_LINK_KEY)
+            .query("key")
+            .returning(200, Entry.class)
+            .handle(this::show),
+        Route.delete(ENTRY, EVENT, OPTIONAL)
             .allowing(KeyRole.BOX_OFFICE)
-            .replaying(Route.Replay.BY_ENDPOINT),
-        Route.put(ENTRY + "/claim", RouteAccess.OPTIONAL, Endpoint.blocking(this::claim))
+            .with(NEEDS_LINK_KEY)
+            .query("key")
+            .returning(204)
+            .handle(this::leave),
+        Route.put(ENTRY + "/confirmation", EVENT, OPTIONAL)
             .allowing(KeyRole.BOX_OFFICE)
-            .replaying(Route.Replay.BY_ENDPOINT));
+            .with(NEEDS_LINK_KEY)
+            .replaying(Route.Replay.BY_ENDPOINT)
+            .accepting(EntryKey.class)
+            .returning(200, Entry.class)
+            .handle(this::confirm),
+        Route.put(ENTRY + "/claim", EVENT, OPTIONAL)
+            .allowing(KeyRole.BOX_OFFICE)
+            .with(NEEDS_LINK_KEY)
+            .replaying(Route.Replay.BY_ENDPOINT)
+            .accepting(EntryKey.class)
+            .returning(200, Entry.class)
+            .handle(this::claim));
   }
 
   static String state(ResalePolicy.Current current) {
@@ -113,13 +133,12 @@ final class WaitingListEndpoints {
             event.venue().categories().stream()
                 .map(each -> new ListCategory(each.key(), each.label()))
                 .toList());
-    return ApiResponse.json(200, Json.type(ListStatus.class), status)
-        .forEverybody(CacheHeaders.CROWDS);
+    return ApiResponse.json(200, status).forEverybody(CacheHeaders.CROWDS);
   }
 
   /** The response does not reveal whether the address is on the list. */
   private ApiResponse request(Exchange exchange) throws InterruptedException {
-    NewEntry body = exchange.body(NEW);
+    NewEntry body = exchange.body(NewEntry.class);
     EventMetadata event = events.find(exchange);
     Contact wanted = checked(event, body);
     mails.requireServer();
@@ -129,7 +148,7 @@ final class WaitingListEndpoints {
   }
 
   private ApiResponse add(Exchange exchange) throws InterruptedException {
-    NewEntry body = exchange.body(NEW);
+    NewEntry body = exchange.body(NewEntry.class);
     EventMetadata event = events.find(exchange);
     Contact wanted = checked(event, body);
     long id = service.idOf(event, wanted.mail());
@@ -186,7 +205,7 @@ final class WaitingListEndpoints {
 
   /** A repeated confirmation does not revive an entry that has ended since. */
   private ApiResponse confirm(Exchange exchange) throws InterruptedException {
-    String key = exchange.body(KEY).key();
+    String key = exchange.body(EntryKey.class).key();
     EventMetadata event = events.find(exchange);
     long id = permit(exchange, event, key);
     service.catchUp(event);
@@ -204,7 +223,7 @@ final class WaitingListEndpoints {
   }
 
   private ApiResponse claim(Exchange exchange) throws InterruptedException {
-    String key = exchange.body(KEY).key();
+    String key = exchange.body(EntryKey.class).key();
     EventMetadata event = events.find(exchange);
     long id = permit(exchange, event, key);
     service.catchUp(event);
@@ -281,7 +300,7 @@ final class WaitingListEndpoints {
     } else {
       throw unknown();
     }
-    return ApiResponse.json(200, Json.type(Entry.class), described);
+    return ApiResponse.json(200, described);
   }
 
   private static ProblemException unknown() {

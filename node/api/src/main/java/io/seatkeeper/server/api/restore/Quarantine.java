@@ -6,6 +6,7 @@ import io.seatkeeper.server.api.context.ApiFeature;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.route.RouteTrait;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import io.vertx.core.http.HttpMethod;
 import java.util.List;
@@ -20,18 +21,6 @@ import org.slf4j.LoggerFactory;
 public final class Quarantine implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Quarantine.class);
   private static final long EVERY_MILLIS = 200;
-
-  /** Routes needed before promotion, and for check-in. None calls an outside service. */
-  private static final List<String> ALLOWED =
-      List.of(
-          "/v1/restore",
-          "/admin/session",
-          "/v1/keys",
-          "/v1/staff",
-          "/admin/account",
-          "/v1/door",
-          "/v1/events/{event}/door-passes",
-          "/v1/events/{event}/sale/");
 
   private final ApiContext context;
   private final List<ApiFeature> features;
@@ -69,13 +58,11 @@ public final class Quarantine implements AutoCloseable {
   }
 
   private static boolean isAllowed(Route route) {
-    return route.method().equals(HttpMethod.GET)
-        || route.template().equals("/admin/password")
-        || ALLOWED.stream().anyMatch(route.template()::startsWith);
+    return route.method().equals(HttpMethod.GET) || route.has(RouteTrait.ALLOWED_IN_QUARANTINE);
   }
 
   private Route guarded(Route route) {
-    return route.answeredBy(
+    return route.withEndpoint(
         exchange -> {
           if (context.restores().isQuarantined()) {
             throw Problem.of(

@@ -2,6 +2,10 @@ package io.seatkeeper.server.api.restore;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.CLUSTER;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+import static io.seatkeeper.server.route.RouteTrait.ALLOWED_IN_QUARANTINE;
 
 import io.seatkeeper.core.codec.OrderCodec;
 import io.seatkeeper.core.command.Request;
@@ -18,15 +22,9 @@ import io.seatkeeper.server.api.restore.RestoreBodies.ReconciliationRequest;
 import io.seatkeeper.server.api.restore.RestoreBodies.ReconciliationResult;
 import io.seatkeeper.server.api.restore.RestoreBodies.RestoreStatus;
 import io.seatkeeper.server.api.salesrules.PriceBodies;
-import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.json.JsonBody;
-import io.vertx.core.http.HttpMethod;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -38,9 +36,6 @@ import org.slf4j.LoggerFactory;
 final class RestoreEndpoints {
   private static final Logger LOG = LoggerFactory.getLogger(RestoreEndpoints.class);
   private static final String PATH = "/v1/restore";
-  private static final JsonBody<ReconciliationRequest> REQUEST =
-      JsonBody.of(ReconciliationRequest.class);
-  private static final JsonBody<Promotion> PROMOTION = JsonBody.of(Promotion.class);
 
   private final ApiContext context;
   private final Restores restores;
@@ -52,24 +47,28 @@ final class RestoreEndpoints {
     this.pending = pending;
   }
 
-  List<Route> routes(ApiKeyCache keys) {
+  List<Route> routes() {
     return List.of(
-        Route.get(PATH, RouteAccess.SECRET, Endpoint.blocking(this::status))
-            .allowing(READER, BOX_OFFICE),
-        Route.get(PATH + "/later-sales", RouteAccess.SECRET, Endpoint.blocking(this::list))
-            .taking("after", "limit")
-            .allowing(READER, BOX_OFFICE),
-        Route.change(
-            HttpMethod.POST,
-            PATH + "/reconciliations",
-            RouteAccess.SECRET,
-            Endpoint.blocking(this::reconcile)),
-        Route.change(
-                HttpMethod.POST,
-                PATH + "/promotion",
-                RouteAccess.SECRET,
-                Endpoint.blocking(this::promote))
-            .forAllNodes(keys));
+        Route.get(PATH, WORKSPACE, SECRET)
+            .allowing(READER, BOX_OFFICE)
+            .returning(200, RestoreStatus.class)
+            .handle(this::status),
+        Route.get(PATH + "/later-sales", WORKSPACE, SECRET)
+            .allowing(READER, BOX_OFFICE)
+            .query("after")
+            .integerQuery("limit")
+            .returning(200, PendingSalePage.class)
+            .handle(this::list),
+        Route.post(PATH + "/reconciliations", WORKSPACE, SECRET)
+            .with(ALLOWED_IN_QUARANTINE)
+            .accepting(ReconciliationRequest.class)
+            .returning(200, ReconciliationResult.class)
+            .handle(this::reconcile),
+        Route.post(PATH + "/promotion", CLUSTER, SECRET)
+            .with(ALLOWED_IN_QUARANTINE)
+            .accepting(Promotion.class)
+            .returning(200, RestoreStatus.class)
+            .handle(this::promote));
   }
 
   private ApiResponse status(Exchange exchange) {
@@ -82,7 +81,7 @@ final class RestoreEndpoints {
                 restores.laterSales().pending(exchange.credential().workspace()).count(),
                 Instant.ofEpochMilli(latest.restore().restorePointMillis()).toString(),
                 Instant.ofEpochMilli(latest.restore().backupEndMillis()).toString());
-    return ApiResponse.json(200, Json.type(RestoreStatus.class), status);
+    return ApiResponse.json(200, status);
   }
 
   private ApiResponse list(Exchange exchange) {
@@ -100,7 +99,7 @@ final class RestoreEndpoints {
         new PendingSalePage(
             sales.stream().limit(limit).map(RestoreEndpoints::shown).toList(),
             sales.size() > limit ? cursor(sales.get(limit - 1)) : null);
-    return ApiResponse.json(200, Json.type(PendingSalePage.class), page);
+    return ApiResponse.json(200, page);
   }
 
   private static String cursor(LaterSale sale) {
@@ -123,12 +122,13 @@ final class RestoreEndpoints {
 
   private ApiResponse reconcile(Exchange exchange) throws InterruptedException {
     ReconciliationResult result =
-        pending.decide(exchange.credential().workspace(), exchange.body(REQUEST));
-    return ApiResponse.json(200, Json.type(ReconciliationResult.class), result);
+        pending.decide(
+            exchange.credential().workspace(), exchange.body(ReconciliationRequest.class));
+    return ApiResponse.json(200, result);
   }
 
   private ApiResponse promote(Exchange exchange) throws InterruptedException {
-    var _ = exchange.body(PROMOTION);
+    var _ = exchange.body(Promotion.class);
     Restores.Stored latest = restores.latest();
     if (latest != null && latest.restore().quarantined()) {
       Request promotion = Request.unkeyed(latest.restore().promoted().store(latest.workspace()));

@@ -6,16 +6,13 @@ import io.seatkeeper.server.api.context.ApiFeature;
 import io.seatkeeper.server.api.mails.MailsFeature;
 import io.seatkeeper.server.api.orders.OrdersFeature;
 import io.seatkeeper.server.api.quarantine.Restores;
-import io.seatkeeper.server.auth.ApiKeyCache;
 
 /** The routes and metrics of a restored cluster. */
 public final class RestoreFeature extends ApiFeature {
-  public RestoreFeature(
-      ApiContext context, OrdersFeature orders, MailsFeature mails, ApiKeyCache keys) {
+  public RestoreFeature(ApiContext context, OrdersFeature orders, MailsFeature mails) {
     Restores restores = context.restores();
     addRoutes(
-        new RestoreEndpoints(context, new PendingSales(context, orders.orders, mails))
-            .routes(keys));
+        new RestoreEndpoints(context, new PendingSales(context, orders.orders, mails)).routes());
     context
         .metrics()
         .gauge(

@@ -40,7 +40,7 @@ public final class SaleBodies {
   /** Where a sale stands. */
   @io.avaje.jsonb.Json
   @ResponseSchema(as = "EventSale", nulls = true)
-  record Sale(
+  public record Sale(
       @ApiDoc("The state of the sale.")
           @FieldLimits(words = {"draft", "scheduled", "on-sale", "paused", "closed"})
           String state,

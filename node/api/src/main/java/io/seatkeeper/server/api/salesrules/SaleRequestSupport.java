@@ -16,13 +16,9 @@ import io.seatkeeper.server.api.context.RequestedObjects;
 import io.seatkeeper.server.api.context.TokenLeaseConverter;
 import io.seatkeeper.server.auth.HoldToken;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
-import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
-import io.vertx.core.http.HttpMethod;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -60,10 +56,6 @@ public final class SaleRequestSupport {
   @FunctionalInterface
   public interface Wording {
     ApiResponse answer(List<EventMetadata> about, Reply reply);
-  }
-
-  public static Route route(String template, RouteAccess access, Endpoint endpoint) {
-    return Route.change(HttpMethod.POST, template, access, endpoint);
   }
 
   public EventDirectory events() {

@@ -1,6 +1,10 @@
 package io.seatkeeper.server.api.seats;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.server.route.RouteAccess.PUBLIC;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
 
 import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.command.Command.BookObjects;
@@ -16,17 +20,11 @@ import io.seatkeeper.server.auth.HoldToken;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.json.JsonBody;
 import java.util.HexFormat;
 import java.util.List;
 
 /** Endpoints that book held or available objects. */
 public final class BookingEndpoints {
-  private static final JsonBody<SeatRequests.Book> BOOK = JsonBody.of(SeatRequests.Book.class);
-  private static final JsonBody<SeatRequests.BookAcross> BOOK_ACROSS =
-      JsonBody.of(SeatRequests.BookAcross.class);
 
   private final SaleRequestSupport sale;
   private final FreeEventGuard freeEventGuard;
@@ -38,16 +36,24 @@ public final class BookingEndpoints {
 
   public List<Route> routes() {
     return List.of(
-        SaleRequestSupport.route("/v1/events/{event}/bookings", RouteAccess.PUBLIC, this::book)
+        Route.post("/v1/events/{event}/bookings", EVENT, PUBLIC)
+            .allowing(BOX_OFFICE)
+            .with(RETURNS_TOKEN)
             .replaying(Route.Replay.BY_ENDPOINT)
-            .allowing(BOX_OFFICE),
-        SaleRequestSupport.route("/v1/bookings", RouteAccess.PUBLIC, this::bookAcross)
+            .accepting(SeatRequests.Book.class)
+            .returning(201, Booked.class)
+            .handleOnLoop(this::book),
+        Route.post("/v1/bookings", WORKSPACE, PUBLIC)
+            .allowing(BOX_OFFICE)
+            .with(RETURNS_TOKEN)
             .replaying(Route.Replay.BY_ENDPOINT)
-            .allowing(BOX_OFFICE));
+            .accepting(SeatRequests.BookAcross.class)
+            .returning(201, Booked.class)
+            .handleOnLoop(this::bookAcross));
   }
 
   private void book(Exchange exchange) {
-    SeatRequests.Book body = exchange.body(BOOK);
+    SeatRequests.Book body = exchange.body(SeatRequests.Book.class);
     bookChosen(
         exchange,
         new SeatRequests.BookAcross(
@@ -62,7 +68,7 @@ public final class BookingEndpoints {
   }
 
   private void bookAcross(Exchange exchange) {
-    SeatRequests.BookAcross body = exchange.body(BOOK_ACROSS);
+    SeatRequests.BookAcross body = exchange.body(SeatRequests.BookAcross.class);
     bookChosen(exchange, body, RequestedObjects.across(body.selections()));
   }
 
@@ -109,8 +115,7 @@ public final class BookingEndpoints {
     return (about, reply) -> {
       ObjectsBooked booked = (ObjectsBooked) reply.outcome();
       List<TakenObject> objects = requested.named(about);
-      return ApiResponse.json(
-          201, Json.type(Booked.class), new Booked(booked.order(), objects, booked.objects()));
+      return ApiResponse.json(201, new Booked(booked.order(), objects, booked.objects()));
     };
   }
 

@@ -1,6 +1,10 @@
 package io.seatkeeper.server.api.seats;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.server.route.RouteAccess.PUBLIC;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
 
 import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.command.Command;
@@ -24,9 +28,6 @@ import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.exchange.Route.Step;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import java.util.List;
@@ -34,9 +35,6 @@ import java.util.function.Function;
 
 /** Endpoints that hold specific objects or the best available. */
 public final class HoldEndpoints {
-  private static final JsonBody<SeatRequests.Hold> HOLD = JsonBody.of(SeatRequests.Hold.class);
-  private static final JsonBody<SeatRequests.HoldAcross> HOLD_ACROSS =
-      JsonBody.of(SeatRequests.HoldAcross.class);
 
   private final SaleRequestSupport sale;
   private final OnlineSaleGate gate;
@@ -49,18 +47,26 @@ public final class HoldEndpoints {
 
   public List<Route> routes() {
     return List.of(
-        SaleRequestSupport.route("/v1/events/{event}/holds", RouteAccess.PUBLIC, this::hold)
-            .replaying(Route.Replay.BY_ENDPOINT)
+        Route.post("/v1/events/{event}/holds", EVENT, PUBLIC)
             .allowing(BOX_OFFICE)
-            .as(Step.BEGINS),
-        SaleRequestSupport.route("/v1/holds", RouteAccess.PUBLIC, this::holdAcross)
+            .with(RETURNS_TOKEN)
             .replaying(Route.Replay.BY_ENDPOINT)
+            .purchaseStep(Step.BEGINS)
+            .accepting(SeatRequests.Hold.class)
+            .returning(201, Held.class)
+            .handleOnLoop(this::hold),
+        Route.post("/v1/holds", WORKSPACE, PUBLIC)
             .allowing(BOX_OFFICE)
-            .as(Step.BEGINS));
+            .with(RETURNS_TOKEN)
+            .replaying(Route.Replay.BY_ENDPOINT)
+            .purchaseStep(Step.BEGINS)
+            .accepting(SeatRequests.HoldAcross.class)
+            .returning(201, Held.class)
+            .handleOnLoop(this::holdAcross));
   }
 
   private void hold(Exchange exchange) {
-    SeatRequests.Hold body = exchange.body(HOLD);
+    SeatRequests.Hold body = exchange.body(SeatRequests.Hold.class);
     HoldToken token = exchange.holdToken(body.holdToken());
     Function<List<EventMetadata>, ChannelAccess> access =
         about ->
@@ -94,7 +100,7 @@ public final class HoldEndpoints {
   }
 
   private void holdAcross(Exchange exchange) {
-    SeatRequests.HoldAcross body = exchange.body(HOLD_ACROSS);
+    SeatRequests.HoldAcross body = exchange.body(SeatRequests.HoldAcross.class);
     HoldToken token = exchange.holdToken(body.holdToken());
     holdChosen(
         exchange,
@@ -189,6 +195,6 @@ public final class HoldEndpoints {
     long remaining = Math.max(0, held.deadlineLogMillis() - reply.logMillis());
     Held answer =
         new Held(token.text(), remaining, RequestedObjects.taken(about, held.selections(), across));
-    return ApiResponse.json(201, Json.type(Held.class), answer);
+    return ApiResponse.json(201, answer);
   }
 }

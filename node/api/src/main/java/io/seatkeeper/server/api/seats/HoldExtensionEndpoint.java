@@ -1,6 +1,9 @@
 package io.seatkeeper.server.api.seats;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.server.route.RouteAccess.PUBLIC;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
 
 import io.seatkeeper.core.command.Command.ExtendToken;
 import io.seatkeeper.core.command.Request;
@@ -12,16 +15,11 @@ import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.context.HoldTokenState;
 import io.seatkeeper.server.api.context.TokenLeaseConverter;
-import io.seatkeeper.server.api.salesrules.SaleRequestSupport;
 import io.seatkeeper.server.api.seats.SeatResponses.Extended;
 import io.seatkeeper.server.auth.HoldToken;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
@@ -32,8 +30,6 @@ import java.util.List;
  * the strictest event in which the token has holds.
  */
 public final class HoldExtensionEndpoint {
-  private static final JsonBody<SeatRequests.Extension> EXTENSION =
-      JsonBody.of(SeatRequests.Extension.class);
 
   private final ShardRouter shards;
   private final CommandDispatcher dispatcher;
@@ -48,16 +44,17 @@ public final class HoldExtensionEndpoint {
 
   public List<Route> routes() {
     return List.of(
-        SaleRequestSupport.route(
-                "/v1/hold-tokens/{holdToken}/extensions",
-                RouteAccess.PUBLIC,
-                Endpoint.blocking(this::extend))
+        Route.post("/v1/hold-tokens/{holdToken}/extensions", WORKSPACE, PUBLIC)
+            .allowing(BOX_OFFICE)
+            .with(RETURNS_TOKEN)
             .replaying(Route.Replay.BY_ENDPOINT)
-            .allowing(BOX_OFFICE));
+            .accepting(SeatRequests.Extension.class)
+            .returning(200, Extended.class)
+            .handle(this::extend));
   }
 
   private ApiResponse extend(Exchange exchange) throws InterruptedException {
-    SeatRequests.Extension body = exchange.body(EXTENSION);
+    SeatRequests.Extension body = exchange.body(SeatRequests.Extension.class);
     HoldToken token = exchange.holdToken(exchange.param("holdToken"));
     long wanted = body.extendMillis() == null ? token.holdMillis() : body.extendMillis();
     RequestKey key = exchange.requestKey("", token);
@@ -131,7 +128,7 @@ public final class HoldExtensionEndpoint {
     long pay =
         deciding.stream().mapToLong(HoldTokenState::payWithinMillis).min().orElse(Long.MAX_VALUE);
     Extended extended = new Extended(remaining, left, pay == Long.MAX_VALUE ? null : pay);
-    ApiResponse document = ApiResponse.json(200, Json.type(Extended.class), extended);
+    ApiResponse document = ApiResponse.json(200, extended);
     return new ApiResponse(200, document.contentType(), document.body(), response.headers());
   }
 }

@@ -2,6 +2,10 @@ package io.seatkeeper.server.api.seats;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.PUBLIC;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
 
 import io.seatkeeper.core.command.Command.EndToken;
 import io.seatkeeper.core.command.EventSettings;
@@ -21,13 +25,9 @@ import io.seatkeeper.server.api.seats.SeatResponses.NewToken;
 import io.seatkeeper.server.api.seats.SeatResponses.TokenState;
 import io.seatkeeper.server.auth.HoldToken;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.exchange.Route.Step;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.problem.Problem;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -37,8 +37,6 @@ import java.util.Set;
 
 /** Endpoints that create, read and end hold tokens. */
 public final class HoldTokenEndpoints {
-  private static final JsonBody<SeatRequests.NewHoldToken> NEW =
-      JsonBody.of(SeatRequests.NewHoldToken.class);
   private static final long HOLD_MILLIS = 900_000;
   private static final String OF_EVENT = "/v1/events/{event}/hold-tokens/{holdToken}";
 
@@ -63,21 +61,33 @@ public final class HoldTokenEndpoints {
   }
 
   public List<Route> routes() {
-    List<Route> routes = new ArrayList<>();
-    routes.add(
-        Route.ask("/v1/hold-tokens", RouteAccess.PUBLIC, this::make)
+    return List.of(
+        Route.postUnkeyed("/v1/hold-tokens", WORKSPACE, PUBLIC)
             .allowing(BOX_OFFICE)
-            .as(Step.PREPARES));
-    for (String path : List.of("/v1/hold-tokens/{holdToken}", OF_EVENT)) {
-      routes.add(
-          Route.read(path, RouteAccess.PUBLIC, Endpoint.blocking(this::look))
-              .allowing(READER, BOX_OFFICE));
-      routes.add(
-          Route.delete(path, RouteAccess.PUBLIC, Endpoint.blocking(this::end))
-              .replaying(Route.Replay.BY_ENDPOINT)
-              .allowing(BOX_OFFICE));
-    }
-    return routes;
+            .purchaseStep(Step.PREPARES)
+            .accepting(SeatRequests.NewHoldToken.class)
+            .returning(201, NewToken.class)
+            .handleOnLoop(this::make),
+        Route.read("/v1/hold-tokens/{holdToken}", WORKSPACE, PUBLIC)
+            .allowing(READER, BOX_OFFICE)
+            .returning(200, TokenState.class)
+            .handle(this::look),
+        Route.delete("/v1/hold-tokens/{holdToken}", WORKSPACE, PUBLIC)
+            .allowing(BOX_OFFICE)
+            .with(RETURNS_TOKEN)
+            .replaying(Route.Replay.BY_ENDPOINT)
+            .returning(204)
+            .handle(this::end),
+        Route.read(OF_EVENT, EVENT, PUBLIC)
+            .allowing(READER, BOX_OFFICE)
+            .returning(200, TokenState.class)
+            .handle(this::look),
+        Route.delete(OF_EVENT, EVENT, PUBLIC)
+            .allowing(BOX_OFFICE)
+            .with(RETURNS_TOKEN)
+            .replaying(Route.Replay.BY_ENDPOINT)
+            .returning(204)
+            .handle(this::end));
   }
 
   /** The shard of the event in the path, which may be deleted; all shards if the path has none. */
@@ -90,7 +100,7 @@ public final class HoldTokenEndpoints {
 
   private void make(Exchange exchange) {
     exchange.credential().tokens().requireUse();
-    SeatRequests.NewHoldToken body = exchange.body(NEW);
+    SeatRequests.NewHoldToken body = exchange.body(SeatRequests.NewHoldToken.class);
     if (signedBuyers) {
       PublicKeyRestrictions.requireSignature(
           exchange.credential(), exchange.credential().mode(), body.buyerSignature());
@@ -103,8 +113,7 @@ public final class HoldTokenEndpoints {
     }
     long now = tokenLeaseConverter.nowMillis();
     HoldToken token = exchange.credential().tokens().make(random, now, holdMillis, buyer);
-    exchange.answer(
-        ApiResponse.json(201, Json.type(NewToken.class), new NewToken(token.text(), holdMillis)));
+    exchange.answer(ApiResponse.json(201, new NewToken(token.text(), holdMillis)));
   }
 
   private ApiResponse look(Exchange exchange) {
@@ -138,8 +147,7 @@ public final class HoldTokenEndpoints {
         }
       }
     }
-    return ApiResponse.json(
-        200, Json.type(TokenState.class), new TokenState(remainingMillis, extensionsLeft, objects));
+    return ApiResponse.json(200, new TokenState(remainingMillis, extensionsLeft, objects));
   }
 
   private ApiResponse end(Exchange exchange) throws InterruptedException {

@@ -1,6 +1,9 @@
 package io.seatkeeper.server.api.seats;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
 
 import io.seatkeeper.core.command.Command.UpdateObjects;
 import io.seatkeeper.core.command.ObjectUpdate;
@@ -19,12 +22,8 @@ import io.seatkeeper.server.api.context.Taken;
 import io.seatkeeper.server.api.seats.SeatRequests.ObjectPatch;
 import io.seatkeeper.server.api.seats.SeatResponses.Updated;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.Problems;
 import io.vertx.core.http.HttpMethod;
@@ -32,8 +31,6 @@ import java.util.List;
 
 /** Updates the organiser's settings for objects, and reports the effect on their buyers. */
 public final class ObjectPropertyUpdateEndpoint {
-  private static final JsonBody<SeatRequests.ObjectsPatch> PATCH =
-      JsonBody.of(SeatRequests.ObjectsPatch.class);
   private static final int MAX_UPDATES = 100;
 
   private final EventDirectory events;
@@ -45,16 +42,16 @@ public final class ObjectPropertyUpdateEndpoint {
   }
 
   public Route route() {
-    return Route.change(
-            HttpMethod.PATCH,
-            "/v1/events/{event}/objects",
-            RouteAccess.SECRET,
-            Endpoint.blocking(this::update))
-        .allowing(BOX_OFFICE);
+    return Route.keyed(HttpMethod.PATCH, "/v1/events/{event}/objects", EVENT, SECRET)
+        .allowing(BOX_OFFICE)
+        .with(RETURNS_TOKEN)
+        .accepting(SeatRequests.ObjectsPatch.class)
+        .returning(200, Updated.class)
+        .handle(this::update);
   }
 
   private ApiResponse update(Exchange exchange) throws InterruptedException {
-    SeatRequests.ObjectsPatch body = exchange.body(PATCH);
+    SeatRequests.ObjectsPatch body = exchange.body(SeatRequests.ObjectsPatch.class);
     if (body.updates().size() > MAX_UPDATES) {
       throw Problem.of(Rejection.TOO_MANY_OBJECTS, Integer.toString(MAX_UPDATES)).thrown();
     }
@@ -69,8 +66,7 @@ public final class ObjectPropertyUpdateEndpoint {
           Reply reply = dispatcher.sendAndWait(there.shard(), there, request);
           int updated = ((ObjectsUpdated) reply.outcome()).objects();
           Updated answer = new Updated(updated, objects(there, updates));
-          return CommandDispatcher.stamped(
-              ApiResponse.json(200, Json.type(Updated.class), answer), reply);
+          return CommandDispatcher.stamped(ApiResponse.json(200, answer), reply);
         });
   }
 

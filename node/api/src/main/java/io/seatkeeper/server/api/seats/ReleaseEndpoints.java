@@ -1,6 +1,10 @@
 package io.seatkeeper.server.api.seats;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.server.route.RouteAccess.PUBLIC;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
 
 import io.seatkeeper.core.command.Command.ReleaseObjects;
 import io.seatkeeper.core.command.Request;
@@ -14,18 +18,11 @@ import io.seatkeeper.server.auth.HoldToken;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.json.JsonBody;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Endpoints that release objects held by a token or booked by an order. */
 public final class ReleaseEndpoints {
-  private static final JsonBody<SeatRequests.Release> RELEASE =
-      JsonBody.of(SeatRequests.Release.class);
-  private static final JsonBody<SeatRequests.ReleaseAcross> RELEASE_ACROSS =
-      JsonBody.of(SeatRequests.ReleaseAcross.class);
 
   private final SaleRequestSupport sale;
 
@@ -35,22 +32,30 @@ public final class ReleaseEndpoints {
 
   public List<Route> routes() {
     return List.of(
-        SaleRequestSupport.route("/v1/events/{event}/releases", RouteAccess.PUBLIC, this::release)
+        Route.post("/v1/events/{event}/releases", EVENT, PUBLIC)
+            .allowing(BOX_OFFICE)
+            .with(RETURNS_TOKEN)
             .replaying(Route.Replay.BY_ENDPOINT)
-            .allowing(BOX_OFFICE),
-        SaleRequestSupport.route("/v1/releases", RouteAccess.PUBLIC, this::releaseAcross)
+            .accepting(SeatRequests.Release.class)
+            .returning(200, Released.class)
+            .handleOnLoop(this::release),
+        Route.post("/v1/releases", WORKSPACE, PUBLIC)
+            .allowing(BOX_OFFICE)
+            .with(RETURNS_TOKEN)
             .replaying(Route.Replay.BY_ENDPOINT)
-            .allowing(BOX_OFFICE));
+            .accepting(SeatRequests.ReleaseAcross.class)
+            .returning(200, Released.class)
+            .handleOnLoop(this::releaseAcross));
   }
 
   private void release(Exchange exchange) {
-    SeatRequests.Release body = exchange.body(RELEASE);
+    SeatRequests.Release body = exchange.body(SeatRequests.Release.class);
     releaseChosen(
         exchange, body.holdToken(), body.order(), RequestedObjects.of(exchange, body.objects()));
   }
 
   private void releaseAcross(Exchange exchange) {
-    SeatRequests.ReleaseAcross body = exchange.body(RELEASE_ACROSS);
+    SeatRequests.ReleaseAcross body = exchange.body(SeatRequests.ReleaseAcross.class);
     releaseChosen(
         exchange, body.holdToken(), body.order(), RequestedObjects.across(body.selections()));
   }
@@ -76,9 +81,6 @@ public final class ReleaseEndpoints {
         (_, selections) ->
             new Request(new ReleaseObjects(number, order == null ? "" : order, selections), key),
         (_, reply) ->
-            ApiResponse.json(
-                200,
-                Json.type(Released.class),
-                new Released(((ObjectsReleased) reply.outcome()).objects())));
+            ApiResponse.json(200, new Released(((ObjectsReleased) reply.outcome()).objects())));
   }
 }

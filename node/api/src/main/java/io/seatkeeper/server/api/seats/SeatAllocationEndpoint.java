@@ -2,6 +2,8 @@ package io.seatkeeper.server.api.seats;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
 
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.state.EventView;
@@ -13,11 +15,8 @@ import io.seatkeeper.server.api.seats.SeatResponses.BlockedShare;
 import io.seatkeeper.server.api.seats.SeatResponses.Plan;
 import io.seatkeeper.server.api.seats.SeatResponses.Share;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.problem.Problems;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,8 +33,10 @@ public final class SeatAllocationEndpoint {
 
   public List<Route> routes() {
     return List.of(
-        Route.read("/v1/events/{event}/plan", RouteAccess.SECRET, Endpoint.blocking(this::plan))
-            .allowing(READER, BOX_OFFICE));
+        Route.read("/v1/events/{event}/plan", EVENT, SECRET)
+            .allowing(READER, BOX_OFFICE)
+            .returning(200, Plan.class)
+            .handle(this::plan));
   }
 
   private ApiResponse plan(Exchange exchange) {
@@ -51,7 +52,7 @@ public final class SeatAllocationEndpoint {
     if (plan == null) {
       throw Problems.eventUnknown(event.key()).thrown();
     }
-    return ApiResponse.json(200, Json.type(Plan.class), plan);
+    return ApiResponse.json(200, plan);
   }
 
   private static Plan planOf(EventView event) {

@@ -2,6 +2,9 @@ package io.seatkeeper.server.api.seats;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.OPTIONAL;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
 
 import io.seatkeeper.core.chart.ObjectKind;
 import io.seatkeeper.core.chart.Venue;
@@ -19,11 +22,8 @@ import io.seatkeeper.server.api.seats.SeatResponses.Owner;
 import io.seatkeeper.server.api.seats.SeatResponses.Owners;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.problem.Problems;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -46,14 +46,15 @@ public final class SeatDetailsEndpoints {
 
   public List<Route> routes() {
     return List.of(
-        Route.read(
-                "/v1/events/{event}/objects/{label}",
-                RouteAccess.OPTIONAL,
-                Endpoint.blocking(this::details))
-            .allowing(READER, BOX_OFFICE),
-        Route.read("/v1/events/{event}/owners", RouteAccess.SECRET, Endpoint.blocking(this::owners))
+        Route.read("/v1/events/{event}/objects/{label}", EVENT, OPTIONAL)
             .allowing(READER, BOX_OFFICE)
-            .taking("after", "limit"));
+            .returning(200, ObjectState.class)
+            .handle(this::details),
+        Route.read("/v1/events/{event}/owners", EVENT, SECRET)
+            .allowing(READER, BOX_OFFICE)
+            .integerQuery("after", "limit")
+            .returning(200, Owners.class)
+            .handle(this::owners));
   }
 
   private ApiResponse details(Exchange exchange) {
@@ -71,7 +72,7 @@ public final class SeatDetailsEndpoints {
               String order = secret ? Taken.keptByOrder(shard, event.number(), view, object) : null;
               return describe(view, object, secret, order);
             });
-    return ApiResponse.json(200, Json.type(ObjectState.class), state);
+    return ApiResponse.json(200, state);
   }
 
   private static ObjectState describe(
@@ -137,7 +138,7 @@ public final class SeatDetailsEndpoints {
     int limit = (int) exchange.query("limit", 1, LARGEST_PAGE, PAGE);
     int after = (int) exchange.query("after", 0, LARGEST_INDEX, -1);
     Owners page = read(event, (_, view) -> ownersAfter(view, after, limit));
-    return ApiResponse.json(200, Json.type(Owners.class), page);
+    return ApiResponse.json(200, page);
   }
 
   /** A page ends after the object that fills it: an area's shares are never torn apart. */

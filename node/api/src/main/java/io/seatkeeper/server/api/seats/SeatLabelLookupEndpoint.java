@@ -1,17 +1,15 @@
 package io.seatkeeper.server.api.seats;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
 
 import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.seats.SeatResponses.Found;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.json.JsonBody;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -19,8 +17,6 @@ import java.util.Set;
 
 /** Finds the objects in a pasted list: a spreadsheet column, or several labels on one line. */
 public final class SeatLabelLookupEndpoint {
-  private static final JsonBody<SeatRequests.Pasted> PASTED =
-      JsonBody.of(SeatRequests.Pasted.class);
 
   /** Labels may have commas and blanks in them: what is found whole is not torn apart. */
   private static final List<String> SEPARATORS = List.of("[\\t\\r\\n]+", "[;\"]+", ",+", "\\h+");
@@ -32,19 +28,22 @@ public final class SeatLabelLookupEndpoint {
   }
 
   public Route route() {
-    return Route.ask("/v1/events/{event}/labels", RouteAccess.SECRET, Endpoint.blocking(this::find))
-        .allowing(BOX_OFFICE);
+    return Route.postUnkeyed("/v1/events/{event}/labels", EVENT, SECRET)
+        .allowing(BOX_OFFICE)
+        .accepting(SeatRequests.Pasted.class)
+        .returning(200, Found.class)
+        .handle(this::find);
   }
 
   private ApiResponse find(Exchange exchange) {
-    SeatRequests.Pasted body = exchange.body(PASTED);
+    SeatRequests.Pasted body = exchange.body(SeatRequests.Pasted.class);
     EventMetadata metadata = events.find(exchange);
     Set<String> found = new LinkedHashSet<>();
     List<String> unknown = new ArrayList<>();
     for (String line : body.lines()) {
       unknown.addAll(missing(metadata, line, SEPARATORS, found));
     }
-    return ApiResponse.json(200, Json.type(Found.class), new Found(List.copyOf(found), unknown));
+    return ApiResponse.json(200, new Found(List.copyOf(found), unknown));
   }
 
   /** Adds what a text names to {@code found}, and returns what is not there. */

@@ -1,6 +1,10 @@
 package io.seatkeeper.server.api.seats;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
 
 import io.seatkeeper.core.command.Command.ChangeObjectStatus;
 import io.seatkeeper.core.command.Request;
@@ -11,18 +15,11 @@ import io.seatkeeper.server.api.salesrules.SaleRequestSupport;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.json.JsonBody;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Endpoints that set objects to free or to a custom status. */
 public final class StatusEndpoints {
-  private static final JsonBody<SeatRequests.ChangeStatus> STATUS =
-      JsonBody.of(SeatRequests.ChangeStatus.class);
-  private static final JsonBody<SeatRequests.ChangeStatusAcross> STATUS_ACROSS =
-      JsonBody.of(SeatRequests.ChangeStatusAcross.class);
 
   private final SaleRequestSupport sale;
 
@@ -32,17 +29,24 @@ public final class StatusEndpoints {
 
   public List<Route> routes() {
     return List.of(
-        SaleRequestSupport.route(
-                "/v1/events/{event}/status-changes", RouteAccess.SECRET, this::changeStatus)
+        Route.post("/v1/events/{event}/status-changes", EVENT, SECRET)
+            .allowing(BOX_OFFICE)
+            .with(RETURNS_TOKEN)
             .replaying(Route.Replay.BY_ENDPOINT)
-            .allowing(BOX_OFFICE),
-        SaleRequestSupport.route("/v1/status-changes", RouteAccess.SECRET, this::changeStatusAcross)
+            .accepting(SeatRequests.ChangeStatus.class)
+            .returning(200, SeatResponses.StatusChanged.class)
+            .handleOnLoop(this::changeStatus),
+        Route.post("/v1/status-changes", WORKSPACE, SECRET)
+            .allowing(BOX_OFFICE)
+            .with(RETURNS_TOKEN)
             .replaying(Route.Replay.BY_ENDPOINT)
-            .allowing(BOX_OFFICE));
+            .accepting(SeatRequests.ChangeStatusAcross.class)
+            .returning(200, SeatResponses.StatusChanged.class)
+            .handleOnLoop(this::changeStatusAcross));
   }
 
   private void changeStatus(Exchange exchange) {
-    SeatRequests.ChangeStatus body = exchange.body(STATUS);
+    SeatRequests.ChangeStatus body = exchange.body(SeatRequests.ChangeStatus.class);
     changeChosen(
         exchange,
         RequestedObjects.of(exchange, body.objects()),
@@ -52,7 +56,7 @@ public final class StatusEndpoints {
   }
 
   private void changeStatusAcross(Exchange exchange) {
-    SeatRequests.ChangeStatusAcross body = exchange.body(STATUS_ACROSS);
+    SeatRequests.ChangeStatusAcross body = exchange.body(SeatRequests.ChangeStatusAcross.class);
     changeChosen(
         exchange,
         RequestedObjects.across(body.selections()),
@@ -82,8 +86,6 @@ public final class StatusEndpoints {
                 key),
         (_, reply) ->
             ApiResponse.json(
-                200,
-                Json.type(SeatResponses.StatusChanged.class),
-                new SeatResponses.StatusChanged(((StatusChanged) reply.outcome()).objects())));
+                200, new SeatResponses.StatusChanged(((StatusChanged) reply.outcome()).objects())));
   }
 }

@@ -1,6 +1,9 @@
 package io.seatkeeper.server.api.seats;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.server.route.RouteAccess.OPEN;
+import static io.seatkeeper.server.route.RouteAccess.TOLERANT;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
 
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.command.SaleSchedule.PresaleWindow;
@@ -15,12 +18,8 @@ import io.seatkeeper.server.api.salesrules.PresaleCode;
 import io.seatkeeper.server.api.salesrules.PromoCodeValidator;
 import io.seatkeeper.server.api.seats.SeatResponses.Kept;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.problem.Problems;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -39,7 +38,6 @@ import org.jspecify.annotations.Nullable;
  * computed at most once a second for all callers with the same access.
  */
 public final class WithheldSeatEndpoints {
-  private static final JsonBody<SeatRequests.Means> MEANS = JsonBody.of(SeatRequests.Means.class);
   private static final String PATH = "/v1/events/{event}/kept";
   private static final String NO_CHANNEL = "";
   private static final int MAX_KNOWN = 256;
@@ -68,9 +66,12 @@ public final class WithheldSeatEndpoints {
 
   public List<Route> routes() {
     return List.of(
-        Route.get(PATH, RouteAccess.OPEN, Endpoint.blocking(this::read)),
-        Route.ask(PATH, RouteAccess.TOLERANT, Endpoint.blocking(this::readWithMeans))
-            .allowing(BOX_OFFICE));
+        Route.get(PATH, EVENT, OPEN).returning(200, Kept.class).handle(this::read),
+        Route.postUnkeyed(PATH, EVENT, TOLERANT)
+            .allowing(BOX_OFFICE)
+            .accepting(SeatRequests.Means.class)
+            .returning(200, Kept.class)
+            .handle(this::readWithMeans));
   }
 
   private ApiResponse read(Exchange exchange) {
@@ -79,7 +80,7 @@ public final class WithheldSeatEndpoints {
   }
 
   private ApiResponse readWithMeans(Exchange exchange) {
-    SeatRequests.Means means = exchange.body(MEANS);
+    SeatRequests.Means means = exchange.body(SeatRequests.Means.class);
     List<String> channels = means.channels();
     EventMetadata event = events.find(exchange);
     PresaleCode code = codes.presaleCode(exchange, List.of(event), means.presaleCode());
@@ -142,8 +143,7 @@ public final class WithheldSeatEndpoints {
                   EventView seen = view.event(event.number());
                   return seen == null ? List.of() : ranges(seen, reach.channels());
                 });
-    return new Known(
-        ApiResponse.json(200, Json.type(Kept.class), new Kept(ranges, reach.codeOpens())), now);
+    return new Known(ApiResponse.json(200, new Kept(ranges, reach.codeOpens())), now);
   }
 
   private static List<Integer> ranges(EventView event, Set<String> channels) {

@@ -8,11 +8,15 @@ import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
+import io.seatkeeper.server.exchange.RouteBuilder;
 import io.seatkeeper.server.json.InvalidJsonException;
 import io.seatkeeper.server.json.JsonEncoding;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.route.Content;
+import io.seatkeeper.server.route.RequestBody;
+import io.seatkeeper.server.route.RouteAccess;
+import io.seatkeeper.server.route.RouteScope;
 import io.seatkeeper.server.seatsio.SeatsioWire;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
@@ -42,9 +46,13 @@ record SeatsioRequest(JsonObject json) {
               requireOwnWorkspace(exchange);
               return endpoint.answer(exchange);
             });
-    return method.equals(HttpMethod.GET)
-        ? Route.get(template, RouteAccess.SECRET, checked)
-        : Route.change(method, template, RouteAccess.SECRET, checked);
+    RouteScope scope = RouteScope.EVENT.fits(template) ? RouteScope.EVENT : RouteScope.WORKSPACE;
+    RouteBuilder route =
+        method.equals(HttpMethod.GET)
+            ? Route.get(template, scope, RouteAccess.SECRET)
+            : Route.keyed(method, template, scope, RouteAccess.SECRET)
+                .accepting(Content.ANY_JSON, RequestBody.DEFAULT_MAX_BYTES);
+    return route.handleOnLoop(checked);
   }
 
   /** A key works in its own workspace only, and event keys recur in others. */

@@ -1,5 +1,8 @@
 package io.seatkeeper.server.api.settlements;
 
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+
 import io.seatkeeper.core.command.KeyRole;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.state.OrderView;
@@ -9,11 +12,8 @@ import io.seatkeeper.server.api.salesrules.PriceBodies;
 import io.seatkeeper.server.api.settlements.SettlementBodies.DailySales;
 import io.seatkeeper.server.api.settlements.SettlementBodies.DayOfSales;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -30,10 +30,11 @@ final class DailySalesEndpoint {
   }
 
   Route route() {
-    return Route.read(
-            "/v1/events/{event}/daily-sales", RouteAccess.SECRET, Endpoint.blocking(this::read))
+    return Route.read("/v1/events/{event}/daily-sales", EVENT, SECRET)
         .allowing(KeyRole.READER, KeyRole.BOX_OFFICE)
-        .taking("timeZone");
+        .query("timeZone")
+        .returning(200, DailySales.class)
+        .handle(this::read);
   }
 
   private ApiResponse read(Exchange exchange) {
@@ -56,8 +57,7 @@ final class DailySalesEndpoint {
         }
       }
     }
-    return ApiResponse.json(
-        200, Json.type(DailySales.class), new DailySales(List.copyOf(days.values())));
+    return ApiResponse.json(200, new DailySales(List.copyOf(days.values())));
   }
 
   private static DayOfSales sum(DayOfSales one, DayOfSales other) {

@@ -2,6 +2,10 @@ package io.seatkeeper.server.api.settlements;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+import static io.seatkeeper.server.route.RouteTrait.BACKGROUND;
 
 import io.seatkeeper.server.api.payments.TillRequests.Till;
 import io.seatkeeper.server.api.payments.TillStore;
@@ -11,14 +15,12 @@ import io.seatkeeper.server.api.settlements.SettlementBodies.Books;
 import io.seatkeeper.server.api.settlements.SettlementBodies.BooksSheet;
 import io.seatkeeper.server.api.shows.OrganiserProfileStore;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.route.Content;
 import io.seatkeeper.server.ticketing.page.PageTexts;
 import io.seatkeeper.server.ticketing.page.SettlementTexts;
 import java.time.DateTimeException;
@@ -63,24 +65,33 @@ final class SettlementEndpoints {
 
   List<Route> routes() {
     return List.of(
-        Route.read(OF_EVENT, RouteAccess.SECRET, Endpoint.blocking(each -> figures(ofEvent(each))))
-            .allowing(READER, BOX_OFFICE),
-        Route.read(
-                OF_EVENT + ".xlsx",
-                RouteAccess.SECRET,
-                Endpoint.blocking(each -> workbook(each, ofEvent(each), "", each.param("event"))))
+        Route.read(OF_EVENT, EVENT, SECRET)
             .allowing(READER, BOX_OFFICE)
-            .taking(LANGUAGE),
-        Route.read(OF_DAYS, RouteAccess.SECRET, Endpoint.blocking(each -> figures(ofDays(each))))
+            .with(BACKGROUND)
+            .returning(200, Books.class)
+            .handle(each -> figures(ofEvent(each))),
+        Route.read(OF_EVENT + ".xlsx", EVENT, SECRET)
             .allowing(READER, BOX_OFFICE)
-            .taking(FROM, UNTIL, ZONE),
-        Route.read(OF_DAYS + ".xlsx", RouteAccess.SECRET, Endpoint.blocking(this::workbookOfDays))
+            .query(LANGUAGE)
+            .returning(200, Content.XLSX)
+            .handle(each -> workbook(each, ofEvent(each), "", each.param("event"))),
+        Route.read(OF_DAYS, WORKSPACE, SECRET)
             .allowing(READER, BOX_OFFICE)
-            .taking(FROM, UNTIL, ZONE, LANGUAGE));
+            .with(BACKGROUND)
+            .requiredQuery(FROM, UNTIL)
+            .query(ZONE)
+            .returning(200, Books.class)
+            .handle(each -> figures(ofDays(each))),
+        Route.read(OF_DAYS + ".xlsx", WORKSPACE, SECRET)
+            .allowing(READER, BOX_OFFICE)
+            .requiredQuery(FROM, UNTIL)
+            .query(ZONE, LANGUAGE)
+            .returning(200, Content.XLSX)
+            .handle(this::workbookOfDays));
   }
 
   private static ApiResponse figures(Books books) {
-    return ApiResponse.json(200, Json.type(Books.class), books);
+    return ApiResponse.json(200, books);
   }
 
   private ApiResponse workbookOfDays(Exchange exchange) {

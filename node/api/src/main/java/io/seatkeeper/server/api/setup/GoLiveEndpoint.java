@@ -1,5 +1,8 @@
 package io.seatkeeper.server.api.setup;
 
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.CreateWorkspace;
@@ -25,12 +28,8 @@ import io.seatkeeper.server.api.setup.SetupBodies.RealWorkspace;
 import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.lifecycle.DataKinds;
 import io.seatkeeper.server.lifecycle.DocumentKind;
 import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
@@ -41,7 +40,6 @@ import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.rebalance.ShardProvisioner;
-import io.vertx.core.http.HttpMethod;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.concurrent.Semaphore;
@@ -63,7 +61,6 @@ public final class GoLiveEndpoint {
           Archiving.NEVER,
           QuotaClass.NORMAL);
 
-  private static final JsonBody<RealStart> START = JsonBody.of(RealStart.class);
   private static final String NAME = "move";
   private static final int TOKEN_SECRET_BYTES = 32;
 
@@ -107,12 +104,11 @@ public final class GoLiveEndpoint {
   }
 
   Route route() {
-    return Route.change(
-            HttpMethod.POST,
-            "/v1/real-workspace",
-            RouteAccess.SECRET,
-            Endpoint.blocking(this::start))
-        .replaying(Route.Replay.BY_ENDPOINT);
+    return Route.post("/v1/real-workspace", WORKSPACE, SECRET)
+        .replaying(Route.Replay.BY_ENDPOINT)
+        .accepting(RealStart.class)
+        .returning(201, RealWorkspace.class)
+        .handle(this::start);
   }
 
   static boolean isDone(Shard catalogue, String trial) {
@@ -128,7 +124,7 @@ public final class GoLiveEndpoint {
   }
 
   private ApiResponse start(Exchange exchange) throws InterruptedException {
-    if (!exchange.body(START).endTrial()) {
+    if (!exchange.body(RealStart.class).endTrial()) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
               "Going live ends the test workspace's events and orders. Confirm with endTrial:"
@@ -147,8 +143,7 @@ public final class GoLiveEndpoint {
           new RealWorkspace(
               real.workspace(), real.secretKey(), real.publicKey(), OnGoLive.skippedCategories());
       return CommandDispatcher.stamped(
-              ApiResponse.json(201, Json.type(RealWorkspace.class), answer),
-              context.catalogue().status().token())
+              ApiResponse.json(201, answer), context.catalogue().status().token())
           .with("cache-control", "no-store");
     } finally {
       turn.release();

@@ -2,6 +2,9 @@ package io.seatkeeper.server.api.setup;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.CLUSTER;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.command.Command.PaperCommand;
@@ -16,19 +19,14 @@ import io.seatkeeper.server.api.setup.SetupBodies.Connections;
 import io.seatkeeper.server.api.setup.SetupBodies.MailAccount;
 import io.seatkeeper.server.api.setup.SetupBodies.MailState;
 import io.seatkeeper.server.api.setup.SetupBodies.WebAddress;
-import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.certificate.AcmeSettings;
 import io.seatkeeper.server.certificate.CertificateRenewer;
 import io.seatkeeper.server.certificate.StoredCertificate.Failure;
 import io.seatkeeper.server.certificate.StoredCertificate.Issued;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.mail.MailSettings;
 import io.seatkeeper.server.payment.CardForm;
 import io.seatkeeper.server.payment.stripe.StripeKeys;
@@ -45,9 +43,6 @@ import org.jspecify.annotations.Nullable;
 /** Endpoints with which the owner configures the mail server, Stripe and the public address. */
 final class IntegrationSettingsEndpoints {
   static final String PATH = "/v1/connections";
-  private static final JsonBody<MailAccount> MAIL = JsonBody.of(MailAccount.class);
-  private static final JsonBody<CardKeys> CARDS = JsonBody.of(CardKeys.class);
-  private static final JsonBody<WebAddress> ADDRESS = JsonBody.of(WebAddress.class);
   private static final Pattern HOST = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?");
 
   private final ApiContext context;
@@ -66,28 +61,34 @@ final class IntegrationSettingsEndpoints {
     this.endpoint = endpoint;
   }
 
-  List<Route> routes(ApiKeyCache keys) {
+  List<Route> routes() {
     return List.of(
-        Route.read(PATH, RouteAccess.SECRET, Endpoint.blocking(this::shown))
-            .allowing(READER, BOX_OFFICE),
-        Route.put(PATH + "/mail", RouteAccess.SECRET, Endpoint.blocking(this::setMail))
-            .forAllNodes(keys),
-        Route.delete(
-                PATH + "/mail",
-                RouteAccess.SECRET,
-                Endpoint.blocking(each -> keepMail(each, MailAccount.NONE)))
-            .forAllNodes(keys),
-        Route.put(PATH + "/cards", RouteAccess.SECRET, Endpoint.blocking(this::setCards)),
-        Route.delete(
-            PATH + "/cards",
-            RouteAccess.SECRET,
-            Endpoint.blocking(each -> keepCards(each, CardKeys.NONE))),
-        Route.put(PATH + "/address", RouteAccess.SECRET, Endpoint.blocking(this::setAddress))
-            .forAllNodes(keys));
+        Route.read(PATH, WORKSPACE, SECRET)
+            .allowing(READER, BOX_OFFICE)
+            .returning(200, Connections.class)
+            .handle(this::shown),
+        Route.put(PATH + "/mail", CLUSTER, SECRET)
+            .accepting(MailAccount.class)
+            .returning(200, Connections.class)
+            .handle(this::setMail),
+        Route.delete(PATH + "/mail", CLUSTER, SECRET)
+            .returning(200, Connections.class)
+            .handle(each -> keepMail(each, MailAccount.NONE)),
+        Route.put(PATH + "/cards", WORKSPACE, SECRET)
+            .accepting(CardKeys.class)
+            .returning(200, Connections.class)
+            .handle(this::setCards),
+        Route.delete(PATH + "/cards", WORKSPACE, SECRET)
+            .returning(200, Connections.class)
+            .handle(each -> keepCards(each, CardKeys.NONE)),
+        Route.put(PATH + "/address", CLUSTER, SECRET)
+            .accepting(WebAddress.class)
+            .returning(200, Connections.class)
+            .handle(this::setAddress));
   }
 
   private ApiResponse setMail(Exchange exchange) throws InterruptedException {
-    MailAccount typed = exchange.body(MAIL);
+    MailAccount typed = exchange.body(MailAccount.class);
     require(
         HOST.matcher(typed.host()).matches(),
         "/host",
@@ -136,7 +137,7 @@ final class IntegrationSettingsEndpoints {
   }
 
   private ApiResponse setCards(Exchange exchange) throws InterruptedException {
-    CardKeys typed = exchange.body(CARDS);
+    CardKeys typed = exchange.body(CardKeys.class);
     StripeKeys keys;
     try {
       keys = IntegrationSettingsStore.stripeKeys(typed);
@@ -162,7 +163,7 @@ final class IntegrationSettingsEndpoints {
   }
 
   private ApiResponse setAddress(Exchange exchange) throws InterruptedException {
-    WebAddress typed = exchange.body(ADDRESS);
+    WebAddress typed = exchange.body(WebAddress.class);
     AcmeSettings acme = certificates.settings();
     String text = typed.address().strip();
     String address =
@@ -217,7 +218,6 @@ final class IntegrationSettingsEndpoints {
     boolean real = store.workspaces().stream().anyMatch(workspace -> workspace.mode() == Mode.LIVE);
     return ApiResponse.json(
         200,
-        Json.type(Connections.class),
         new Connections(
             mail(asking.workspace()),
             cards(asking.mode()),

@@ -1,5 +1,9 @@
 package io.seatkeeper.server.api.setup;
 
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.CLUSTER;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.server.api.context.ApiContext;
 import io.seatkeeper.server.api.salesrules.PriceBodies;
@@ -7,15 +11,10 @@ import io.seatkeeper.server.api.setup.SetupBodies.TestMail;
 import io.seatkeeper.server.api.setup.SetupBodies.TestPayment;
 import io.seatkeeper.server.api.setup.SetupBodies.Tried;
 import io.seatkeeper.server.api.shows.OrganiserProfileStore;
-import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.mail.DirectMail;
 import io.seatkeeper.server.mail.EmailBody;
 import io.seatkeeper.server.mail.MailSettings;
@@ -36,8 +35,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Tests the mail server and the card keys before buyers depend on them. */
 final class MailAndStripeProbe {
-  private static final JsonBody<TestMail> MAIL = JsonBody.of(TestMail.class);
-  private static final JsonBody<TestPayment> PAYMENT = JsonBody.of(TestPayment.class);
 
   private static final long PAY_MILLIS = 600_000;
 
@@ -51,24 +48,25 @@ final class MailAndStripeProbe {
     this.profiles = profiles;
   }
 
-  List<Route> routes(ApiKeyCache keys) {
+  List<Route> routes() {
     String path = IntegrationSettingsEndpoints.PATH;
     return List.of(
-        Route.ask(
-                path + "/mail/tests",
-                RouteAccess.SECRET,
-                Endpoint.blocking(each -> told(mail(each))))
-            .forAllNodes(keys),
-        Route.ask(
-            path + "/cards/tests", RouteAccess.SECRET, Endpoint.blocking(each -> told(pay(each)))));
+        Route.postUnkeyed(path + "/mail/tests", CLUSTER, SECRET)
+            .accepting(TestMail.class)
+            .returning(200, Tried.class)
+            .handle(each -> told(mail(each))),
+        Route.postUnkeyed(path + "/cards/tests", WORKSPACE, SECRET)
+            .accepting(TestPayment.class)
+            .returning(200, Tried.class)
+            .handle(each -> told(pay(each))));
   }
 
   private static ApiResponse told(Tried tried) {
-    return ApiResponse.json(200, Json.type(Tried.class), tried);
+    return ApiResponse.json(200, tried);
   }
 
   private Tried mail(Exchange exchange) throws InterruptedException {
-    TestMail wanted = exchange.body(MAIL);
+    TestMail wanted = exchange.body(TestMail.class);
     MailSettings settings = context.mail().settings();
     if (settings == null) {
       throw Problem.of(
@@ -94,7 +92,7 @@ final class MailAndStripeProbe {
   }
 
   private Tried pay(Exchange exchange) throws InterruptedException {
-    TestPayment wanted = exchange.body(PAYMENT);
+    TestPayment wanted = exchange.body(TestPayment.class);
     Mode mode = exchange.credential().mode();
     PaymentProvider provider = context.payments().providers().of(mode);
     if (provider == null) {

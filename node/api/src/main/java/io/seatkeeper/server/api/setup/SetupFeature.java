@@ -48,9 +48,8 @@ public final class SetupFeature extends ApiFeature {
             new GoLiveEventMover(context, events, orders, receipts.taxes),
             webhooks,
             kinds);
-    addRoutes(
-        new IntegrationSettingsEndpoints(context, store, certificates, endpoint).routes(keys));
-    addRoutes(new MailAndStripeProbe(context, texts.texts.pages(), shows.profiles).routes(keys));
+    addRoutes(new IntegrationSettingsEndpoints(context, store, certificates, endpoint).routes());
+    addRoutes(new MailAndStripeProbe(context, texts.texts.pages(), shows.profiles).routes());
     addRoutes(endpoint.route());
     store.refresh();
     schedule(

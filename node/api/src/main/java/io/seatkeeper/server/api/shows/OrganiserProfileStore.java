@@ -2,6 +2,8 @@ package io.seatkeeper.server.api.shows;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command.PaperCommand;
@@ -10,12 +12,8 @@ import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.context.DocumentStore;
 import io.seatkeeper.server.api.shows.EventDetailsBodies.Profile;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.lifecycle.DocumentKind;
 import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
 import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
@@ -46,7 +44,6 @@ public final class OrganiserProfileStore {
 
   private static final String PATH = "/v1/profile";
   private static final String NAME = "workspace";
-  private static final JsonBody<Profile> BODY = JsonBody.of(Profile.class);
 
   /** A logo goes with every mail, and into every PDF. */
   private static final int MAX_LOGO_BYTES = 200_000;
@@ -63,9 +60,14 @@ public final class OrganiserProfileStore {
 
   List<Route> routes() {
     return List.of(
-        Route.read(PATH, RouteAccess.SECRET, Endpoint.blocking(this::read))
-            .allowing(READER, BOX_OFFICE),
-        Route.put(PATH, RouteAccess.SECRET, Endpoint.blocking(this::set)));
+        Route.read(PATH, WORKSPACE, SECRET)
+            .allowing(READER, BOX_OFFICE)
+            .returning(200, Profile.class)
+            .handle(this::read),
+        Route.put(PATH, WORKSPACE, SECRET)
+            .accepting(Profile.class)
+            .returning(200, Profile.class)
+            .handle(this::set));
   }
 
   public Letterhead letterhead(String workspace) {
@@ -82,19 +84,19 @@ public final class OrganiserProfileStore {
 
   private ApiResponse read(Exchange exchange) {
     Profile profile = folder.of(exchange.credential().workspace(), NAME).record();
-    return ApiResponse.json(200, Json.type(Profile.class), profile);
+    return ApiResponse.json(200, profile);
   }
 
   private ApiResponse set(Exchange exchange) throws InterruptedException {
     String workspace = exchange.credential().workspace();
-    Profile profile = exchange.body(BODY);
+    Profile profile = exchange.body(Profile.class);
     checkCountry(profile.country(), "/country");
     String logo = profile.logo();
     if (logo != null && !logo.isEmpty()) {
       checkLogo(workspace, logo);
     }
     return CommandDispatcher.stamped(
-        ApiResponse.json(200, Json.type(Profile.class), profile),
+        ApiResponse.json(200, profile),
         folder.store(workspace, NAME, PaperCommand.ANY_REVISION, profile));
   }
 

@@ -1,15 +1,17 @@
 package io.seatkeeper.server.api.shows;
 
+import static io.seatkeeper.server.route.RouteAccess.OPEN;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.server.api.shows.EventDetailsBodies.StoredPicture;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.route.Content;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
@@ -24,9 +26,13 @@ public final class PictureEndpoints {
 
   public List<Route> routes() {
     return List.of(
-        Route.ask("/v1/pictures", RouteAccess.SECRET, Endpoint.blocking(this::store))
-            .withPicture(PictureStore.MAX_BYTES),
-        Route.read("/v1/pictures/{picture}", RouteAccess.OPEN, Endpoint.blocking(this::read)));
+        Route.postUnkeyed("/v1/pictures", WORKSPACE, SECRET)
+            .accepting(Content.PICTURE, PictureStore.MAX_BYTES)
+            .returning(201, StoredPicture.class)
+            .handle(this::store),
+        Route.read("/v1/pictures/{picture}", WORKSPACE, OPEN)
+            .returning(200, Content.binary("image/webp"))
+            .handle(this::read));
   }
 
   private ApiResponse store(Exchange exchange) throws IOException, InterruptedException {
@@ -38,8 +44,7 @@ public final class PictureEndpoints {
       throw Problem.of(ProblemCode.BODY_EMPTY, "The body is empty. Send a picture.").thrown();
     }
     String picture = pictures.store(exchange.credential().workspace(), bytes);
-    return ApiResponse.json(
-        201, Json.type(StoredPicture.class), new StoredPicture(picture, bytes.length));
+    return ApiResponse.json(201, new StoredPicture(picture, bytes.length));
   }
 
   private ApiResponse read(Exchange exchange) {

@@ -1,5 +1,8 @@
 package io.seatkeeper.server.api.staff;
 
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+import static io.seatkeeper.server.route.RouteTrait.ALLOWED_IN_QUARANTINE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.core.command.KeyRole;
@@ -14,13 +17,9 @@ import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.auth.Session;
 import io.seatkeeper.server.auth.StaffGrants;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.exchange.SessionCookie;
-import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.ticketing.ticket.TicketQrCode;
@@ -32,7 +31,6 @@ import org.jspecify.annotations.Nullable;
 /** Endpoints for the account of the person who is logged in. Every change needs the password. */
 final class AccountEndpoints {
   private static final String PATH = "/admin/account";
-  private static final JsonBody<AccountChange> CHANGE = JsonBody.of(AccountChange.class);
 
   private final StaffStore store;
   private final StaffLogin login;
@@ -58,10 +56,16 @@ final class AccountEndpoints {
 
   List<Route> routes() {
     return List.of(
-        Route.get(PATH, RouteAccess.SECRET, Endpoint.blocking(this::read))
-            .allowing(KeyRole.values()),
-        Route.ask(PATH, RouteAccess.SECRET, Endpoint.blocking(this::change))
-            .allowing(KeyRole.values()));
+        Route.get(PATH, WORKSPACE, SECRET)
+            .allowing(KeyRole.values())
+            .returning(200, StaffMember.class)
+            .handle(this::read),
+        Route.postUnkeyed(PATH, WORKSPACE, SECRET)
+            .allowing(KeyRole.values())
+            .with(ALLOWED_IN_QUARANTINE)
+            .accepting(AccountChange.class)
+            .returning(200, ChangedAccount.class)
+            .handle(this::change));
   }
 
   private StaffAccount own(Exchange exchange) {
@@ -79,11 +83,11 @@ final class AccountEndpoints {
   }
 
   private ApiResponse read(Exchange exchange) {
-    return ApiResponse.json(200, Json.type(StaffMember.class), StaffMember.of(own(exchange)));
+    return ApiResponse.json(200, StaffMember.of(own(exchange)));
   }
 
   private ApiResponse change(Exchange exchange) throws InterruptedException {
-    AccountChange body = exchange.body(CHANGE);
+    AccountChange body = exchange.body(AccountChange.class);
     Stored stored =
         login.withPassword(exchange, own(exchange).login(), body.password(), LoginAttempts.SESSION);
     StaffAccount account = stored.account();
@@ -171,10 +175,7 @@ final class AccountEndpoints {
 
   static ApiResponse changed(
       StaffAccount account, @Nullable List<String> codes, @Nullable TotpSecret secret) {
-    return ApiResponse.json(
-            200,
-            Json.type(ChangedAccount.class),
-            new ChangedAccount(StaffMember.of(account), codes, secret))
+    return ApiResponse.json(200, new ChangedAccount(StaffMember.of(account), codes, secret))
         .with("cache-control", "no-store");
   }
 

@@ -1,17 +1,19 @@
 package io.seatkeeper.server.api.staff;
 
+import static io.seatkeeper.server.route.RouteAccess.OPEN;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+import static io.seatkeeper.server.route.RouteTrait.ALLOWED_IN_QUARANTINE;
+
 import io.seatkeeper.core.command.KeyRole;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.mailguard.MailGuard;
+import io.seatkeeper.server.api.staff.StaffBodies.ChangedAccount;
 import io.seatkeeper.server.api.staff.StaffBodies.NewPassword;
 import io.seatkeeper.server.api.staff.StaffStore.Stored;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.exchange.SessionCookie;
-import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.Person;
@@ -20,8 +22,6 @@ import java.util.List;
 
 /** Endpoints that set a password without a session: by invitation, reset link or recovery code. */
 final class PasswordEndpoints {
-  private static final JsonBody<NewPassword> NEW = JsonBody.of(NewPassword.class);
-  private static final JsonBody<Person> PERSON = JsonBody.of(Person.class);
 
   /** An account gets no second reset email in this time. */
   private static final long RESET_PAUSE_MILLIS = Duration.ofMinutes(5).toMillis();
@@ -43,15 +43,21 @@ final class PasswordEndpoints {
 
   List<Route> routes() {
     return List.of(
-        Route.ask("/admin/password", RouteAccess.OPEN, Endpoint.blocking(this::set)),
-        Route.ask(
-            "/admin/password-resets", RouteAccess.OPEN, Endpoint.blocking(this::requestReset)));
+        Route.postUnkeyed("/admin/password", WORKSPACE, OPEN)
+            .with(ALLOWED_IN_QUARANTINE)
+            .accepting(NewPassword.class)
+            .returning(200, ChangedAccount.class)
+            .handle(this::set),
+        Route.postUnkeyed("/admin/password-resets", WORKSPACE, OPEN)
+            .accepting(Person.class)
+            .returning(204)
+            .handle(this::requestReset));
   }
 
   /** A second factor stays on, so a mailbox alone does not give access. */
   private ApiResponse set(Exchange exchange) throws InterruptedException {
     SessionCookie.refuseForeign(exchange.request());
-    NewPassword body = exchange.body(NEW);
+    NewPassword body = exchange.body(NewPassword.class);
     login.requireAllowance(exchange);
     String token = body.token();
     Stored stored = token == null ? withRecoveryCode(exchange, body) : withLink(exchange, token);
@@ -109,7 +115,7 @@ final class PasswordEndpoints {
   /** The response comes before the lookup, so it does not reveal who has an account. */
   private ApiResponse requestReset(Exchange exchange) {
     SessionCookie.refuseForeign(exchange.request());
-    String mail = exchange.body(PERSON).mail();
+    String mail = exchange.body(Person.class).mail();
     if (!emails.canSend()) {
       throw Problem.of(
               ProblemCode.MAIL_NOT_POSSIBLE,

@@ -1,5 +1,9 @@
 package io.seatkeeper.server.api.staff;
 
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+import static io.seatkeeper.server.route.RouteTrait.ALLOWED_IN_QUARANTINE;
+
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.server.api.context.ApiContext;
@@ -15,18 +19,13 @@ import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.auth.KeyRoleNames;
 import io.seatkeeper.server.auth.StaffGrants;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.text.NormalizedText;
 import io.seatkeeper.server.ticketing.personaldata.MailAddress;
 import io.seatkeeper.server.ticketing.ticket.TicketQrCode;
-import io.vertx.core.http.HttpMethod;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
@@ -38,9 +37,6 @@ final class StaffEndpoints {
   private static final String ONE = PATH + "/{account}";
   private static final int MAX_ACCOUNTS = 500;
   private static final int ID_BYTES = 6;
-  private static final JsonBody<NewStaffMember> NEW = JsonBody.of(NewStaffMember.class);
-  private static final JsonBody<StaffRole> ROLE = JsonBody.of(StaffRole.class);
-  private static final JsonBody<Reinvitation> AGAIN = JsonBody.of(Reinvitation.class);
 
   private final ApiContext context;
   private final StaffStore store;
@@ -56,15 +52,26 @@ final class StaffEndpoints {
 
   List<Route> routes() {
     return List.of(
-        Route.get(PATH, RouteAccess.SECRET, Endpoint.blocking(this::list)),
-        Route.change(HttpMethod.POST, PATH, RouteAccess.SECRET, Endpoint.blocking(this::invite)),
-        Route.put(ONE + "/role", RouteAccess.SECRET, Endpoint.blocking(this::setRole)),
-        Route.change(
-            HttpMethod.POST,
-            ONE + "/invitations",
-            RouteAccess.SECRET,
-            Endpoint.blocking(this::inviteAgain)),
-        Route.delete(ONE, RouteAccess.SECRET, Endpoint.blocking(this::remove)));
+        Route.get(PATH, WORKSPACE, SECRET).returning(200, StaffMembers.class).handle(this::list),
+        Route.post(PATH, WORKSPACE, SECRET)
+            .with(ALLOWED_IN_QUARANTINE)
+            .accepting(NewStaffMember.class)
+            .returning(201, Invitation.class)
+            .handle(this::invite),
+        Route.put(ONE + "/role", WORKSPACE, SECRET)
+            .with(ALLOWED_IN_QUARANTINE)
+            .accepting(StaffRole.class)
+            .returning(204)
+            .handle(this::setRole),
+        Route.post(ONE + "/invitations", WORKSPACE, SECRET)
+            .with(ALLOWED_IN_QUARANTINE)
+            .accepting(Reinvitation.class)
+            .returning(201, Invitation.class)
+            .handle(this::inviteAgain),
+        Route.delete(ONE, WORKSPACE, SECRET)
+            .with(ALLOWED_IN_QUARANTINE)
+            .returning(204)
+            .handle(this::remove));
   }
 
   private String workspace(Exchange exchange) {
@@ -85,11 +92,11 @@ final class StaffEndpoints {
             .map(each -> StaffMember.of(each.account()))
             .sorted(Comparator.comparing(StaffMember::name, String.CASE_INSENSITIVE_ORDER))
             .toList();
-    return ApiResponse.json(200, Json.type(StaffMembers.class), new StaffMembers(items));
+    return ApiResponse.json(200, new StaffMembers(items));
   }
 
   private ApiResponse invite(Exchange exchange) throws InterruptedException {
-    NewStaffMember body = exchange.body(NEW);
+    NewStaffMember body = exchange.body(NewStaffMember.class);
     String workspace = workspace(exchange);
     CommandVersionGuard.require(context.catalogue(), VersionedFeature.CHECKOUT_AND_STAFF);
     String name = NormalizedText.clean(body.name());
@@ -123,7 +130,7 @@ final class StaffEndpoints {
   }
 
   private ApiResponse inviteAgain(Exchange exchange) throws InterruptedException {
-    boolean reset = Boolean.TRUE.equals(exchange.body(AGAIN).resetSecondFactor());
+    boolean reset = Boolean.TRUE.equals(exchange.body(Reinvitation.class).resetSecondFactor());
     Stored stored = other(exchange);
     return invitation(
         exchange,
@@ -152,12 +159,11 @@ final class StaffEndpoints {
             code.path(),
             code.size(),
             emails.send(stored, "invited", link.token()));
-    return ApiResponse.json(201, Json.type(Invitation.class), invitation)
-        .with("cache-control", "no-store");
+    return ApiResponse.json(201, invitation).with("cache-control", "no-store");
   }
 
   private ApiResponse setRole(Exchange exchange) throws InterruptedException {
-    StaffRole body = exchange.body(ROLE);
+    StaffRole body = exchange.body(StaffRole.class);
     Stored stored = other(exchange);
     StaffAccount account = stored.account().withRole(KeyRoleNames.of(body.role()));
     // An invitation has no grant from which a restore could learn its earlier role.

@@ -2,17 +2,15 @@ package io.seatkeeper.server.api.texts;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
 import io.seatkeeper.server.api.texts.TextRequests.PageText;
 import io.seatkeeper.server.api.texts.TextRequests.PageTextItems;
 import io.seatkeeper.server.api.texts.TextRequests.Wording;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.ticketing.page.PageTexts;
@@ -24,7 +22,6 @@ import org.jspecify.annotations.Nullable;
 /** Endpoints that list the texts of the buyers' pages and let an organiser override them. */
 public final class TextEndpoints {
   private static final String PATH = "/v1/texts/{language}/{text}";
-  private static final JsonBody<Wording> WORDING = JsonBody.of(Wording.class);
 
   private final CustomTextStore store;
 
@@ -34,10 +31,15 @@ public final class TextEndpoints {
 
   public List<Route> routes() {
     return List.of(
-        Route.read("/v1/texts/{language}", RouteAccess.SECRET, Endpoint.blocking(this::list))
-            .allowing(READER, BOX_OFFICE),
-        Route.put(PATH, RouteAccess.SECRET, Endpoint.blocking(this::word)),
-        Route.delete(PATH, RouteAccess.SECRET, Endpoint.blocking(this::forget)));
+        Route.read("/v1/texts/{language}", WORKSPACE, SECRET)
+            .allowing(READER, BOX_OFFICE)
+            .returning(200, PageTextItems.class)
+            .handle(this::list),
+        Route.put(PATH, WORKSPACE, SECRET)
+            .accepting(Wording.class)
+            .returning(200, PageText.class)
+            .handle(this::word),
+        Route.delete(PATH, WORKSPACE, SECRET).returning(204).handle(this::forget));
   }
 
   private ApiResponse list(Exchange exchange) {
@@ -46,7 +48,6 @@ public final class TextEndpoints {
     NavigableMap<String, Wording> own = store.own(exchange.credential().workspace(), language);
     return ApiResponse.json(
         200,
-        Json.type(PageTextItems.class),
         new PageTextItems(
             language,
             originals.entrySet().stream()
@@ -60,14 +61,12 @@ public final class TextEndpoints {
   }
 
   private ApiResponse word(Exchange exchange) throws InterruptedException {
-    Wording wording = exchange.body(WORDING);
+    Wording wording = exchange.body(Wording.class);
     Map<String, String> original = original(exchange);
     CustomTextCheck.check(wording, original);
     keep(exchange, wording);
     return ApiResponse.json(
-        200,
-        Json.type(PageText.class),
-        new PageText(exchange.param("text"), CustomTextCheck.wording(original), wording));
+        200, new PageText(exchange.param("text"), CustomTextCheck.wording(original), wording));
   }
 
   private ApiResponse forget(Exchange exchange) throws InterruptedException {

@@ -3,6 +3,10 @@ package io.seatkeeper.server.api.tickets;
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.DOOR;
 import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+import static io.seatkeeper.server.route.RouteTrait.ALLOWED_IN_QUARANTINE;
 
 import io.avaje.jsonb.JsonType;
 import io.seatkeeper.core.chart.Venue;
@@ -34,15 +38,13 @@ import io.seatkeeper.server.api.tickets.CheckInBodies.TwiceIn;
 import io.seatkeeper.server.auth.ScannerToken;
 import io.seatkeeper.server.charts.SeatLabelRowSplitter;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.ticketing.ticket.CheckInTally;
 import io.seatkeeper.server.ticketing.ticket.PhoneScans;
 import io.seatkeeper.server.ticketing.ticket.Scan;
@@ -60,10 +62,6 @@ import java.util.regex.Pattern;
 
 /** The check-in routes for scanners and the box office. */
 public final class CheckInEndpoints {
-  private static final JsonBody<NewDoorPass> NEW = JsonBody.of(NewDoorPass.class);
-  private static final JsonBody<OpenDoor> OPEN = JsonBody.of(OpenDoor.class);
-  private static final JsonBody<AskPlaces> PLACES = JsonBody.of(AskPlaces.class);
-  private static final JsonBody<SendScans> SCANS = JsonBody.of(SendScans.class);
   private static final JsonType<Places> PLACES_ANSWER = Json.type(Places.class);
   private static final Duration SCANS_TAKEN = Duration.ofDays(7);
   private static final Pattern PHONE = Pattern.compile("[0-9a-f]{12}");
@@ -92,22 +90,40 @@ public final class CheckInEndpoints {
 
   public List<Route> routes() {
     return List.of(
-        Route.ask("/v1/door-passes", RouteAccess.SECRET, Endpoint.blocking(this::make))
-            .allowing(DOOR, BOX_OFFICE),
-        Route.delete(
-                "/v1/events/{event}/door-passes",
-                RouteAccess.SECRET,
-                Endpoint.blocking(this::endAll))
-            .allowing(DOOR, BOX_OFFICE),
-        Route.ask("/v1/door", RouteAccess.OPEN, Endpoint.blocking(this::open)),
-        Route.ask("/v1/door/places", RouteAccess.OPEN, Endpoint.blocking(this::places)),
-        Route.ask("/v1/door/scans", RouteAccess.OPEN, Endpoint.blocking(this::scans)),
-        Route.read("/v1/events/{event}/door", RouteAccess.SECRET, Endpoint.blocking(this::figures))
-            .allowing(READER, DOOR, BOX_OFFICE));
+        Route.postUnkeyed("/v1/door-passes", WORKSPACE, SECRET)
+            .allowing(DOOR, BOX_OFFICE)
+            .with(ALLOWED_IN_QUARANTINE)
+            .accepting(NewDoorPass.class)
+            .returning(201, MadeDoorPass.class)
+            .handle(this::make),
+        Route.delete("/v1/events/{event}/door-passes", EVENT, SECRET)
+            .allowing(DOOR, BOX_OFFICE)
+            .with(ALLOWED_IN_QUARANTINE)
+            .returning(204)
+            .handle(this::endAll),
+        Route.postUnkeyed("/v1/door", WORKSPACE, RouteAccess.OPEN)
+            .with(ALLOWED_IN_QUARANTINE)
+            .accepting(OpenDoor.class)
+            .returning(200, OpenedDoor.class)
+            .handle(this::open),
+        Route.postUnkeyed("/v1/door/places", WORKSPACE, RouteAccess.OPEN)
+            .with(ALLOWED_IN_QUARANTINE)
+            .accepting(AskPlaces.class)
+            .returning(200, Places.class)
+            .handle(this::places),
+        Route.postUnkeyed("/v1/door/scans", WORKSPACE, RouteAccess.OPEN)
+            .with(ALLOWED_IN_QUARANTINE)
+            .accepting(SendScans.class)
+            .returning(200, Scans.class)
+            .handle(this::scans),
+        Route.read("/v1/events/{event}/door", EVENT, SECRET)
+            .allowing(READER, DOOR, BOX_OFFICE)
+            .returning(200, DoorFigures.class)
+            .handle(this::figures));
   }
 
   private ApiResponse make(Exchange exchange) throws InterruptedException {
-    NewDoorPass body = exchange.body(NEW);
+    NewDoorPass body = exchange.body(NewDoorPass.class);
     List<ShowTimeParser> times = new ArrayList<>();
     for (String key : body.events()) {
       EventMetadata metadata = events.find(WorkspaceScope.of(exchange), key);
@@ -129,7 +145,7 @@ public final class CheckInEndpoints {
             exchange.origin() + link,
             code.path(),
             code.size());
-    return ApiResponse.json(201, Json.type(MadeDoorPass.class), made);
+    return ApiResponse.json(201, made);
   }
 
   private ApiResponse endAll(Exchange exchange) throws InterruptedException {
@@ -139,7 +155,7 @@ public final class CheckInEndpoints {
   }
 
   private ApiResponse open(Exchange exchange) {
-    ScannerToken token = keys.verified(exchange.body(OPEN).pass());
+    ScannerToken token = keys.verified(exchange.body(OpenDoor.class).pass());
     List<DoorEvent> found = new ArrayList<>();
     for (String key : token.events()) {
       EventMetadata metadata = event(token, key);
@@ -162,11 +178,11 @@ public final class CheckInEndpoints {
             time.millis(),
             Base64.getEncoder().encodeToString(key),
             found);
-    return ApiResponse.json(200, Json.type(OpenedDoor.class), door);
+    return ApiResponse.json(200, door);
   }
 
   private ApiResponse places(Exchange exchange) {
-    AskPlaces body = exchange.body(PLACES);
+    AskPlaces body = exchange.body(AskPlaces.class);
     EventMetadata metadata = event(keys.verified(body.pass()), body.event());
     CheckInList list = cache.of(metadata);
     boolean knowsHouse =
@@ -206,7 +222,7 @@ public final class CheckInEndpoints {
   }
 
   private ApiResponse scans(Exchange exchange) throws InterruptedException {
-    SendScans body = exchange.body(SCANS);
+    SendScans body = exchange.body(SendScans.class);
     ScannerToken token = keys.verified(body.pass(), SCANS_TAKEN);
     EventMetadata metadata = event(token, body.event());
     if (!PHONE.matcher(body.phone()).matches()) {
@@ -286,10 +302,7 @@ public final class CheckInEndpoints {
                         entered(each.second())))
             .toList();
     int expected = list.people();
-    return ApiResponse.json(
-        200,
-        Json.type(DoorFigures.class),
-        new DoorFigures(expected, tally.inside(), entrances, twice));
+    return ApiResponse.json(200, new DoorFigures(expected, tally.inside(), entrances, twice));
   }
 
   private static String label(EventMetadata metadata, int object) {

@@ -2,17 +2,20 @@ package io.seatkeeper.server.api.tickets;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.OPTIONAL;
+import static io.seatkeeper.server.route.RouteAccess.PUBLIC;
+import static io.seatkeeper.server.route.RouteScope.ORDER;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+import static io.seatkeeper.server.route.RouteTrait.NEEDS_LINK_KEY;
 
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.route.Content;
 import io.seatkeeper.server.ticketing.page.PageTexts;
 import io.seatkeeper.server.ticketing.page.TicketTexts;
 import io.seatkeeper.server.ticketing.ticket.TicketBodies.PublicTicketKey;
@@ -44,22 +47,22 @@ public final class TicketEndpoints {
 
   public List<Route> routes() {
     return List.of(
-        Route.read(
-                "/v1/events/{event}/orders/{order}/tickets",
-                RouteAccess.OPTIONAL,
-                Endpoint.blocking(
-                    exchange ->
-                        ApiResponse.json(200, Json.type(Tickets.class), service.read(exchange))))
+        Route.read("/v1/events/{event}/orders/{order}/tickets", ORDER, OPTIONAL)
             .allowing(READER, BOX_OFFICE)
-            .taking("key", "ticket", Route.AFTER),
-        Route.read(
-                "/v1/events/{event}/orders/{order}/tickets.pdf",
-                RouteAccess.OPTIONAL,
-                Endpoint.blocking(this::print))
+            .with(NEEDS_LINK_KEY)
+            .query("key", "ticket", Route.AFTER)
+            .returning(200, Tickets.class)
+            .handle(exchange -> ApiResponse.json(200, service.read(exchange))),
+        Route.read("/v1/events/{event}/orders/{order}/tickets.pdf", ORDER, OPTIONAL)
             .allowing(BOX_OFFICE)
-            .taking("key", "ticket", Route.AFTER, "lang", "paper"),
-        Route.get("/v1/ticket-key", RouteAccess.PUBLIC, Endpoint.blocking(this::publicKey))
-            .allowing(READER, BOX_OFFICE));
+            .with(NEEDS_LINK_KEY)
+            .query("key", "ticket", Route.AFTER, "lang", "paper")
+            .returning(200, Content.PDF)
+            .handle(this::print),
+        Route.get("/v1/ticket-key", WORKSPACE, PUBLIC)
+            .allowing(READER, BOX_OFFICE)
+            .returning(200, PublicTicketKey.class)
+            .handle(this::publicKey));
   }
 
   private ApiResponse print(Exchange exchange) {
@@ -92,9 +95,7 @@ public final class TicketEndpoints {
             .publicKey()
             .getEncoded();
     return ApiResponse.json(
-        200,
-        Json.type(PublicTicketKey.class),
-        new PublicTicketKey(ALGORITHM, Base64.getEncoder().encodeToString(key)));
+        200, new PublicTicketKey(ALGORITHM, Base64.getEncoder().encodeToString(key)));
   }
 
   private static boolean isForRoll(Exchange exchange) {

@@ -1,5 +1,8 @@
 package io.seatkeeper.server.api.tickets;
 
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.ORDER;
+
 import io.seatkeeper.core.command.KeyRole;
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.order.TicketChange;
@@ -9,11 +12,8 @@ import io.seatkeeper.server.api.orders.OrderEndpoints;
 import io.seatkeeper.server.api.orders.OrderService;
 import io.seatkeeper.server.api.orders.OrderService.Found;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
-import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.ticketing.ticket.TicketBodies.TicketHolder;
 import io.seatkeeper.server.ticketing.ticket.TicketBodies.TicketHolderList;
 import io.seatkeeper.server.ticketing.ticket.TicketBodies.TicketResale;
@@ -34,11 +34,10 @@ record TicketHolderEndpoint(
     TicketAccess access) {
 
   Route route() {
-    return Route.read(
-            "/v1/events/{event}/orders/{order}/holders",
-            RouteAccess.SECRET,
-            Endpoint.blocking(this::list))
-        .allowing(KeyRole.BOX_OFFICE);
+    return Route.read("/v1/events/{event}/orders/{order}/holders", ORDER, SECRET)
+        .allowing(KeyRole.BOX_OFFICE)
+        .returning(200, TicketHolderList.class)
+        .handle(this::list);
   }
 
   private ApiResponse list(Exchange exchange) {
@@ -87,7 +86,7 @@ record TicketHolderEndpoint(
                           "",
                           "")));
     }
-    return ApiResponse.json(200, Json.type(TicketHolderList.class), new TicketHolderList(items));
+    return ApiResponse.json(200, new TicketHolderList(items));
   }
 
   /** The ticket that ended an order is still in its lines. */

@@ -1,5 +1,8 @@
 package io.seatkeeper.server.api.waitingroom;
 
+import static io.seatkeeper.server.route.RouteAccess.OPEN;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.state.WaitingRoomView;
 import io.seatkeeper.core.waitingroom.AdmittedVisitor;
@@ -10,13 +13,10 @@ import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.CacheHeaders;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.Base64Url;
-import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.ResponseSchema;
 import io.seatkeeper.server.ticketing.waitingroom.DrandBeacon;
 import io.seatkeeper.server.ticketing.waitingroom.JoinBatchReceipt;
@@ -47,11 +47,15 @@ public final class QueueDrawEndpoints {
 
   public List<Route> routes() {
     return List.of(
-        Route.get(PATH + "/draw", RouteAccess.OPEN, Endpoint.blocking(this::draw)),
-        Route.get(PATH + "/batches", RouteAccess.OPEN, Endpoint.blocking(this::batches))
-            .taking(LIMIT, Route.AFTER),
-        Route.get(PATH + "/entries", RouteAccess.OPEN, Endpoint.blocking(this::entries))
-            .taking(LIMIT, Route.AFTER));
+        Route.get(PATH + "/draw", EVENT, OPEN).returning(200, Draw.class).handle(this::draw),
+        Route.get(PATH + "/batches", EVENT, OPEN)
+            .integerQuery(LIMIT, Route.AFTER)
+            .returning(200, Batches.class)
+            .handle(this::batches),
+        Route.get(PATH + "/entries", EVENT, OPEN)
+            .integerQuery(LIMIT, Route.AFTER)
+            .returning(200, Entries.class)
+            .handle(this::entries));
   }
 
   /** The first draw of a line, and what all its draws share. */
@@ -123,7 +127,7 @@ public final class QueueDrawEndpoints {
   private ApiResponse draw(Exchange exchange) {
     EventMetadata metadata = events.find(exchange);
     String key = Base64Url.of(keys.signing(metadata).publicKey().getEncoded());
-    return answer(Draw.class, WaitingRoomLookup.read(metadata, room -> drawOf(room, key)));
+    return answer(WaitingRoomLookup.read(metadata, room -> drawOf(room, key)));
   }
 
   private static Draw drawOf(WaitingRoomView room, String key) {
@@ -183,9 +187,7 @@ public final class QueueDrawEndpoints {
                 JoinBatchReceipt.Kind.LISTED,
                 seen.items())
             .signedWith(keys.signing(metadata));
-    return answer(
-        Batches.class,
-        new Batches(seen.items().stream().map(Batch::of).toList(), seen.next(), now, signature));
+    return answer(new Batches(seen.items().stream().map(Batch::of).toList(), seen.next(), now, signature));
   }
 
   /** Somebody who was let in; a guest has nothing but the number. */
@@ -218,8 +220,7 @@ public final class QueueDrawEndpoints {
     Part<AdmittedVisitor> seen =
         WaitingRoomLookup.read(
             events.find(exchange), room -> window.of(room.entries(), room::entry));
-    return answer(
-        Entries.class, new Entries(seen.items().stream().map(Entry::of).toList(), seen.next()));
+    return answer(new Entries(seen.items().stream().map(Entry::of).toList(), seen.next()));
   }
 
   /** What somebody asked for of a list that only grows. */
@@ -243,7 +244,7 @@ public final class QueueDrawEndpoints {
   /** Some of a list, and where it goes on; null where it ends. */
   private record Part<T>(List<T> items, @Nullable Long next) {}
 
-  private static <T> ApiResponse answer(Class<T> type, T document) {
-    return ApiResponse.json(200, Json.type(type), document).forEverybody(CacheHeaders.CROWDS);
+  private static ApiResponse answer(Record document) {
+    return ApiResponse.json(200, document).forEverybody(CacheHeaders.CROWDS);
   }
 }

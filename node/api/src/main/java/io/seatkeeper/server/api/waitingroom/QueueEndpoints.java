@@ -1,6 +1,10 @@
 package io.seatkeeper.server.api.waitingroom;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.server.route.RouteAccess.OPEN;
+import static io.seatkeeper.server.route.RouteAccess.PUBLIC;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
 
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Request;
@@ -14,15 +18,13 @@ import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.PublicKeyRestrictions;
 import io.seatkeeper.server.api.context.TokenLeaseConverter;
+import io.seatkeeper.server.api.waitingroom.QueueBodies.Line;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.auth.HoldToken;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.json.ApiDoc;
-import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.json.ResponseSchema;
 import java.security.SecureRandom;
 import java.util.List;
@@ -32,7 +34,6 @@ import java.util.List;
  */
 public final class QueueEndpoints {
   private static final String PATH = "/v1/events/{event}/line";
-  private static final JsonBody<QueueRequests.Entry> ENTRY = JsonBody.of(QueueRequests.Entry.class);
 
   private final TimeSource time;
   private final QueueStatusCache cache;
@@ -56,13 +57,20 @@ public final class QueueEndpoints {
 
   public List<Route> routes() {
     return List.of(
-        Route.get(
-            PATH,
-            RouteAccess.OPEN,
-            exchange ->
-                cache.with(
-                    exchange, exchange.param("event"), notice -> exchange.answer(notice.answer()))),
-        Route.ask(PATH + "/entries", RouteAccess.PUBLIC, this::enter).allowing(BOX_OFFICE));
+        Route.get(PATH, EVENT, OPEN)
+            .returning(200, Line.class)
+            .handleOnLoop(
+                exchange ->
+                    cache.with(
+                        exchange,
+                        exchange.param("event"),
+                        notice -> exchange.answer(notice.answer()))),
+        Route.postUnkeyed(PATH + "/entries", EVENT, PUBLIC)
+            .allowing(BOX_OFFICE)
+            .with(RETURNS_TOKEN)
+            .accepting(QueueRequests.Entry.class)
+            .returning(201, LetIn.class)
+            .handleOnLoop(this::enter));
   }
 
   /** Somebody who was let in. */
@@ -80,7 +88,7 @@ public final class QueueEndpoints {
   }
 
   private void enter(Exchange exchange) {
-    QueueRequests.Entry body = exchange.body(ENTRY);
+    QueueRequests.Entry body = exchange.body(QueueRequests.Entry.class);
     String key = exchange.param("event");
     Bytes path = Bytes.copyOf(QueueRequests.bytes(body.path(), "/path"));
     byte[] secret = QueueRequests.bytes(body.secret(), "/secret");
@@ -128,8 +136,6 @@ public final class QueueEndpoints {
                 .tokens()
                 .again(entered.token(), tokenLeaseConverter.nowMillis(), left, buyer);
     return ApiResponse.json(
-        201,
-        Json.type(LetIn.class),
-        LetIn.of(exchange.credential(), exchange.param("event"), first, left, time.millis()));
+        201, LetIn.of(exchange.credential(), exchange.param("event"), first, left, time.millis()));
   }
 }

@@ -1,6 +1,8 @@
 package io.seatkeeper.server.api.waitingroom;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.server.route.RouteAccess.OPTIONAL;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
 
 import io.seatkeeper.core.command.WaitingRoomSettings;
 import io.seatkeeper.core.outcome.Rejection;
@@ -12,11 +14,8 @@ import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.Base64Url;
-import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.json.ResponseSchema;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
@@ -32,8 +31,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The route that joins an event's queue. */
 public final class QueueJoinEndpoint {
-
-  private static final JsonBody<QueueRequests.Join> JOIN = JsonBody.of(QueueRequests.Join.class);
 
   /** Nobody new is drawn in the last moments, so that nobody can choose the last slip. */
   private static final long QUIET_MILLIS = 15_000;
@@ -60,8 +57,11 @@ public final class QueueJoinEndpoint {
   }
 
   Route route() {
-    return Route.ask("/v1/events/{event}/line", RouteAccess.OPTIONAL, this::join)
-        .allowing(BOX_OFFICE);
+    return Route.postUnkeyed("/v1/events/{event}/line", EVENT, OPTIONAL)
+        .allowing(BOX_OFFICE)
+        .accepting(QueueRequests.Join.class)
+        .returning(201, Joined.class)
+        .handleOnLoop(this::join);
   }
 
   /** A place in line. */
@@ -79,7 +79,7 @@ public final class QueueJoinEndpoint {
       @ApiDoc("Proof that you joined. Keep it.") PlaceInLine.Receipt receipt) {}
 
   private void join(Exchange exchange) {
-    QueueRequests.Join body = exchange.body(JOIN);
+    QueueRequests.Join body = exchange.body(QueueRequests.Join.class);
     String key = exchange.param("event");
     cache.with(exchange, key, notice -> join(exchange, key, notice, body));
   }
@@ -150,7 +150,6 @@ public final class QueueJoinEndpoint {
     exchange.answer(
         ApiResponse.json(
             201,
-            Json.type(Joined.class),
             new Joined(
                 place.batch(),
                 place.leaf(),

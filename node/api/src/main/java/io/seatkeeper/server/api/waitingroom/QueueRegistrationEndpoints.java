@@ -1,5 +1,9 @@
 package io.seatkeeper.server.api.waitingroom;
 
+import static io.seatkeeper.server.route.RouteAccess.OPEN;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
 import static java.util.Objects.requireNonNullElse;
 
 import io.seatkeeper.core.outcome.Rejection;
@@ -12,14 +16,10 @@ import io.seatkeeper.server.auth.FailedAttemptLimiter;
 import io.seatkeeper.server.auth.SignedPromoCodes;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.ClientConnection;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.Base64Url;
-import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.json.ResponseSchema;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
@@ -42,12 +42,6 @@ import org.jspecify.annotations.Nullable;
 public final class QueueRegistrationEndpoints {
 
   private static final String ROOM = "/v1/events/{event}/waiting-room";
-  private static final JsonBody<QueueRequests.RegistrationWays> WAYS =
-      JsonBody.of(QueueRequests.RegistrationWays.class);
-  private static final JsonBody<QueueRequests.NewLineCodes> CODES =
-      JsonBody.of(QueueRequests.NewLineCodes.class);
-  private static final JsonBody<QueueRequests.Registering> PERSON =
-      JsonBody.of(QueueRequests.Registering.class);
   private static final Pattern MAIL =
       Pattern.compile("[^\\s@,;<>()\"\\\\]+@[^\\s@,;<>()]+\\.[^\\s@,;<>()]+");
   private static final Pattern PHONE = Pattern.compile("\\+[1-9][0-9]{6,14}");
@@ -80,13 +74,21 @@ public final class QueueRegistrationEndpoints {
 
   List<Route> routes() {
     return List.of(
-        Route.put(ROOM + "/registration", RouteAccess.SECRET, Endpoint.blocking(this::set)),
-        Route.ask(ROOM + "/codes", RouteAccess.SECRET, Endpoint.blocking(this::makeCodes))
-            .replaying(Route.Replay.CACHED),
-        Route.ask(
-            "/v1/events/{event}/line/registrations",
-            RouteAccess.OPEN,
-            Endpoint.blocking(this::register)));
+        Route.put(ROOM + "/registration", EVENT, SECRET)
+            .with(RETURNS_TOKEN)
+            .accepting(QueueRequests.RegistrationWays.class)
+            .returning(200, Ways.class)
+            .handle(this::set),
+        Route.postUnkeyed(ROOM + "/codes", EVENT, SECRET)
+            .with(RETURNS_TOKEN)
+            .replaying(Route.Replay.CACHED)
+            .accepting(QueueRequests.NewLineCodes.class)
+            .returning(201, LineCodes.class)
+            .handle(this::makeCodes),
+        Route.postUnkeyed("/v1/events/{event}/line/registrations", EVENT, OPEN)
+            .accepting(QueueRequests.Registering.class)
+            .returning(201, Registered.class)
+            .handle(this::register));
   }
 
   /** How people register. */
@@ -117,7 +119,7 @@ public final class QueueRegistrationEndpoints {
   }
 
   private ApiResponse set(Exchange exchange) throws InterruptedException {
-    QueueRequests.RegistrationWays wish = exchange.body(WAYS);
+    QueueRequests.RegistrationWays wish = exchange.body(QueueRequests.RegistrationWays.class);
     EventMetadata metadata = own(exchange);
     if (Boolean.TRUE.equals(wish.mail())) {
       links.requireMail(exchange.credential().workspace());
@@ -140,8 +142,7 @@ public final class QueueRegistrationEndpoints {
                     requireNonNullElse(wish.code(), was.byCode()),
                     was.codes()));
     return CommandDispatcher.stamped(
-        ApiResponse.json(
-            200, Json.type(Ways.class), Ways.of(changed.record(), keys.ofTexts(metadata).text())),
+        ApiResponse.json(200, Ways.of(changed.record(), keys.ofTexts(metadata).text())),
         changed.reply());
   }
 
@@ -173,7 +174,7 @@ public final class QueueRegistrationEndpoints {
           List<String> codes) {}
 
   private ApiResponse makeCodes(Exchange exchange) throws InterruptedException {
-    int count = exchange.body(CODES).count();
+    int count = exchange.body(QueueRequests.NewLineCodes.class).count();
     EventMetadata metadata = own(exchange);
     DocumentStore.Changed<QueueSupplementalSettings> changed =
         store.change(metadata, was -> withCodes(was, count));
@@ -182,8 +183,7 @@ public final class QueueRegistrationEndpoints {
         IntStream.range(made - count, made)
             .mapToObj(keys.registrations(metadata).codes()::code)
             .toList();
-    return CommandDispatcher.stamped(
-        ApiResponse.json(201, Json.type(LineCodes.class), new LineCodes(codes)), changed.reply());
+    return CommandDispatcher.stamped(ApiResponse.json(201, new LineCodes(codes)), changed.reply());
   }
 
   private static QueueSupplementalSettings withCodes(QueueSupplementalSettings was, int more) {
@@ -214,7 +214,7 @@ public final class QueueRegistrationEndpoints {
           @Nullable String registration) {}
 
   private ApiResponse register(Exchange exchange) throws InterruptedException {
-    QueueRequests.Registering person = exchange.body(PERSON);
+    QueueRequests.Registering person = exchange.body(QueueRequests.Registering.class);
     if (Stream.of(person.mail(), person.phone(), person.code()).filter(Objects::nonNull).count()
         != 1) {
       throw Problem.of(
@@ -261,7 +261,7 @@ public final class QueueRegistrationEndpoints {
   }
 
   private static ApiResponse registered(@Nullable String registration) {
-    return ApiResponse.json(201, Json.type(Registered.class), new Registered(registration));
+    return ApiResponse.json(201, new Registered(registration));
   }
 
   private String callerOf(Exchange exchange) {

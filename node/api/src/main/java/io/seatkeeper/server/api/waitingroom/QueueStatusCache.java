@@ -11,7 +11,6 @@ import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.CacheHeaders;
 import io.seatkeeper.server.exchange.Exchange;
-import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.ticketing.waitingroom.QueueRegistrationSecrets;
 import io.seatkeeper.server.ticketing.waitingroom.QueueSpeedEstimator;
@@ -185,8 +184,7 @@ public final class QueueStatusCache {
     }
     return new Notice(
         event,
-        ApiResponse.json(200, Json.type(QueueBodies.Line.class), seen.line())
-            .forEverybody(CacheHeaders.CROWDS),
+        ApiResponse.json(200, seen.line()).forEverybody(CacheHeaders.CROWDS),
         seen.plan(),
         seen.drawAtWallMillis(),
         seen.insideMillis(),

@@ -2,6 +2,9 @@ package io.seatkeeper.server.api.waitingroom;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
 
 import io.seatkeeper.core.command.AdmissionPolicy;
 import io.seatkeeper.core.command.Bytes;
@@ -23,13 +26,9 @@ import io.seatkeeper.server.api.context.PublicKeyRestrictions;
 import io.seatkeeper.server.api.context.TokenLeaseConverter;
 import io.seatkeeper.server.auth.HoldToken;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.json.ApiDoc;
-import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.json.ResponseSchema;
 import io.seatkeeper.server.metrics.WaitingRoomStatistics;
 import io.seatkeeper.server.problem.Problem;
@@ -39,7 +38,6 @@ import io.seatkeeper.server.text.NormalizedText;
 import io.seatkeeper.server.ticketing.waitingroom.DrandBeacon;
 import io.seatkeeper.server.ticketing.waitingroom.SeedDifficulty;
 import io.seatkeeper.server.webhook.WebhookUrlPolicy;
-import io.vertx.core.http.HttpMethod;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Locale;
@@ -50,17 +48,7 @@ import org.jspecify.annotations.Nullable;
 /** The organiser's routes for waiting rooms. */
 public final class WaitingRoomEndpoints {
   private static final String PATH = "/v1/events/{event}/waiting-room";
-  private static final JsonBody<QueueRequests.WaitingRoom> ROOM =
-      JsonBody.of(QueueRequests.WaitingRoom.class);
-  private static final JsonBody<QueueRequests.Door> DOOR = JsonBody.of(QueueRequests.Door.class);
-  private static final JsonBody<QueueRequests.Guest> GUEST = JsonBody.of(QueueRequests.Guest.class);
 
-  private static final JsonBody<QueueRequests.LineMessage> MESSAGE =
-      JsonBody.of(QueueRequests.LineMessage.class);
-  private static final JsonBody<QueueRequests.MoreTime> TIME =
-      JsonBody.of(QueueRequests.MoreTime.class);
-  private static final JsonBody<QueueRequests.MorePeople> PEOPLE =
-      JsonBody.of(QueueRequests.MorePeople.class);
   private static final long OPENS_BEFORE_MILLIS = 3_600_000;
   private static final long DRAW_BEFORE_MILLIS = 120_000;
   private static final long INSIDE_MILLIS = 600_000;
@@ -93,24 +81,42 @@ public final class WaitingRoomEndpoints {
 
   public List<Route> routes() {
     return List.of(
-        Route.read(PATH, RouteAccess.SECRET, Endpoint.blocking(this::read))
-            .allowing(READER, BOX_OFFICE),
-        Route.put(PATH, RouteAccess.SECRET, Endpoint.blocking(this::set)),
-        Route.put(PATH + "/door", RouteAccess.SECRET, Endpoint.blocking(this::setDoor)),
-        Route.put(PATH + "/message", RouteAccess.SECRET, Endpoint.blocking(this::say)),
-        Route.change(
-            HttpMethod.POST,
-            PATH + "/extensions",
-            RouteAccess.SECRET,
-            Endpoint.blocking(this::addTime)),
-        Route.change(
-            HttpMethod.POST,
-            PATH + "/calls",
-            RouteAccess.SECRET,
-            Endpoint.blocking(this::callMore)),
-        Route.ask(PATH + "/guests", RouteAccess.SECRET, Endpoint.blocking(this::letIn))
+        Route.read(PATH, EVENT, SECRET)
+            .allowing(READER, BOX_OFFICE)
+            .returning(200, Room.class)
+            .handle(this::read),
+        Route.put(PATH, EVENT, SECRET)
+            .with(RETURNS_TOKEN)
+            .accepting(QueueRequests.WaitingRoom.class)
+            .returning(200, Room.class)
+            .handle(this::set),
+        Route.put(PATH + "/door", EVENT, SECRET)
+            .with(RETURNS_TOKEN)
+            .accepting(QueueRequests.Door.class)
+            .returning(200, Room.class)
+            .handle(this::setDoor),
+        Route.put(PATH + "/message", EVENT, SECRET)
+            .with(RETURNS_TOKEN)
+            .accepting(QueueRequests.LineMessage.class)
+            .returning(200, Room.class)
+            .handle(this::say),
+        Route.post(PATH + "/extensions", EVENT, SECRET)
+            .with(RETURNS_TOKEN)
+            .accepting(QueueRequests.MoreTime.class)
+            .returning(200, Room.class)
+            .handle(this::addTime),
+        Route.post(PATH + "/calls", EVENT, SECRET)
+            .with(RETURNS_TOKEN)
+            .accepting(QueueRequests.MorePeople.class)
+            .returning(200, Room.class)
+            .handle(this::callMore),
+        Route.postUnkeyed(PATH + "/guests", EVENT, SECRET)
+            .allowing(BOX_OFFICE)
+            .with(RETURNS_TOKEN)
             .replaying(Route.Replay.CACHED)
-            .allowing(BOX_OFFICE));
+            .accepting(QueueRequests.Guest.class)
+            .returning(201, QueueEndpoints.LetIn.class)
+            .handle(this::letIn));
   }
 
   /**
@@ -206,11 +212,11 @@ public final class WaitingRoomEndpoints {
     if (room == null) {
       throw Problems.eventUnknown(metadata.key()).thrown();
     }
-    return ApiResponse.json(200, Json.type(Room.class), room);
+    return ApiResponse.json(200, room);
   }
 
   private ApiResponse set(Exchange exchange) throws InterruptedException {
-    QueueRequests.WaitingRoom body = exchange.body(ROOM);
+    QueueRequests.WaitingRoom body = exchange.body(QueueRequests.WaitingRoom.class);
     String beacon = body.beacon() == null ? "" : beacon(body.beacon()).name();
     return change(
         exchange,
@@ -290,7 +296,7 @@ public final class WaitingRoomEndpoints {
   }
 
   private ApiResponse setDoor(Exchange exchange) throws InterruptedException {
-    QueueRequests.Door body = exchange.body(DOOR);
+    QueueRequests.Door body = exchange.body(QueueRequests.Door.class);
     int perMinute = body.perMinute() == null ? 0 : body.perMinute();
     return change(
         exchange,
@@ -300,7 +306,7 @@ public final class WaitingRoomEndpoints {
   }
 
   private ApiResponse say(Exchange exchange) throws InterruptedException {
-    String text = NormalizedText.clean(exchange.body(MESSAGE).text());
+    String text = NormalizedText.clean(exchange.body(QueueRequests.LineMessage.class).text());
     EventMetadata metadata = events.find(exchange);
     Reply reply =
         store
@@ -314,7 +320,7 @@ public final class WaitingRoomEndpoints {
   }
 
   private ApiResponse addTime(Exchange exchange) throws InterruptedException {
-    long millis = exchange.body(TIME).millis();
+    long millis = exchange.body(QueueRequests.MoreTime.class).millis();
     return change(
         exchange,
         metadata ->
@@ -324,7 +330,7 @@ public final class WaitingRoomEndpoints {
   }
 
   private ApiResponse callMore(Exchange exchange) throws InterruptedException {
-    int people = exchange.body(PEOPLE).people();
+    int people = exchange.body(QueueRequests.MorePeople.class).people();
     return change(
         exchange,
         metadata ->
@@ -344,7 +350,7 @@ public final class WaitingRoomEndpoints {
   }
 
   private ApiResponse letIn(Exchange exchange) throws InterruptedException {
-    QueueRequests.Guest body = exchange.body(GUEST);
+    QueueRequests.Guest body = exchange.body(QueueRequests.Guest.class);
     String buyer = PublicKeyRestrictions.buyer(exchange.credential(), body.buyer(), null);
     return dispatcher.whileMoving(
         () -> {
@@ -364,8 +370,7 @@ public final class WaitingRoomEndpoints {
           QueueEndpoints.LetIn answer =
               QueueEndpoints.LetIn.of(
                   exchange.credential(), metadata.key(), token, inside, time.millis());
-          return CommandDispatcher.stamped(
-              ApiResponse.json(201, Json.type(QueueEndpoints.LetIn.class), answer), reply);
+          return CommandDispatcher.stamped(ApiResponse.json(201, answer), reply);
         });
   }
 }

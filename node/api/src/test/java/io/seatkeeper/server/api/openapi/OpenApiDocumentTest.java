@@ -1,19 +1,23 @@
 package io.seatkeeper.server.api.openapi;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.StreamReadFeature;
-import io.seatkeeper.server.api.context.ClasspathFile;
+import io.seatkeeper.core.command.KeyRole;
+import io.seatkeeper.server.api.access.KeyRequests;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.route.RouteAccess;
+import io.seatkeeper.server.route.RouteScope;
+import io.seatkeeper.testsupport.Repository;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,81 +25,60 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** How the API's description is put together; {@code OpenApiTest} holds it to the node. */
 class OpenApiDocumentTest {
-  private static final Pattern SCHEMA = Pattern.compile("\"#/components/schemas/(\\w+)\"");
-
-  private static final JsonObject SHARED =
-      new JsonObject(
-          """
-          {"paths": {}, "components": {"schemas": {"Problem": {}}}}
-          """);
-
-  private static JsonObject part(List<String> paths, List<String> schemas) {
-    return new JsonObject().put("paths", named(paths)).put("schemas", named(schemas));
-  }
-
-  private static JsonObject named(List<String> names) {
-    JsonObject all = new JsonObject();
-    names.forEach(name -> all.put(name, new JsonObject()));
-    return all;
+  @Test
+  void shouldNameASummaryWithoutARoute() {
+    assertThatThrownBy(() -> OpenApiDocument.generate(List.of()))
+        .hasMessageMatching("openapi/charts.json: .* is no route.*");
   }
 
   @Test
-  void shouldJoinPartsInTheirOrder() {
-    OpenApiMerger merger = new OpenApiMerger(SHARED.copy());
-    merger.add("seats", part(List.of("/holds", "/bookings"), List.of("Held")));
-    merger.add("orders", part(List.of("/accounts"), List.of()));
-    merger.add(Map.of("Order", Map.of("type", "object")));
+  void shouldGenerateAnOperationFromItsRoute() {
+    Route route =
+        Route.post("/v1/events/{event}/notes", RouteScope.EVENT, RouteAccess.PUBLIC)
+            .allowing(KeyRole.DOOR)
+            .integerQuery("limit")
+            .accepting(KeyRequests.NewKey.class)
+            .returning(204)
+            .handleOnLoop(_ -> {});
+    JsonObject texts =
+        JsonObject.of("id", "addNote", "summary", "Add a note", "request", Map.of("name", "a"));
 
-    JsonObject whole = merger.whole();
+    JsonObject operation =
+        new OperationGenerator(JsonObject.of("path event", "The key."))
+            .generate(route, "Events", texts);
 
-    assertThat(whole.getJsonObject("paths").fieldNames())
-        .containsExactly("/holds", "/bookings", "/accounts");
-    assertThat(whole.getJsonObject("components").getJsonObject("schemas").fieldNames())
-        .containsExactly("Problem", "Held", "Order");
+    assertThat(new JsonObject(operation.encode()))
+        .isEqualTo(
+            new JsonObject(
+"""
+{"operationId": "addNote", "tags": ["Events"], "summary": "Add a note",
+ "parameters": [
+  {"name": "event", "in": "path", "required": true, "description": "The key.",
+   "schema": {"type": "string"}},
+  {"$ref": "#/components/parameters/IdempotencyKey"},
+  {"name": "limit", "in": "query", "required": false, "schema": {"type": "integer"}}],
+ "security": [{"key": []}], "x-key": "public", "x-callers": ["public key", "door", "owner"],
+ "requestBody": {"required": true, "content": {"application/json": {
+  "schema": {"$ref": "#/components/schemas/NewKey"}, "example": {"name": "a"}}}},
+ "responses": {"204": {"description": "Success."},
+  "default": {"$ref": "#/components/responses/Problem"}}}
+"""));
   }
 
-  @Test
-  void shouldNameWhatIsDescribedTwice() {
-    OpenApiMerger merger = new OpenApiMerger(SHARED.copy());
-    merger.add("seats", part(List.of("/holds"), List.of("Held", "Order")));
-    merger.add("orders", part(List.of("/holds"), List.of("Problem")));
-    merger.add(Map.of("Order", Map.of()));
-
-    assertThatThrownBy(merger::whole)
-        .isInstanceOf(IllegalStateException.class)
-        .hasMessageContainingAll(
-            "/holds (seats, orders)",
-            "Problem (the shared part, orders)",
-            "Order (seats, a record)");
-  }
-
-  /** Putting it together names what is there twice. */
-  @Test
-  void shouldHaveEachSchemaThatItRefersTo() {
-    String document = new String(OpenApiDocument.bytes(ClasspathFile.read("openapi.json")), UTF_8);
-    Set<String> schemas =
-        new JsonObject(document).getJsonObject("components").getJsonObject("schemas").fieldNames();
-
-    assertThat(SCHEMA.matcher(document).results().map(found -> found.group(1)).distinct())
-        .as("schemas that are referred to")
-        .filteredOn(name -> !schemas.contains(name))
-        .isEmpty();
-  }
-
-  static Stream<String> files() {
-    return Stream.concat(
-        Stream.of("openapi.json"),
-        OpenApiDocument.PARTS.stream().map("openapi/%s.json"::formatted));
+  static List<Path> files() throws IOException {
+    try (Stream<Path> all = Files.walk(Repository.path("node/api/src/main/resources"))) {
+      return all.filter(file -> file.toString().endsWith(".json")).toList();
+    }
   }
 
   @ParameterizedTest
   @MethodSource("files")
-  void shouldSayEachNameOnceInAFile(String file) throws IOException {
+  void shouldSayEachNameOnceInAFile(Path file) throws IOException {
     try (JsonParser parser =
         JsonFactory.builder()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .build()
-            .createParser(ClasspathFile.read(file))) {
+            .createParser(Files.readAllBytes(file))) {
       parser.nextToken();
       parser.skipChildren();
 

@@ -1,7 +1,7 @@
-package io.seatkeeper.server.api.openapi;
+package io.seatkeeper.server.http;
 
-import io.seatkeeper.server.api.context.ClasspathFile;
-import io.vertx.core.buffer.Buffer;
+import io.seatkeeper.replication.storage.DurableFiles;
+import io.seatkeeper.server.api.openapi.OpenApiDocument;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,8 +18,7 @@ public final class OpenApiExport {
    * Takes the file to write. The libraries make idempotency keys themselves: no call asks for one.
    */
   public static void main(String[] args) throws IOException {
-    JsonObject document =
-        new JsonObject(Buffer.buffer(OpenApiDocument.bytes(ClasspathFile.read("openapi.json"))));
+    JsonObject document = describeRoutes();
     JsonObject paths = document.getJsonObject("paths");
     for (String path : paths.fieldNames()) {
       JsonObject operations = paths.getJsonObject(path);
@@ -37,5 +36,16 @@ public final class OpenApiExport {
     Path file = Path.of(args[0]).toAbsolutePath();
     Files.createDirectories(file.getParent());
     Files.writeString(file, document.encodePrettily());
+  }
+
+  /** Routes are declared with their handlers, so only a running node has them. */
+  private static JsonObject describeRoutes() throws IOException {
+    Path data = Files.createTempDirectory("seatkeeper-openapi");
+    ServerConfig config = ServerConfig.in(data, (_, _) -> Runtime.getRuntime().halt(1)).onPort(0);
+    try (SeatkeeperServer server = SeatkeeperServer.start(config)) {
+      return OpenApiDocument.generate(server.routes());
+    } finally {
+      DurableFiles.deleteTree(data);
+    }
   }
 }
