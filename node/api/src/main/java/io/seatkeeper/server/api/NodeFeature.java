@@ -4,8 +4,8 @@ import io.seatkeeper.server.api.access.KeyEndpoints;
 import io.seatkeeper.server.api.access.SessionEndpoints;
 import io.seatkeeper.server.api.health.NodeCondition;
 import io.seatkeeper.server.api.health.NodeEndpoints;
-import io.seatkeeper.server.api.context.ApiContext;
-import io.seatkeeper.server.api.context.ApiFeature;
+import io.seatkeeper.server.api.wiring.ApiContext;
+import io.seatkeeper.server.api.wiring.ApiFeature;
 import io.seatkeeper.server.api.staff.StaffLogin;
 import io.seatkeeper.server.auth.ApiKeyCache;
 

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.gateway;
 
-import io.seatkeeper.server.exchange.BodyBudget;
+import io.seatkeeper.server.budget.BodyBudget;
 import io.seatkeeper.server.exchange.BodyBuffer;
 import io.seatkeeper.server.exchange.BodyHeaders;
 import io.seatkeeper.server.network.UploadLimits;

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.exchange;
 
+import io.seatkeeper.server.route.CacheHeaders;
 import io.seatkeeper.server.json.Json;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;

@@ -1,5 +1,7 @@
 package io.seatkeeper.server.exchange;
 
+import io.seatkeeper.server.budget.ConcurrencyBudget;
+import io.seatkeeper.server.budget.BodyBudget;
 import io.seatkeeper.replication.CommandTrace;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.TimeSource;

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.exchange;
 
+import io.seatkeeper.server.route.CacheHeaders;
 import io.seatkeeper.server.route.RouteAccess;
 import static java.nio.charset.StandardCharsets.UTF_8;
 

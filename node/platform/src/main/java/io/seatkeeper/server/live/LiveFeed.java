@@ -4,7 +4,7 @@ import io.seatkeeper.core.outcome.Change.EventChanged;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.exchange.CacheHeaders;
+import io.seatkeeper.server.route.CacheHeaders;
 import io.seatkeeper.server.exchange.RequestAborter;
 import io.vertx.core.Context;
 import io.vertx.core.Future;

@@ -10,7 +10,7 @@ import io.seatkeeper.server.certificate.CertificateRenewer;
 import io.seatkeeper.server.certificate.StoredCertificate;
 import io.seatkeeper.server.certificate.StoredCertificate.Issued;
 import io.seatkeeper.server.certificate.StoredCertificate.Proof;
-import io.seatkeeper.server.exchange.CacheHeaders;
+import io.seatkeeper.server.route.CacheHeaders;
 import io.seatkeeper.server.listener.HttpsPort;
 import io.seatkeeper.server.listener.Listeners;
 import io.seatkeeper.server.metrics.MetricRegistry;

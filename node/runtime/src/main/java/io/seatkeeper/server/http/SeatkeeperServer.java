@@ -17,7 +17,7 @@ import io.seatkeeper.server.api.cluster.BackupEndpoints;
 import io.seatkeeper.server.api.cluster.ClusterEndpoints;
 import io.seatkeeper.server.api.cluster.NodeReporter;
 import io.seatkeeper.server.api.cluster.Readiness;
-import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.context.SetupListener;
 import io.seatkeeper.server.api.events.EventStatisticsEndpoint;
 import io.seatkeeper.server.api.events.LiveEndpoints;

@@ -9,7 +9,7 @@ import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.changes.ChangeBodies.ChangePage;
 import io.seatkeeper.server.api.changes.ChangeBodies.WorkspaceChange;
 import io.seatkeeper.server.api.changes.ChangeFeedCursor.Position;
-import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.context.CommandDispatcher;
 import java.time.Duration;
 import java.util.ArrayList;

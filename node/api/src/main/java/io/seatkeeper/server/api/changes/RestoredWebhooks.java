@@ -4,7 +4,7 @@ import io.seatkeeper.core.command.Command.StorePaper;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.server.api.changes.WebhookStore.Hook;
-import io.seatkeeper.server.api.context.DocumentStore;
+import io.seatkeeper.server.api.documents.DocumentStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -5,7 +5,7 @@ import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.changes.ChangeBodies.ChangePage;
 import io.seatkeeper.server.api.changes.WebhookProgress.Parcel;
 import io.seatkeeper.server.api.changes.WebhookStore.Hook;
-import io.seatkeeper.server.api.context.DocumentStore.Kept;
+import io.seatkeeper.server.api.documents.DocumentStore.Kept;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;

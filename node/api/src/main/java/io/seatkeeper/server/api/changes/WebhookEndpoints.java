@@ -19,7 +19,7 @@ import io.seatkeeper.server.api.changes.WebhookProgress.Parcel;
 import io.seatkeeper.server.api.changes.WebhookStore.Hook;
 import io.seatkeeper.server.api.changes.WebhookStore.PreviousSecret;
 import io.seatkeeper.server.api.context.CommandDispatcher;
-import io.seatkeeper.server.api.context.DocumentStore.Kept;
+import io.seatkeeper.server.api.documents.DocumentStore.Kept;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;

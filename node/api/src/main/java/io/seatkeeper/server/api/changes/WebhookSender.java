@@ -9,7 +9,7 @@ import io.seatkeeper.server.api.changes.ChangeBodies.ChangeData;
 import io.seatkeeper.server.api.changes.ChangeBodies.WorkspaceChange;
 import io.seatkeeper.server.api.changes.WebhookProgress.Parcel;
 import io.seatkeeper.server.api.changes.WebhookStore.Hook;
-import io.seatkeeper.server.api.context.DocumentStore.Kept;
+import io.seatkeeper.server.api.documents.DocumentStore.Kept;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.webhook.WebhookClient;
 import io.seatkeeper.server.webhook.WebhookSecret;

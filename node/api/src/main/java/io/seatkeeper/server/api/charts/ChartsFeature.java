@@ -1,7 +1,7 @@
 package io.seatkeeper.server.api.charts;
 
-import io.seatkeeper.server.api.context.ApiContext;
-import io.seatkeeper.server.api.context.ApiFeature;
+import io.seatkeeper.server.api.wiring.ApiContext;
+import io.seatkeeper.server.api.wiring.ApiFeature;
 import io.seatkeeper.server.metrics.HeapUsage;
 
 /** The routes for seating charts and their drawings. */

@@ -1,7 +1,7 @@
 package io.seatkeeper.server.api.checkout;
 
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.context.DocumentStore;
+import io.seatkeeper.server.api.documents.DocumentStore;
 import io.seatkeeper.server.api.orders.OrderService.Found;
 import io.seatkeeper.server.api.receipts.SellerEndpoints;
 import io.seatkeeper.server.api.salesrules.CheckoutBodies.CheckoutQuestion;

@@ -5,7 +5,7 @@ import io.seatkeeper.core.log.ChangeJournal.Cursor;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
-import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.index.DocumentMirror;
 import io.seatkeeper.server.api.index.DocumentProjection;
 import io.seatkeeper.server.api.shows.EventDetailsStore;

@@ -8,7 +8,7 @@ import io.seatkeeper.core.engine.Limits;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.server.api.charts.ImportLimiter;
-import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.context.CommandVersionGuard;
 import io.seatkeeper.server.api.context.EventMetadata;

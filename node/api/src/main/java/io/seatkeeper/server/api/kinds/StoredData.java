@@ -8,7 +8,7 @@ import io.seatkeeper.server.api.charts.ChartDetailsStore;
 import io.seatkeeper.server.api.charts.DraftDrawingStore;
 import io.seatkeeper.server.api.checkout.AddressLimit;
 import io.seatkeeper.server.api.checkout.MarketingConsents;
-import io.seatkeeper.server.api.context.DocumentStore;
+import io.seatkeeper.server.api.documents.DocumentStore;
 import io.seatkeeper.server.api.mails.EventMessages;
 import io.seatkeeper.server.api.mails.EventReminders;
 import io.seatkeeper.server.api.payments.DisputeStore;

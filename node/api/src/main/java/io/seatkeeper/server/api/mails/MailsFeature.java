@@ -1,8 +1,8 @@
 package io.seatkeeper.server.api.mails;
 
-import io.seatkeeper.server.api.context.ApiContext;
-import io.seatkeeper.server.api.context.ApiFeature;
-import io.seatkeeper.server.api.context.DocumentStore;
+import io.seatkeeper.server.api.wiring.ApiContext;
+import io.seatkeeper.server.api.wiring.ApiFeature;
+import io.seatkeeper.server.api.documents.DocumentStore;
 import io.seatkeeper.server.api.mailguard.MailGuard;
 import io.seatkeeper.server.api.orders.OrderService;
 import io.seatkeeper.server.api.orders.OrdersFeature;

@@ -2,8 +2,8 @@ package io.seatkeeper.server.api.messages;
 
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
-import io.seatkeeper.server.api.context.ApiContext;
-import io.seatkeeper.server.api.context.DocumentStore;
+import io.seatkeeper.server.api.wiring.ApiContext;
+import io.seatkeeper.server.api.documents.DocumentStore;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.mails.ContactMails;

@@ -1,7 +1,7 @@
 package io.seatkeeper.server.api.messages;
 
-import io.seatkeeper.server.api.context.ApiContext;
-import io.seatkeeper.server.api.context.ApiFeature;
+import io.seatkeeper.server.api.wiring.ApiContext;
+import io.seatkeeper.server.api.wiring.ApiFeature;
 import io.seatkeeper.server.api.mails.MailsFeature;
 import io.seatkeeper.server.api.shows.EventCancellationStore;
 

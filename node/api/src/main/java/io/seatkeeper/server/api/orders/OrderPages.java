@@ -2,7 +2,7 @@ package io.seatkeeper.server.api.orders;
 
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView.OrderKey;
-import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.index.OrderIndex;
 import io.seatkeeper.server.api.index.OrderIndex.Located;
 import io.seatkeeper.server.api.orders.OrderBodies.BuyerName;

@@ -1,8 +1,8 @@
 package io.seatkeeper.server.api.orders;
 
-import io.seatkeeper.server.api.context.ApiContext;
-import io.seatkeeper.server.api.context.ApiFeature;
-import io.seatkeeper.server.api.context.DocumentStore;
+import io.seatkeeper.server.api.wiring.ApiContext;
+import io.seatkeeper.server.api.wiring.ApiFeature;
+import io.seatkeeper.server.api.documents.DocumentStore;
 import io.seatkeeper.server.api.salesrules.SalesRulesFeature;
 import io.seatkeeper.server.api.shows.EventDetailsFeature;
 import io.seatkeeper.server.payment.PaymentProcessor;

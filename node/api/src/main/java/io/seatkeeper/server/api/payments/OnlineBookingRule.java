@@ -1,7 +1,7 @@
 package io.seatkeeper.server.api.payments;
 
 import io.seatkeeper.core.command.Prices;
-import io.seatkeeper.server.api.context.DocumentStore;
+import io.seatkeeper.server.api.documents.DocumentStore;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.salesrules.CheckoutBodies.CheckoutSettings;
 import io.seatkeeper.server.api.salesrules.OnlineSaleGate.Closed;

@@ -2,7 +2,7 @@ package io.seatkeeper.server.api.payments;
 
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.server.api.context.DocumentStore;
+import io.seatkeeper.server.api.documents.DocumentStore;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.orders.OrderMapper;
 import io.seatkeeper.server.api.payments.PaymentMethodRequests.BankTransfer;

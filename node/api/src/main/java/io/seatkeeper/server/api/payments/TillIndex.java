@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.payments;
 
-import io.seatkeeper.server.api.context.DocumentStore;
+import io.seatkeeper.server.api.documents.DocumentStore;
 import io.seatkeeper.server.api.index.DocumentProjection;
 import io.seatkeeper.server.api.index.OrderIndex;
 import io.seatkeeper.server.api.payments.TillRequests.KeptTill;

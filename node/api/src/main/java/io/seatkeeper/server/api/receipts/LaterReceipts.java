@@ -3,7 +3,7 @@ package io.seatkeeper.server.api.receipts;
 import io.seatkeeper.core.command.Command.StorePaper;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.server.api.context.DocumentStore;
+import io.seatkeeper.server.api.documents.DocumentStore;
 import io.seatkeeper.server.api.shows.EventDetailsBodies.Show;
 import io.seatkeeper.server.api.shows.EventDetailsStore;
 import io.seatkeeper.server.api.shows.SellerRequests.Seller;

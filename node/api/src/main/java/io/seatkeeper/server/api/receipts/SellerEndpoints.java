@@ -7,7 +7,7 @@ import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
 import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.server.api.context.CommandDispatcher;
-import io.seatkeeper.server.api.context.DocumentStore;
+import io.seatkeeper.server.api.documents.DocumentStore;
 import io.seatkeeper.server.api.shows.SellerRequests;
 import io.seatkeeper.server.api.shows.SellerRequests.Seller;
 import io.seatkeeper.server.exchange.ApiResponse;

@@ -30,7 +30,7 @@ import io.seatkeeper.server.api.tickets.ResalePolicy;
 import io.seatkeeper.server.api.waitingroom.QueueRequests;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.CacheHeaders;
+import io.seatkeeper.server.route.CacheHeaders;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.problem.Problem;

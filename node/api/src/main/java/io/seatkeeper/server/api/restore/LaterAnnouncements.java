@@ -2,7 +2,7 @@ package io.seatkeeper.server.api.restore;
 
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.server.api.context.DocumentStore;
+import io.seatkeeper.server.api.documents.DocumentStore;
 import io.seatkeeper.server.api.mails.EventMessages;
 import io.seatkeeper.server.api.restore.BackupEvents.Located;
 import io.seatkeeper.server.api.shows.EventCancellationStore;

@@ -1,8 +1,8 @@
 package io.seatkeeper.server.api.restore;
 
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.server.api.context.ApiContext;
-import io.seatkeeper.server.api.context.ApiFeature;
+import io.seatkeeper.server.api.wiring.ApiContext;
+import io.seatkeeper.server.api.wiring.ApiFeature;
 import io.seatkeeper.server.api.mails.MailsFeature;
 import io.seatkeeper.server.api.orders.OrdersFeature;
 import io.seatkeeper.server.api.quarantine.Restores;

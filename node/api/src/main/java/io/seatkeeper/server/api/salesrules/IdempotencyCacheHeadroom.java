@@ -3,7 +3,7 @@ package io.seatkeeper.server.api.salesrules;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.replication.Shard;
-import io.seatkeeper.server.exchange.ConcurrencyBudget;
+import io.seatkeeper.server.budget.ConcurrencyBudget;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.Problems;

@@ -8,7 +8,7 @@ import io.seatkeeper.core.state.ChartView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.charts.ChartsFeature;
 import io.seatkeeper.server.api.charts.EventChartUpdater;
-import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.seatsio.SeatsioEvents.Listed;
 import io.seatkeeper.server.auth.WorkspaceKeys;

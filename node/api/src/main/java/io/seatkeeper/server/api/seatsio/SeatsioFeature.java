@@ -1,8 +1,8 @@
 package io.seatkeeper.server.api.seatsio;
 
 import io.seatkeeper.server.api.charts.ChartsFeature;
-import io.seatkeeper.server.api.context.ApiContext;
-import io.seatkeeper.server.api.context.ApiFeature;
+import io.seatkeeper.server.api.wiring.ApiContext;
+import io.seatkeeper.server.api.wiring.ApiFeature;
 import io.seatkeeper.server.api.events.EventsFeature;
 
 /** The Seats.io-compatible API. */

@@ -1,7 +1,7 @@
 package io.seatkeeper.server.api.settlements;
 
-import io.seatkeeper.server.api.context.ApiContext;
-import io.seatkeeper.server.api.context.ApiFeature;
+import io.seatkeeper.server.api.wiring.ApiContext;
+import io.seatkeeper.server.api.wiring.ApiFeature;
 import io.seatkeeper.server.api.payments.PaymentsFeature;
 import io.seatkeeper.server.api.receipts.ReceiptLists;
 import io.seatkeeper.server.api.receipts.ReceiptsFeature;

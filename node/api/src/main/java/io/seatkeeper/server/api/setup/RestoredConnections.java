@@ -1,7 +1,7 @@
 package io.seatkeeper.server.api.setup;
 
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.server.api.context.DocumentStore;
+import io.seatkeeper.server.api.documents.DocumentStore;
 import io.seatkeeper.server.api.setup.SetupBodies.CardKeys;
 import io.seatkeeper.server.api.setup.SetupBodies.MailAccount;
 import io.seatkeeper.server.payment.stripe.StripeKeys;

@@ -1,8 +1,8 @@
 package io.seatkeeper.server.api.setup;
 
 import io.seatkeeper.replication.Shard;
-import io.seatkeeper.server.api.context.ApiContext;
-import io.seatkeeper.server.api.context.ApiFeature;
+import io.seatkeeper.server.api.wiring.ApiContext;
+import io.seatkeeper.server.api.wiring.ApiFeature;
 import io.seatkeeper.server.api.events.EventsFeature;
 import io.seatkeeper.server.api.orders.OrdersFeature;
 import io.seatkeeper.server.api.receipts.ReceiptsFeature;

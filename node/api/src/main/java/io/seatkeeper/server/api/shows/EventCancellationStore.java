@@ -1,9 +1,9 @@
 package io.seatkeeper.server.api.shows;
 
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.server.api.context.ApiContext;
-import io.seatkeeper.server.api.context.DocumentStore;
-import io.seatkeeper.server.api.context.DocumentStore.Kept;
+import io.seatkeeper.server.api.wiring.ApiContext;
+import io.seatkeeper.server.api.documents.DocumentStore;
+import io.seatkeeper.server.api.documents.DocumentStore.Kept;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.shows.EventCancellationBodies.CalledOff;
 import io.seatkeeper.server.lifecycle.DocumentKind;

@@ -1,8 +1,8 @@
 package io.seatkeeper.server.api.shows;
 
 import io.seatkeeper.core.command.Command.PaperCommand;
-import io.seatkeeper.server.api.context.DocumentStore;
-import io.seatkeeper.server.api.context.DocumentStore.Kept;
+import io.seatkeeper.server.api.documents.DocumentStore;
+import io.seatkeeper.server.api.documents.DocumentStore.Kept;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.shows.EventDetailsBodies.Show;
 import io.seatkeeper.server.lifecycle.DocumentKind;

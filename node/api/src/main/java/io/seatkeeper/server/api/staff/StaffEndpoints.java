@@ -6,7 +6,7 @@ import static io.seatkeeper.server.route.RouteTrait.ALLOWED_IN_QUARANTINE;
 
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.version.VersionedFeature;
-import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.context.CommandVersionGuard;
 import io.seatkeeper.server.api.staff.StaffBodies.Invitation;
 import io.seatkeeper.server.api.staff.StaffBodies.NewStaffMember;

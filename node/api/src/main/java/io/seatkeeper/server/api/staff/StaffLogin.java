@@ -1,7 +1,7 @@
 package io.seatkeeper.server.api.staff;
 
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.shows.OrganiserProfileStore;
 import io.seatkeeper.server.api.staff.StaffStore.Stored;
 import io.seatkeeper.server.auth.ApiKeyCache;

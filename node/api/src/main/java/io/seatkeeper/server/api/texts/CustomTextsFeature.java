@@ -1,7 +1,7 @@
 package io.seatkeeper.server.api.texts;
 
-import io.seatkeeper.server.api.context.ApiContext;
-import io.seatkeeper.server.api.context.ApiFeature;
+import io.seatkeeper.server.api.wiring.ApiContext;
+import io.seatkeeper.server.api.wiring.ApiFeature;
 
 /** Organisers' custom texts. */
 public final class CustomTextsFeature extends ApiFeature {

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.tickets;
 
-import io.seatkeeper.server.api.context.DocumentStore;
+import io.seatkeeper.server.api.documents.DocumentStore;
 import io.seatkeeper.server.api.context.EventArchive;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.shows.EventCancellationBodies.CalledOff;

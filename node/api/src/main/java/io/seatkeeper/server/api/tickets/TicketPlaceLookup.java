@@ -3,7 +3,7 @@ package io.seatkeeper.server.api.tickets;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Shard;
-import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.context.EventArchive;
 import io.seatkeeper.server.api.receipts.PaidOrderHistory;
 import io.seatkeeper.server.ticketing.receipt.OrderRevision;

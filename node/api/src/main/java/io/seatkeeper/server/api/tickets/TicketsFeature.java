@@ -1,7 +1,7 @@
 package io.seatkeeper.server.api.tickets;
 
-import io.seatkeeper.server.api.context.ApiContext;
-import io.seatkeeper.server.api.context.ApiFeature;
+import io.seatkeeper.server.api.wiring.ApiContext;
+import io.seatkeeper.server.api.wiring.ApiFeature;
 import io.seatkeeper.server.api.context.EventAuditLog;
 import io.seatkeeper.server.api.orders.OrdersFeature;
 import io.seatkeeper.server.api.shows.EventDetailsFeature;

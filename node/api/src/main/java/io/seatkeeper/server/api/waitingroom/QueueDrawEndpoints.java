@@ -12,7 +12,7 @@ import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.CacheHeaders;
+import io.seatkeeper.server.route.CacheHeaders;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.json.ApiDoc;

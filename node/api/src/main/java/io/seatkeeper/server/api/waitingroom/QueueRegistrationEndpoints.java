@@ -7,9 +7,9 @@ import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
 import static java.util.Objects.requireNonNullElse;
 
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.server.api.context.ApiContext;
+import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.context.CommandDispatcher;
-import io.seatkeeper.server.api.context.DocumentStore;
+import io.seatkeeper.server.api.documents.DocumentStore;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.shows.EventCancellationStore;
 import io.seatkeeper.server.auth.FailedAttemptLimiter;

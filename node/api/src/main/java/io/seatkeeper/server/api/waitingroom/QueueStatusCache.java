@@ -9,7 +9,7 @@ import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.exchange.ApiResponse;
-import io.seatkeeper.server.exchange.CacheHeaders;
+import io.seatkeeper.server.route.CacheHeaders;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.ticketing.waitingroom.QueueRegistrationSecrets;

@@ -1,7 +1,7 @@
 package io.seatkeeper.server.api.waitingroom;
 
-import io.seatkeeper.server.api.context.ApiContext;
-import io.seatkeeper.server.api.context.DocumentStore;
+import io.seatkeeper.server.api.wiring.ApiContext;
+import io.seatkeeper.server.api.documents.DocumentStore;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.lifecycle.DocumentKind;
 import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;

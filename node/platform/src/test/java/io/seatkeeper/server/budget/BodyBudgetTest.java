@@ -1,4 +1,4 @@
-package io.seatkeeper.server.exchange;
+package io.seatkeeper.server.budget;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,5 +1,6 @@
-package io.seatkeeper.server.api.context;
+package io.seatkeeper.server.api.documents;
 
+import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.lifecycle.DocumentKind;
 import java.util.Map;
@@ -12,7 +13,7 @@ public final class DocumentStores {
   private final CommandDispatcher dispatcher;
   private final Map<DocumentKind<?>, DocumentStore<?>> stores = new ConcurrentHashMap<>();
 
-  DocumentStores(Shard catalogue, CommandDispatcher dispatcher) {
+  public DocumentStores(Shard catalogue, CommandDispatcher dispatcher) {
     this.catalogue = catalogue;
     this.dispatcher = dispatcher;
   }

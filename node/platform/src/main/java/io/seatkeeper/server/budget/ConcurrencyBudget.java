@@ -1,4 +1,4 @@
-package io.seatkeeper.server.exchange;
+package io.seatkeeper.server.budget;
 
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
@@ -40,7 +40,7 @@ public final class ConcurrencyBudget {
   }
 
   /** Whether what is in use leaves those who go first their quarter. */
-  boolean leavesRoom(boolean first) {
+  public boolean leavesRoom(boolean first) {
     if (first || used.get() <= most - most / 4) {
       return true;
     }

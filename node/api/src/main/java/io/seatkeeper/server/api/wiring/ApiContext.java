@@ -1,5 +1,12 @@
-package io.seatkeeper.server.api.context;
+package io.seatkeeper.server.api.wiring;
 
+import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.context.EventArchive;
+import io.seatkeeper.server.api.context.EventAuditLog;
+import io.seatkeeper.server.api.context.EventDirectory;
+import io.seatkeeper.server.api.context.SetupListener;
+import io.seatkeeper.server.api.context.TokenLeaseConverter;
+import io.seatkeeper.server.api.documents.DocumentStores;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.coordination.WorkerPool;

@@ -1,5 +1,7 @@
-package io.seatkeeper.server.api.context;
+package io.seatkeeper.server.api.documents;
 
+import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.context.EventMetadata;
 import io.avaje.json.JsonException;
 import io.avaje.jsonb.JsonType;
 import io.seatkeeper.core.command.Bytes;

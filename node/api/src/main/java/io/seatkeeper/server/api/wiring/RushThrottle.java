@@ -1,4 +1,4 @@
-package io.seatkeeper.server.api.context;
+package io.seatkeeper.server.api.wiring;
 
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.exchange.Route;

@@ -1,4 +1,4 @@
-package io.seatkeeper.server.exchange;
+package io.seatkeeper.server.route;
 
 /**
  * The caching headers of responses, in the forms that large CDNs honour. Not all CDNs support
@@ -28,7 +28,7 @@ public final class CacheHeaders {
   private CacheHeaders() {}
 
   /** A rule that names only what browsers may do, so that CDNs understand it, too. */
-  static String inFull(String rule) {
+  public static String inFull(String rule) {
     return rule.startsWith(PUBLIC) || rule.startsWith(PRIVATE) ? rule : PRIVATE + ", " + rule;
   }
 }

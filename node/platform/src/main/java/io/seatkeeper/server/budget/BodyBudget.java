@@ -1,4 +1,4 @@
-package io.seatkeeper.server.exchange;
+package io.seatkeeper.server.budget;
 
 /**
  * The memory budget for all incoming request bodies. Half is reserved for the start of each body,
@@ -6,7 +6,7 @@ package io.seatkeeper.server.exchange;
  */
 public final class BodyBudget {
   /** What of each body counts as its beginning. */
-  static final int BEGINNING_BYTES = 64 * 1024;
+  public static final int BEGINNING_BYTES = 64 * 1024;
 
   private final ConcurrencyBudget beginnings;
   private final ConcurrencyBudget rest;
