@@ -57,7 +57,7 @@ final class AdmissionController {
    * @throws ProblemException when there is no place
    */
   void enter(Exchange exchange) {
-    exchange.request().response().closeHandler(_ -> exchange.left());
+    exchange.request().response().closeHandler(_ -> exchange.progress().left());
     if (measured != null) {
       long nowNanos = EventLoopMailbox.nanos();
       try {
@@ -65,13 +65,13 @@ final class AdmissionController {
       } catch (ProblemException e) {
         throw asked(exchange, e);
       }
-      exchange.entered(nowNanos);
+      exchange.progress().entered(nowNanos);
     }
   }
 
   /** Reports the age of an admitted hold's token, by the catalogue's elapsed time. */
   void sawToken(Exchange exchange, HoldToken token, ShardRouter shards) {
-    Exchange.Entry entry = exchange.entryOrNull();
+    RequestProgress.Entry entry = exchange.progress().entryOrNull();
     if (measured != null && entry != null) {
       long leftMillis = token.lease().deadlineLogMillis() - shards.catalogue().logMillis();
       measured.sawToken(entry.nanos(), token.holdMillis() - leftMillis, token.holdMillis());
@@ -79,7 +79,7 @@ final class AdmissionController {
   }
 
   private ProblemException asked(Exchange exchange, ProblemException toWait) {
-    exchange.askedToWait();
+    exchange.progress().askedToWait();
     metricRegistry.askedToWait(exchange.paramOr("event", ""));
     return toWait;
   }
@@ -98,9 +98,9 @@ final class AdmissionController {
 
   /** A request has its answer. */
   void leave(Exchange exchange) {
-    Exchange.Entry entry = exchange.entryOrNull();
+    RequestProgress.Entry entry = exchange.progress().entryOrNull();
     if (measured != null && entry != null) {
-      Ended how = exchange.shardOrNull() == null ? Ended.WITHOUT_WORK : Ended.ANSWERED;
+      Ended how = exchange.progress().shardOrNull() == null ? Ended.WITHOUT_WORK : Ended.ANSWERED;
       measured.leave(entry.nanos(), EventLoopMailbox.nanos(), entry.waitedNanos(), how);
     }
   }

@@ -1,27 +1,19 @@
 package io.seatkeeper.server.exchange;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.replication.CommandTrace;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.auth.HoldToken;
-import io.seatkeeper.server.auth.RequestFingerprint;
-import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.problem.Problem;
-import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.scheduling.BackgroundBudget;
 import io.seatkeeper.server.telemetry.RequestTrace;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
-import java.nio.ByteBuffer;
-import java.security.MessageDigest;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -37,32 +29,32 @@ public final class Exchange {
   private final RequestPipeline pipeline;
   private final EventLoopMailbox loop;
   private final HttpServerRequest request;
-  private final long beganNanos = EventLoopMailbox.nanos();
+  private final RequestProgress progress;
+  private final IdempotencyKeys keys = new IdempotencyKeys(this);
   private @Nullable Route route;
-  private List<String> values = List.of();
-  private Map<String, String> query = Map.of();
+  private RequestParameters parameters = RequestParameters.NONE;
   private @Nullable Credential credential;
   private @Nullable PresentedCredential presentedCredential;
   private String idempotencyKey = "";
   private ReceivedBody body = ReceivedBody.NONE;
-  private byte @Nullable [] digest;
   private @Nullable Consumer<ApiResponse> beforeAnswer;
   private BackgroundBudget.@Nullable Share budget;
   private boolean answered;
   private @Nullable String requestId;
-  private @Nullable RequestTrace trace;
-  private @Nullable String shard;
-  private boolean decidedHere;
-  private @Nullable Entry entry;
-  private boolean askedToWait;
-  private boolean answeredLate;
-  private boolean joining;
-  private volatile boolean left;
 
   Exchange(RequestPipeline pipeline, EventLoopMailbox loop, HttpServerRequest request) {
     this.pipeline = pipeline;
     this.loop = loop;
     this.request = request;
+    this.progress = new RequestProgress(loop);
+  }
+
+  public RequestProgress progress() {
+    return progress;
+  }
+
+  public IdempotencyKeys keys() {
+    return keys;
   }
 
   /** The request itself, for headers and streams. */
@@ -98,15 +90,13 @@ public final class Exchange {
     return pipeline.pagesFor(request);
   }
 
-  /** The decoded value of one of the path's parameters. */
+  /** The decoded value of a path parameter. */
   public String param(String name) {
-    String template = route().template();
-    int at = template.indexOf('{' + name + '}');
-    int position = 0;
-    for (int index = 0; index < at; index++) {
-      position += template.charAt(index) == '{' ? 1 : 0;
-    }
-    return values.get(position);
+    return parameters.pathValue(name);
+  }
+
+  RequestParameters parameters() {
+    return parameters;
   }
 
   /** The same, where the path may have no such parameter. */
@@ -116,7 +106,7 @@ public final class Exchange {
 
   /** The decoded value of a query parameter, or null. */
   public @Nullable String query(String name) {
-    return query.get(name);
+    return parameters.query().get(name);
   }
 
   /**
@@ -125,28 +115,7 @@ public final class Exchange {
    * @throws io.seatkeeper.server.problem.ProblemException when it is none, or out of bounds
    */
   public long query(String name, long least, long most, long otherwise) {
-    String text = query.get(name);
-    if (text == null) {
-      return otherwise;
-    }
-    long value = least - 1;
-    if (!text.isEmpty()
-        && text.length() <= 19
-        && text.chars().allMatch(c -> c >= '0' && c <= '9')) {
-      try {
-        value = Long.parseLong(text);
-      } catch (NumberFormatException e) {
-        value = least - 1;
-      }
-    }
-    if (value < least || value > most) {
-      throw Problem.of(
-              ProblemCode.QUERY_INVALID,
-              "The parameter " + name + " must be a number from " + least + " to " + most + ".")
-          .about(name)
-          .thrown();
-    }
-    return value;
+    return parameters.queryNumber(name, least, most, otherwise);
   }
 
   /** Whether the route admits nobody without a key. */
@@ -218,73 +187,6 @@ public final class Exchange {
   }
 
   /**
-   * The request's identity and digest, as the log keeps them. Browsers share a public key, so what
-   * they ask is told apart by their hold token.
-   *
-   * @param group the placement group it is about; empty for none
-   * @param token the hold token it acts for, or null
-   */
-  public RequestKey requestKey(String group, @Nullable HoldToken token) {
-    return requestKey(group, token, 0);
-  }
-
-  /**
-   * The same for one of the commands that a request becomes.
-   *
-   * @param part counts them from 0
-   */
-  public RequestKey requestKey(String group, @Nullable HoldToken token, int part) {
-    Credential asking = credential();
-    byte[] caller =
-        asking.secret() || token == null
-            ? asking.retryHash().getBytes(UTF_8)
-            : ByteBuffer.allocate(8).putLong(token.lease().token()).array();
-    return fingerprint().of(caller, group, part);
-  }
-
-  /**
-   * The identity and digest of a request whose response contains a new API key. Only the key that
-   * sent it can replay it; from any other key it is a new request.
-   */
-  public RequestKey privateRequestKey() {
-    return fingerprint().of(credential().keyHash().getBytes(UTF_8), "", 0);
-  }
-
-  /**
-   * The key of one of the request's commands, which no other request has.
-   *
-   * @param part tells it from the others
-   */
-  public RequestKey commandKey(String part) {
-    return fingerprint().exact(credential().retryHash() + " command " + part);
-  }
-
-  /** What follows from the request and its idempotency key. */
-  public RequestFingerprint fingerprint() {
-    return new RequestFingerprint(idempotencyKey, digest());
-  }
-
-  /** Tells apart what comes under one key. A long body is gone through once for all its parts. */
-  private byte[] digest() {
-    byte[] known = digest;
-    if (known == null) {
-      MessageDigest sha = WorkspaceKeys.sha256();
-      sha.update(request.method().name().getBytes(UTF_8));
-      sha.update((byte) 0);
-      sha.update(String.valueOf(request.path()).getBytes(UTF_8));
-      if (!query.isEmpty()) {
-        // Where there is none, earlier builds make the same digest.
-        sha.update(new TreeMap<>(query).toString().getBytes(UTF_8));
-      }
-      sha.update((byte) 0);
-      body.addTo(sha);
-      known = sha.digest();
-      digest = known;
-    }
-    return known;
-  }
-
-  /**
    * Does something that may block on a virtual thread, then goes on with its result on the loop.
    * What it throws is answered as a problem; so is too much work of that kind.
    */
@@ -319,7 +221,7 @@ public final class Exchange {
     if (!pipeline.waitsToJoin()) {
       throw Problems.overloaded(1).thrown();
     }
-    joining = true;
+    progress.markJoining();
   }
 
   /** Hands the endpoint's answer to a step that answers in its place. Refusals are not handed. */
@@ -364,17 +266,8 @@ public final class Exchange {
 
   /** Who is told of the request's commands. */
   public CommandTrace trace() {
+    RequestTrace trace = progress.traceOrNull();
     return trace == null ? CommandTrace.NONE : trace.commands();
-  }
-
-  /** Notes the shard that carries the request out, and whether this node leads it. */
-  public void sentTo(String toShard, boolean ledHere) {
-    shard = toShard;
-    decidedHere = ledHere;
-  }
-
-  boolean isDecidedHere() {
-    return decidedHere;
   }
 
   /**
@@ -406,78 +299,13 @@ public final class Exchange {
     return route;
   }
 
-  long beganNanos() {
-    return beganNanos;
-  }
-
   boolean answered() {
     return answered;
   }
 
   void routed(Route to, List<String> pathValues, Map<String, String> queryValues) {
     route = to;
-    values = pathValues;
-    query = queryValues;
-  }
-
-  /** Whether it waits for a place in a line, or did so. */
-  boolean isJoining() {
-    return joining;
-  }
-
-  @Nullable RequestTrace traceOrNull() {
-    return trace;
-  }
-
-  @Nullable String shardOrNull() {
-    return shard;
-  }
-
-  /** Whether the caller of a request that begins a purchase has gone. Any thread may ask. */
-  public boolean isLeft() {
-    return left;
-  }
-
-  void left() {
-    left = true;
-  }
-
-  /** Whether its caller was told to come back: as it should be, and no trouble. */
-  boolean isAskedToWait() {
-    return askedToWait;
-  }
-
-  void askedToWait() {
-    askedToWait = true;
-  }
-
-  /** Whether its refusal is put off. */
-  boolean isAnsweredLate() {
-    return answeredLate;
-  }
-
-  void answerLate() {
-    answeredLate = true;
-  }
-
-  /**
-   * How it was let in to begin a purchase.
-   *
-   * @param waitedNanos for how long nobody had looked at it before
-   */
-  record Entry(long nanos, long waitedNanos) {}
-
-  /** How it was let in; null for what begins nothing, or was not let in. */
-  @Nullable Entry entryOrNull() {
-    return entry;
-  }
-
-  void entered(long nowNanos) {
-    entry = new Entry(nowNanos, loop.behindNanos(nowNanos));
-  }
-
-  void traced(@Nullable RequestTrace as) {
-    trace = as;
+    parameters = new RequestParameters(to.template(), pathValues, queryValues);
   }
 
   /** Notes who asks, and by which key or cookie. */

@@ -101,7 +101,7 @@ final class RateLimiter {
   private RuntimeException tooMany(Exchange exchange, Excess excess) {
     refused.increment();
     if (excess.own()) {
-      exchange.answerLate();
+      exchange.progress().answerLate();
     }
     int seconds = (int) Math.max(1, (excess.nanos() + 999_999_999) / TimeUnit.SECONDS.toNanos(1));
     return Problem.of(

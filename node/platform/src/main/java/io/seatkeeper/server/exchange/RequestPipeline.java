@@ -1,7 +1,5 @@
 package io.seatkeeper.server.exchange;
 
-import io.seatkeeper.server.budget.ConcurrencyBudget;
-import io.seatkeeper.server.budget.BodyBudget;
 import io.seatkeeper.replication.CommandTrace;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.TimeSource;
@@ -9,6 +7,8 @@ import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.auth.CurrentApiKey;
 import io.seatkeeper.server.auth.HoldToken;
+import io.seatkeeper.server.budget.BodyBudget;
+import io.seatkeeper.server.budget.ConcurrencyBudget;
 import io.seatkeeper.server.metrics.MetricRegistry;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
@@ -200,13 +200,15 @@ public final class RequestPipeline implements RequestListener {
   }
 
   private void trace(Exchange exchange, Route route) {
-    exchange.traced(
-        tracing.began(
-            exchange::header,
-            route.method().name(),
-            route.template(),
-            exchange::requestId,
-            exchange.beganNanos()));
+    exchange
+        .progress()
+        .traced(
+            tracing.began(
+                exchange::header,
+                route.method().name(),
+                route.template(),
+                exchange::requestId,
+                exchange.progress().beganNanos()));
   }
 
   private void authenticate(Exchange exchange, Route route) {
@@ -370,7 +372,7 @@ public final class RequestPipeline implements RequestListener {
 
   void write(Exchange exchange, Problem problem) {
     leave(exchange, problem.status(), problem.code());
-    if (exchange.isAnsweredLate()) {
+    if (exchange.progress().isAnsweredLate()) {
       exchange.loop().later(LATE_MILLIS, () -> writer.problem(exchange, problem));
     } else {
       writer.problem(exchange, problem);
@@ -383,10 +385,10 @@ public final class RequestPipeline implements RequestListener {
   }
 
   private void leave(Exchange exchange, int status, String code) {
-    (exchange.isJoining() ? joining : inProgress).giveBack(1);
+    (exchange.progress().isJoining() ? joining : inProgress).giveBack(1);
     admissionController.leave(exchange);
     count(exchange, status, code);
-    RequestTrace trace = exchange.traceOrNull();
+    RequestTrace trace = exchange.progress().traceOrNull();
     if (trace != null) {
       trace.answered(status, code);
     }
@@ -398,8 +400,8 @@ public final class RequestPipeline implements RequestListener {
         route == null ? "none" : route.template(),
         route == null ? "none" : exchange.request().method().name(),
         status,
-        EventLoopMailbox.nanos() - exchange.beganNanos());
-    if (!exchange.isAskedToWait()) {
+        EventLoopMailbox.nanos() - exchange.progress().beganNanos());
+    if (!exchange.progress().isAskedToWait()) {
       troubled.answered(exchange, status, code);
     }
   }

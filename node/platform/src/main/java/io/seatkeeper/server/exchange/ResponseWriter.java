@@ -1,7 +1,5 @@
 package io.seatkeeper.server.exchange;
 
-import io.seatkeeper.server.route.CacheHeaders;
-import io.seatkeeper.server.route.RouteAccess;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.netty.buffer.Unpooled;
@@ -13,6 +11,8 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.route.CacheHeaders;
+import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.seatsio.SeatsioWire;
 import io.vertx.core.Context;
 import io.vertx.core.MultiMap;
@@ -214,7 +214,7 @@ public final class ResponseWriter {
     Route route = exchange.routeOrNull();
     boolean forBrowsers = route == null || route.access() != RouteAccess.SECRET;
     usualHeaders(exchange.request(), exchange.requestId(), forBrowsers);
-    if (exchange.isDecidedHere()) {
+    if (exchange.progress().isDecidedHere()) {
       exchange.request().response().headers().set(LEADER, TRUE);
     }
   }

@@ -38,7 +38,7 @@ public final class TroubledRequests {
    */
   void answered(Exchange exchange, int status, String code) {
     long nowNanos = EventLoopMailbox.nanos();
-    long nanos = nowNanos - exchange.beganNanos();
+    long nanos = nowNanos - exchange.progress().beganNanos();
     if ((status < 500 || isHealth(exchange)) && nanos <= slowNanos) {
       return;
     }
@@ -74,11 +74,11 @@ public final class TroubledRequests {
     if (!code.isEmpty()) {
       line = line.addKeyValue("code", code);
     }
-    String shard = exchange.shardOrNull();
+    String shard = exchange.progress().shardOrNull();
     if (shard != null) {
       line = line.addKeyValue("shard", shard);
     }
-    RequestTrace trace = exchange.traceOrNull();
+    RequestTrace trace = exchange.progress().traceOrNull();
     if (trace != null) {
       line = line.addKeyValue("traceId", trace.id());
     }

@@ -76,8 +76,6 @@ public final class SeatkeeperServer implements AutoCloseable {
 
   private static final long TEXTS_MILLIS = 1000;
 
-  /** Longer than a mail is on its way to its server, if that answers. */
-  private static final Duration MAIL_HANDOVER = Duration.ofSeconds(20);
 
   private final Node node;
   private final TimeSource time;
@@ -86,24 +84,15 @@ public final class SeatkeeperServer implements AutoCloseable {
   private final @Nullable WorkspaceKeys freshKeys;
   private final IdempotencySizingTask idempotencySizingTask;
   private final MetricRegistry metricRegistry;
-  private final Api api;
-  private final ExecutorService liveThreads = Executors.newVirtualThreadPerTaskExecutor();
-  private final LiveFeed feed;
-  private final PageHandler page;
-  private final RequestPipeline pipeline;
-  private final TlsPorts ports;
-  private final Listeners listeners;
-  private final AcmeHttpsPorts https;
   private final ScheduledTask keyUpkeep;
   private final ScheduledTask textUpkeep;
   private final Path dataDirectory;
   private final PlacementGroupMover mover;
   private final ScheduledTask balancer;
-  private final ClusterEndpoints cluster;
   private final long drainMillis;
-  private final AtomicBoolean aloneDrains = new AtomicBoolean();
+  private final DrainState drain;
+  private final HttpStack http;
   private volatile @Nullable ContinuousBackup backup;
-  private volatile boolean stopping;
   private boolean closed;
 
   private SeatkeeperServer(
@@ -120,6 +109,7 @@ public final class SeatkeeperServer implements AutoCloseable {
     Scheduler scheduler = config.node().scheduler();
     this.time = scheduler.time();
     this.node = node;
+ this.drain = new DrainState(node);
     this.tracing = tracing;
     this.drainMillis = config.bounds().drainMillis();
     this.initialKeysFile = new InitialKeysFile(config.node().dataDirectory());
@@ -131,7 +121,7 @@ public final class SeatkeeperServer implements AutoCloseable {
     metricRegistry.watch(node, config.node().dataDirectory());
     ShutdownMetrics.watch(node, metricRegistry);
     metricRegistry.gauge(
-        "draining", "1 while the node hands its work over", () -> this.isDraining() ? 1 : 0);
+        "draining", "1 while the node hands its work over", () -> drain.isDraining() ? 1 : 0);
     PageSalePolicy pageSalePolicy =
         new PageSalePolicy(payments.providers(), config.limits().signedBuyers());
     String operatorKey = OperatorKey.random(config.mode());
@@ -157,85 +147,17 @@ public final class SeatkeeperServer implements AutoCloseable {
             config.origins(),
             config.limits().signedBuyers(),
             scheduler);
-    Duration handover = node.cluster().isPresent() ? MAIL_HANDOVER : Duration.ZERO;
-    this.api = new Api(context, keys, condition(), outside, handover);
-    metricRegistry.findEvents(api::eventNumber);
-    EncodedSeatMapCache cache = new EncodedSeatMapCache(node.router(), liveThreads, time);
-    this.feed =
-        new LiveFeed(
-            node.router(),
-            cache,
-            liveThreads,
-            LiveFeedLimits.DEFAULT.withWatchers(config.bounds().watchers()),
-            api.announcements(),
-            time);
-    ServerMetrics.watch(feed.counters(), metricRegistry);
     this.mover = new PlacementGroupMover(node.router(), steps, movesEveryMillis, time);
     ServerMetrics.watch(mover, metricRegistry);
-    List<Route> routes = new ArrayList<>(api.routes());
-    routes.addAll(new LiveEndpoints(cache, feed, liveThreads, time).routes());
-    node.router().subscribe(_ -> metricRegistry.rates());
-    node.router().subscribe(_ -> metricRegistry.witness());
-    routes.addAll(
-        new EventStatisticsEndpoint(api.events(), metricRegistry, feed::watchers, time).routes());
-    this.cluster =
-        new ClusterEndpoints(
-            new NodeReporter(
-                node,
-                config.node().dataDirectory(),
-                this::isDraining,
-                () -> feed.counters().watchers(),
-                time),
-            metricRegistry.commandRates(),
-            config.telemetry().alertmanager(),
-            aloneDrains,
-            time);
-    Stream.concat(
-            cluster.routes().stream(), new BackupEndpoints(node, () -> backup).routes().stream())
-        .forEach(route -> routes.add(route.withScopeCheck(keys)));
-    this.page =
-        new PageHandler(
-            config.origins(),
-            api::pageKey,
-            api::hasRoom,
-            new ShopRedirectPasses(api.events(), keys, time),
-            api.shows(),
-            api.texts().pages(),
-            pageSalePolicy,
-            mail::sends);
-    this.pipeline =
-        new RequestPipeline(
-            new RouteTable(new OpenApiEndpoints(routes).allRoutes()),
-            keys,
-            node.router(),
-            metricRegistry,
-            config.bounds(),
-            limits,
-            config.origins(),
-            tracing,
-            new TroubledRequests(config.telemetry().slowRequestMillis()),
-            mail::pages,
-            pages(config, page),
-            time);
-    this.ports = TlsPorts.open(config, metricRegistry);
-    this.listeners =
-        Listeners.open(
-            Listeners.vertx(),
-            config.host(),
-            config.port(),
-            pipeline,
-            ports.ports(),
-            new ConnectionLimits(config.bounds(), limits.proxies()));
     this.dataDirectory = config.node().dataDirectory();
-    this.https =
-        new AcmeHttpsPorts(api.certificates(), listeners, dataDirectory, metricRegistry, scheduler);
+    this.http = new HttpStack(config, node, context, keys, outside, drain, () -> backup, tracing);
     tellOperator(config.host(), operatorKey);
     if (delivered) {
       keysTold();
     }
     this.keyUpkeep = PeriodicTask.every(scheduler, KEYS_MILLIS, "key-upkeep", keys::refresh);
     this.textUpkeep =
-        PeriodicTask.every(scheduler, TEXTS_MILLIS, "text-upkeep", api.texts()::refresh);
+        PeriodicTask.every(scheduler, TEXTS_MILLIS, "text-upkeep", http::refreshTexts);
     mover.start(scheduler);
     this.balancer = new GroupBalancer(node, mover, context::allowsRebalancing).start();
   }
@@ -343,12 +265,12 @@ public final class SeatkeeperServer implements AutoCloseable {
 
   /** Shows the pages that a developer edits in a folder: {@link PageHandler#follow}. */
   public void followPages(Path sources) {
-    page.follow(sources);
+    http.followPages(sources);
   }
 
   /** The port it listens on. */
   public int port() {
-    return listeners.port();
+    return http.port();
   }
 
   /**
@@ -416,7 +338,7 @@ public final class SeatkeeperServer implements AutoCloseable {
 
   /** Every route that is mounted, for tests. */
   List<Route> routes() {
-    return pipeline.routes();
+    return http.routes();
   }
 
   /**
@@ -430,7 +352,7 @@ public final class SeatkeeperServer implements AutoCloseable {
       return;
     }
     closed = true;
-    stopping = true;
+    drain.markStopping();
     serveOn();
     OperatorKey.forget(dataDirectory);
     idempotencySizingTask.close();
@@ -438,14 +360,7 @@ public final class SeatkeeperServer implements AutoCloseable {
     textUpkeep.close();
     balancer.close();
     mover.close();
-    pipeline.drain();
-    feed.close();
-    https.close();
-    listeners.close();
-    liveThreads.shutdown();
-    cluster.close();
-    api.close();
-    ports.close();
+    http.close();
     ContinuousBackup follows = backup;
     if (follows != null) {
       follows.close();
@@ -470,27 +385,6 @@ public final class SeatkeeperServer implements AutoCloseable {
     }
   }
 
-  private boolean isDraining() {
-    return stopping
-        || node.cluster().map(ClusterParticipant::isDraining).orElseGet(aloneDrains::get);
-  }
 
-  private static Handler<HttpServerRequest> pages(ServerConfig config, PageHandler page) {
-    HttpsSettings https = config.https();
-    return https == null ? page : new HttpsRedirect(https.port(), page);
-  }
 
-  private NodeCondition condition() {
-    return new NodeCondition() {
-      @Override
-      public Readiness readiness() {
-        return Readiness.of(node, isDraining());
-      }
-
-      @Override
-      public Optional<Stop> stop() {
-        return node.stop();
-      }
-    };
-  }
 }

@@ -137,7 +137,7 @@ public final class KeyEndpoints {
           .thrown();
     }
     WorkspaceView workspace = workspace(exchange.credential());
-    RequestKey asked = exchange.privateRequestKey();
+    RequestKey asked = exchange.keys().privateRequestKey();
     String before = derived(workspace, secret, asked);
     String key = before;
     for (RequestKey next = asked; isRevoked(workspace, key); next = after(next)) {
@@ -211,7 +211,7 @@ public final class KeyEndpoints {
 
   /** This node knows the change before it answers; the others hear of it soon. */
   private Reply change(Request request) throws InterruptedException {
-    Reply reply = dispatcher.sendAndWait(shards.catalogue(), null, request);
+    Reply reply = dispatcher.submit(shards.catalogue(), request);
     keys.refresh();
     return reply;
   }

@@ -201,7 +201,7 @@ public final class SessionEndpoints {
       long revision = document == null ? 0 : document.revision();
       StorePaper store = new StorePaper(workspace, RevokedSessions.PAPER, revision, ended);
       try {
-        dispatcher.sendAndWait(catalogue, null, Request.unkeyed(store));
+        dispatcher.submit(catalogue, Request.unkeyed(store));
         done = true;
       } catch (ProblemException refused) {
         // Somebody else has logged out at the same moment; then once more.

@@ -172,7 +172,7 @@ public final class ChartEndpoints {
 
   private Ready ready(Exchange exchange) {
     Imported imported = imported(exchange, false);
-    exchange.requestKey(NO_GROUP, null);
+    exchange.keys().requestKey(NO_GROUP, null);
     return new Ready(
         pieces(VenueCodec.encode(imported.venue())),
         VenueSummary.of(imported.venue()),
@@ -301,15 +301,15 @@ public final class ChartEndpoints {
     Shard shard = shards.catalogue();
     String workspace = exchange.credential().workspace();
     int chunks = pieces.size();
-    RequestKey first = exchange.requestKey(NO_GROUP, null, 0);
+    RequestKey first = exchange.keys().requestKey(NO_GROUP, null, 0);
     long upload = first.identityLow() ^ first.digestHigh();
     int chunk = 0;
     while (true) {
       StoreChartChunk command =
           new StoreChartChunk(workspace, chart, upload, chunk, chunks, pieces.get(chunk));
       Reply reply =
-          dispatcher.sendAndWait(
-              shard, null, new Request(command, exchange.requestKey(NO_GROUP, null, chunk)));
+          dispatcher.submit(
+              shard, new Request(command, exchange.keys().requestKey(NO_GROUP, null, chunk)));
       setups.carriedOut(command);
       chunk++;
       if (chunk == chunks) {

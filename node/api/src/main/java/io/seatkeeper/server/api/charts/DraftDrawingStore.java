@@ -150,7 +150,7 @@ public final class DraftDrawingStore {
   }
 
   private Reply change(PaperCommand command) throws InterruptedException {
-    return dispatcher.sendAndWait(catalogue, null, Request.unkeyed(command));
+    return dispatcher.submit(catalogue, Request.unkeyed(command));
   }
 
   private static ProblemException changed() {

@@ -76,7 +76,7 @@ public final class EventChartUpdater {
     provisioner.chart(metadata.shard(), next);
     ChangeChart command = new ChangeChart(metadata.number(), next.version());
     try {
-      return dispatcher.sendAndWait(metadata.shard(), metadata, new Request(command, key));
+      return dispatcher.submit(metadata, new Request(command, key));
     } catch (ProblemException refused) {
       throw naming(refused, metadata, next.venue());
     }
@@ -127,7 +127,7 @@ public final class EventChartUpdater {
   }
 
   private Reply send(Shard shard, Request request) throws InterruptedException {
-    Reply reply = dispatcher.sendAndWait(shard, null, request);
+    Reply reply = dispatcher.submit(shard, request);
     setups.carriedOut(request.command());
     return reply;
   }

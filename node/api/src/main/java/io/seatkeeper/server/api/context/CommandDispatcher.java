@@ -1,21 +1,14 @@
 package io.seatkeeper.server.api.context;
 
 import io.seatkeeper.core.command.Command;
-import io.seatkeeper.core.command.Command.BookObjects;
-import io.seatkeeper.core.command.Command.HoldBestAvailable;
-import io.seatkeeper.core.command.Command.HoldObjects;
 import io.seatkeeper.core.command.Request;
-import io.seatkeeper.core.command.RequestKey;
-import io.seatkeeper.core.command.TokenLease;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.replication.CancellationCheck;
 import io.seatkeeper.replication.CausalToken;
 import io.seatkeeper.replication.OutcomeUnknownException;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
-import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.auth.CurrentApiKey;
 import io.seatkeeper.server.exchange.ApiResponse;
@@ -34,7 +27,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Sends commands to their shard, and turns replies into responses or problems. */
@@ -53,7 +45,7 @@ public final class CommandDispatcher {
 
   private final TimeSource time;
   private final EventDirectory events;
-  private final MetricRegistry metricRegistry;
+  private final CommandMetrics metrics;
   private final CommandVersionGuard commandVersionGuard = new CommandVersionGuard();
   private final List<BeforeCommand> listeners = new CopyOnWriteArrayList<>();
 
@@ -67,7 +59,7 @@ public final class CommandDispatcher {
   public CommandDispatcher(EventDirectory events, MetricRegistry metricRegistry, TimeSource time) {
     this.time = time;
     this.events = events;
-    this.metricRegistry = metricRegistry;
+    this.metrics = new CommandMetrics(metricRegistry, time);
   }
 
   /**
@@ -77,20 +69,22 @@ public final class CommandDispatcher {
    * @param about the events the command names; at least one
    * @param asking makes the command for the events' shard
    */
-  public void send(
+  public void submitAsync(
       Exchange exchange,
       List<EventMetadata> about,
       Function<Shard, Request> asking,
       Function<Reply, ApiResponse> then) {
-    submit(new Ask(exchange, about, asking, then, time.nanos()));
+    dispatch(new Ask(exchange, about, asking, then, time.nanos()));
   }
 
   /** Notes the shard of a write, so that a proxy learns whether this node leads it. */
   public static void noteShard(Exchange exchange, Shard shard) {
-    exchange.sentTo(shard.name(), shard.isLedHere());
+    exchange.progress().sentTo(shard.name(), shard.isLedHere());
   }
 
-  /** Adds a listener. It does not hear the commands of {@link #send}, which are about places. */
+  /**
+   * Adds a listener. It does not hear the commands of {@link #submitAsync}, which are about places.
+   */
   public void listen(BeforeCommand listener) {
     listeners.add(listener);
   }
@@ -111,7 +105,7 @@ public final class CommandDispatcher {
     }
   }
 
-  private void submit(Ask ask) {
+  private void dispatch(Ask ask) {
     Shard shard = ask.about().getFirst().shard();
     String key = CurrentApiKey.nameOf(ask.exchange().credentialOrNull());
     Request request = commandVersionGuard.fitting(shard, ask.asking().apply(shard).by(key));
@@ -122,7 +116,7 @@ public final class CommandDispatcher {
             .submit(
                 request,
                 ask.exchange().trace(),
-                wanted(ask.exchange(), shard, request),
+                AbandonedHolds.cancellationCheck(ask.exchange(), shard, request),
                 ask.exchange().loop())
             .whenComplete(
                 (reply, failure) -> {
@@ -130,41 +124,12 @@ public final class CommandDispatcher {
                     PeriodicTask.after(time, PAUSE_MILLIS, () -> submitWhereItIs(ask));
                     return;
                   }
-                  count(shard, request, reply, failure, sentNanos);
-                  countAttempt(ask.about(), request.command(), reply);
+                  metrics.count(shard, request, reply, failure, sentNanos);
+                  metrics.countAttempt(ask.about(), request.command(), reply);
                   ask.exchange()
                       .loop()
                       .post(() -> finish(ask.exchange(), ask.about(), reply, failure, ask.then()));
                 });
-  }
-
-  /**
-   * Whether a hold is worth its place in the log when its turn comes: not when its caller has gone,
-   * or its hold token has ended meanwhile. What the shard knows of, it answers for itself.
-   */
-  private static CancellationCheck wanted(Exchange exchange, Shard shard, Request request) {
-    TokenLease lease =
-        switch (request.command()) {
-          case HoldObjects hold -> hold.lease();
-          case HoldBestAvailable best -> best.lease();
-          default -> null;
-        };
-    return lease == null
-        ? CancellationCheck.ALWAYS
-        : () ->
-            !exchange.isLeft()
-                && (shard.leastLogMillis() < lease.deadlineLogMillis()
-                    || isKnown(shard, lease, request.key()));
-  }
-
-  private static boolean isKnown(Shard shard, TokenLease lease, @Nullable RequestKey key) {
-    try {
-      return shard.read(
-          view ->
-              view.token(lease.token()) != null || (key != null && view.outcomeOf(key) != null));
-    } catch (ShardException _) {
-      return true;
-    }
   }
 
   /** Looks where the events are by now; as long as they are known to be frozen nobody is asked. */
@@ -174,7 +139,7 @@ public final class CommandDispatcher {
       if (EventDirectory.isFrozen(about.getFirst()) && ask.mayWait(time.nanos())) {
         PeriodicTask.after(time, PAUSE_MILLIS, () -> submitWhereItIs(ask));
       } else {
-        submit(ask.at(about));
+        dispatch(ask.at(about));
       }
     } catch (RuntimeException e) {
       ask.exchange().loop().post(() -> ask.exchange().refuse(e));
@@ -217,62 +182,73 @@ public final class CommandDispatcher {
   }
 
   /**
-   * Sends a command and waits for its reply. Not for event loops.
+   * Submits a command, and waits until this node has applied it. Not for event loops.
    *
-   * @throws io.seatkeeper.server.problem.ProblemException when it is refused
+   * @throws ProblemException if it is rejected, or gets no reply
    */
-  public Reply sendAndWait(Shard shard, @Nullable EventMetadata about, Request request)
+  public Reply submit(Shard shard, Request request) throws InterruptedException {
+    return submit(shard, List.of(), request);
+  }
+
+  /** The same for an event's shard. A rejection evicts the event if its cache entry is stale. */
+  public Reply submit(EventMetadata event, Request request) throws InterruptedException {
+    return submit(event.shard(), List.of(event), request);
+  }
+
+  /** The same {@link #whileMoving}, with the event looked up anew for each attempt. */
+  public Reply submit(EventMetadata event, Function<EventMetadata, Request> request)
+      throws InterruptedException {
+    return whileMoving(
+        () -> {
+          EventMetadata current = events.find(WorkspaceScope.of(event), event.key());
+          return submit(current, request.apply(current));
+        });
+  }
+
+  private Reply submit(Shard shard, List<EventMetadata> about, Request request)
       throws InterruptedException {
     Reply reply = replyOf(shard, request);
     if (reply.outcome() instanceof Refused refused) {
-      throw refusal(refused, about == null ? List.of() : List.of(about)).thrown();
+      throw new RejectedException(refusal(refused, about), shard, reply);
     }
     awaitHere(shard, reply);
     return reply;
   }
 
-  /**
-   * Sends a command about an event and waits for its reply, which may be a refusal; while the event
-   * moves it asks where the event is by then. Not for event loops.
-   *
-   * @throws io.seatkeeper.server.problem.ProblemException when there is no reply
-   */
-  public Reply ask(WorkspaceScope scope, String event, Function<EventMetadata, Request> asking)
-      throws InterruptedException {
-    return ask(() -> events.find(scope, event), asking);
-  }
-
-  /** The same about an event that is looked up each time. */
-  public Reply ask(Supplier<EventMetadata> event, Function<EventMetadata, Request> asking)
-      throws InterruptedException {
-    long beganNanos = time.nanos();
-    while (true) {
-      EventMetadata about = event.get();
-      Reply reply = replyOf(about.shard(), asking.apply(about));
-      if (!isMoving(reply)) {
-        awaitHere(about.shard(), reply);
-        return reply;
+  /** Returns a submission's reply even if it is a rejection, once this node can read its cause. */
+  public static Reply allowRejection(Attempt<Reply> submission) throws InterruptedException {
+    try {
+      return submission.make();
+    } catch (RejectedException rejected) {
+      if (!isMoving(rejected.reply)) {
+        awaitHere(rejected.shard, rejected.reply);
       }
-      events.forget(about);
-      if (time.nanos() - beganNanos > PATIENCE_NANOS) {
-        return reply;
-      }
-      time.sleep(Duration.ofMillis(PAUSE_MILLIS));
+      return rejected.reply;
     }
   }
 
-  /** Sends a command to a shard and waits for its reply, which may be a refusal. */
-  public Reply ask(Shard shard, Request request) throws InterruptedException {
-    Reply reply = replyOf(shard, request);
-    awaitHere(shard, reply);
-    return reply;
+  private static final class RejectedException extends ProblemException {
+    private final transient Shard shard;
+    private final transient Reply reply;
+
+    RejectedException(Problem problem, Shard shard, Reply reply) {
+      super(problem);
+      this.shard = shard;
+      this.reply = reply;
+    }
   }
 
   private Reply replyOf(Shard shard, Request wanted) throws InterruptedException {
     Request named = wanted.by().isEmpty() ? wanted.by(CurrentApiKey.name()) : wanted;
     Request request = commandVersionGuard.fitting(shard, named);
     for (BeforeCommand listener : listeners) {
-      Refused refused = listener.before(shard, request.command());
+      Refused refused;
+      try {
+        refused = listener.before(shard, request.command());
+      } catch (RejectedException ofListener) {
+        // It must not pass for the reply to this command.
+        throw ofListener.problem().thrown();
+      }
       if (refused != null) {
         return new Reply(
             shard.read(ShardView::index),
@@ -285,10 +261,10 @@ public final class CommandDispatcher {
     long sentNanos = time.nanos();
     try {
       Reply reply = shard.submit(request, CurrentTrace.get()).get();
-      count(shard, request, reply, null, sentNanos);
+      metrics.count(shard, request, reply, null, sentNanos);
       return reply;
     } catch (ExecutionException e) {
-      count(shard, request, null, e, sentNanos);
+      metrics.count(shard, request, null, e, sentNanos);
       throw Problems.of(e).thrown();
     }
   }
@@ -365,36 +341,5 @@ public final class CommandDispatcher {
       }
     }
     return Problem.of(refused);
-  }
-
-  /** Counts who asked for places, for the figures of each event. */
-  private void countAttempt(List<EventMetadata> about, Command command, @Nullable Reply reply) {
-    if (command instanceof HoldObjects
-        || command instanceof HoldBestAvailable
-        || command instanceof BookObjects) {
-      boolean refused = reply == null || reply.outcome() instanceof Refused;
-      for (int index = 0; index < about.size(); index++) {
-        metricRegistry.attempted(about.get(index).number(), refused);
-      }
-    }
-  }
-
-  private void count(
-      Shard shard,
-      Request request,
-      @Nullable Reply reply,
-      @Nullable Throwable failure,
-      long sentNanos) {
-    if (reply != null) {
-      metricRegistry.replied(
-          shard.name(),
-          request.command(),
-          reply.outcome(),
-          reply.repeated(),
-          time.nanos() - sentNanos);
-    } else if (failure != null) {
-      Throwable cause = failure.getCause() == null ? failure : failure.getCause();
-      metricRegistry.unanswered(shard.name(), request.command(), cause.getClass().getSimpleName());
-    }
   }
 }

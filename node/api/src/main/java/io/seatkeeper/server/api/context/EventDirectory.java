@@ -22,7 +22,6 @@ import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.problem.Problems;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +31,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -293,26 +291,6 @@ public final class EventDirectory implements AutoCloseable {
           .findFirst()
           .orElseThrow(() -> refused);
     }
-  }
-
-  /** Goes on with the events of a change, in the order of their keys. Call on the loop. */
-  public void withAll(
-      Exchange exchange,
-      List<String> keys,
-      RequestKey request,
-      Consumer<List<EventMetadata>> then) {
-    WorkspaceScope scope = WorkspaceScope.of(exchange);
-    List<EventMetadata> found = new ArrayList<>(keys.size());
-    for (String key : keys) {
-      EventMetadata event = known(scope, key);
-      if (event == null) {
-        exchange.offload(
-            () -> keys.stream().map(each -> findForChange(scope, each, request)).toList(), then);
-        return;
-      }
-      found.add(event);
-    }
-    then.accept(found);
   }
 
   /** Reads all events again: the page may sell others by now, as somebody else takes cards. */

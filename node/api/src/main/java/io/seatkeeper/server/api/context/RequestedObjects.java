@@ -30,10 +30,6 @@ public record RequestedObjects(List<EventObjects> selections, boolean across) {
     return new RequestedObjects(selections, true);
   }
 
-  /** The placement group of the first event; empty when no event is named. */
-  public String group() {
-    return selections.isEmpty() ? "" : EventDirectory.groupOf(selections.getFirst().event());
-  }
 
   /** The events' keys, in the request's order. */
   public List<String> events() {
@@ -72,6 +68,19 @@ public record RequestedObjects(List<EventObjects> selections, boolean across) {
       }
     }
     return true;
+  }
+
+  /** Resolves the labels to object indexes. */
+  public List<Selection> select(List<EventMetadata> about) {
+    List<Selection> selected = new ArrayList<>(about.size());
+    for (int index = 0; index < about.size(); index++) {
+      EventMetadata metadata = about.get(index);
+      if (!metadata.group().equals(about.getFirst().group())) {
+        throw Problem.of(Rejection.EVENTS_IN_DIFFERENT_GROUPS, metadata.key()).thrown();
+      }
+      selected.add(metadata.select(selections.get(index).objects()));
+    }
+    return selected;
   }
 
   /** What the request named, as its answer shows it. */

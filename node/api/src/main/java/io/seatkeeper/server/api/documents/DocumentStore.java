@@ -1,7 +1,5 @@
 package io.seatkeeper.server.api.documents;
 
-import io.seatkeeper.server.api.context.CommandDispatcher;
-import io.seatkeeper.server.api.context.EventMetadata;
 import io.avaje.json.JsonException;
 import io.avaje.jsonb.JsonType;
 import io.seatkeeper.core.command.Bytes;
@@ -15,6 +13,8 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.index.DocumentMirror;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.lifecycle.DocumentKind;
@@ -200,9 +200,8 @@ public final class DocumentStore<T> {
       throws InterruptedException {
     Bytes bytes = Bytes.copyOf(written.toJsonBytes(record));
     Reply reply =
-        dispatcher.sendAndWait(
+        dispatcher.submit(
             catalogue,
-            null,
             Request.unkeyed(new StorePaper(workspace, kind.prefix() + name, revision, bytes)));
     stores.incrementAndGet();
     return reply;
@@ -245,9 +244,8 @@ public final class DocumentStore<T> {
   public void forget(String workspace, String name) throws InterruptedException {
     if (of(workspace, name).revision != 0) {
       parsed.remove(workspace + "/" + kind.prefix() + name);
-      dispatcher.sendAndWait(
+      dispatcher.submit(
           catalogue,
-          null,
           Request.unkeyed(
               new RemovePaper(workspace, kind.prefix() + name, PaperCommand.ANY_REVISION)));
     }

@@ -15,10 +15,10 @@ import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.server.api.context.CommandDispatcher;
-import io.seatkeeper.server.api.documents.DocumentStore;
 import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.WorkspaceScope;
+import io.seatkeeper.server.api.documents.DocumentStore;
 import io.seatkeeper.server.api.index.DocumentMirror;
 import io.seatkeeper.server.api.payments.TillStore;
 import io.seatkeeper.server.lifecycle.DataKinds;
@@ -149,7 +149,7 @@ public final class DeletedEventDocuments {
 
   private void send(PaperCommand command) throws InterruptedException {
     try {
-      dispatcher.sendAndWait(catalogue, null, Request.unkeyed(command));
+      dispatcher.submit(catalogue, Request.unkeyed(command));
     } catch (ProblemException refused) {
       // The periodic task or another node was faster.
       if (!refused.problem().is(Rejection.PAPER_UNKNOWN)) {

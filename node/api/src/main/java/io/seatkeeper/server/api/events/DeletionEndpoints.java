@@ -147,7 +147,7 @@ public final class DeletionEndpoints {
   }
 
   private Reply send(EventMetadata event, EventCommand command) throws InterruptedException {
-    return dispatcher.sendAndWait(event.shard(), event, Request.unkeyed(command));
+    return dispatcher.submit(event, Request.unkeyed(command));
   }
 
   private ApiResponse list(Exchange exchange) {

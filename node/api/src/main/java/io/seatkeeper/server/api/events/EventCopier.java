@@ -23,11 +23,11 @@ import io.seatkeeper.core.state.EventView.AllotmentView;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.context.CommandDispatcher;
-import io.seatkeeper.server.api.documents.DocumentStore;
-import io.seatkeeper.server.api.documents.DocumentStores;
 import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.SetupListener;
+import io.seatkeeper.server.api.documents.DocumentStore;
+import io.seatkeeper.server.api.documents.DocumentStores;
 import io.seatkeeper.server.api.receipts.TaxStore;
 import io.seatkeeper.server.api.salesrules.EventPromoCodes;
 import io.seatkeeper.server.api.salesrules.PromoCodeStore;
@@ -305,8 +305,8 @@ public final class EventCopier {
     @Override
     public Reply ask(Shard shard, Command command) throws InterruptedException {
       Reply reply =
-          dispatcher.sendAndWait(
-              shard, null, new Request(command, exchange.requestKey(group, null, next++)));
+          dispatcher.submit(
+              shard, new Request(command, exchange.keys().requestKey(group, null, next++)));
       setups.carriedOut(command);
       return reply;
     }

@@ -1,5 +1,7 @@
 package io.seatkeeper.server.api.events;
 
+import static io.seatkeeper.server.api.context.CommandDispatcher.allowRejection;
+
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.DeleteEvent;
 import io.seatkeeper.core.command.Command.ReleaseObjects;
@@ -15,7 +17,6 @@ import io.seatkeeper.core.state.EventView.AreaShareView;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.context.EventMetadata;
-import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.problem.ProblemException;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,7 +53,7 @@ public final class EventDeleter {
     }
     for (ReleaseObjects release : event.shard().read(view -> holds(view.event(event.number())))) {
       // A refusal means that the hold has ended meanwhile.
-      var _ = dispatcher.ask(WorkspaceScope.of(event), event.key(), _ -> Request.unkeyed(release));
+      var _ = allowRejection(() -> dispatcher.submit(event, _ -> Request.unkeyed(release)));
     }
     return send(event, delete);
   }
@@ -97,6 +98,6 @@ public final class EventDeleter {
   }
 
   private Reply send(EventMetadata event, Command command) throws InterruptedException {
-    return dispatcher.sendAndWait(event.shard(), event, Request.unkeyed(command));
+    return dispatcher.submit(event, Request.unkeyed(command));
   }
 }

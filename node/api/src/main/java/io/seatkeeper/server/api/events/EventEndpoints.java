@@ -21,11 +21,11 @@ import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.charts.EventChartUpdater;
 import io.seatkeeper.server.api.context.CommandDispatcher;
-import io.seatkeeper.server.api.documents.DocumentStore;
 import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.SetupListener;
 import io.seatkeeper.server.api.context.WorkspaceScope;
+import io.seatkeeper.server.api.documents.DocumentStore;
 import io.seatkeeper.server.api.events.EventResponses.Event;
 import io.seatkeeper.server.api.events.EventResponses.EventRules;
 import io.seatkeeper.server.api.salesrules.SaleBodies;
@@ -139,7 +139,7 @@ public final class EventEndpoints {
             Boolean.TRUE.equals(body.draft()));
     Shard shard = place.shard();
     Reply reply =
-        dispatcher.sendAndWait(shard, null, new Request(command, exchange.requestKey(group, null)));
+        dispatcher.submit(shard, new Request(command, exchange.keys().requestKey(group, null)));
     setups.carriedOut(command);
     if (!reply.repeated()) {
       documents.makeWay(events.find(WorkspaceScope.of(exchange), body.key()));
@@ -200,9 +200,10 @@ public final class EventEndpoints {
             event.number(), body.name(), EventRequests.Settings.change(body.settings()));
     Reply reply =
         body.chartVersion() != null
-            ? updater.change(exchange.requestKey(event.group(), null), event, body.chartVersion())
-            : dispatcher.sendAndWait(
-                shard, event, new Request(command, exchange.requestKey(event.group(), null)));
+            ? updater.change(
+                exchange.keys().requestKey(event.group(), null), event, body.chartVersion())
+            : dispatcher.submit(
+                event, new Request(command, exchange.keys().requestKey(event.group(), null)));
     ask(event.workspace(), event.key(), body.settings());
     Event updated =
         described(seen(shard, event.number(), event.key()), event.workspace(), event.mode());

@@ -144,7 +144,7 @@ public final class EventShardAssigner {
   private static Reply send(
       CommandDispatcher dispatcher, SetupListener setups, Shard shard, Command command)
       throws InterruptedException {
-    Reply reply = dispatcher.sendAndWait(shard, null, Request.unkeyed(command));
+    Reply reply = dispatcher.submit(shard, Request.unkeyed(command));
     setups.carriedOut(command);
     return reply;
   }

@@ -94,7 +94,7 @@ public final class SaleEndpoints {
           EventMetadata metadata = events.find(exchange);
           EventSale before = look(metadata, _ -> List.of()).sale;
           Command asked = command.apply(metadata, before);
-          Reply reply = dispatcher.sendAndWait(metadata.shard(), metadata, Request.unkeyed(asked));
+          Reply reply = dispatcher.submit(metadata, Request.unkeyed(asked));
           long now = bodies.now();
           return CommandDispatcher.stamped(
               describe(look(metadata, view -> SaleWarnings.of(view, asked, before, now))), reply);

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.events;
 
+import static io.seatkeeper.server.api.context.CommandDispatcher.allowRejection;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
@@ -11,9 +12,9 @@ import io.seatkeeper.core.state.ChartView;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
-import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.receipts.ReceiptsFeature;
+import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
@@ -84,7 +85,8 @@ final class UnusedChartVersionsEndpoint {
 
   /** A version may have come into use, or have been removed by another request. */
   private void remove(Shard shard, RemoveChartVersion command) throws InterruptedException {
-    if (dispatcher.ask(shard, Request.unkeyed(command)).outcome() instanceof Refused refused
+    if (allowRejection(() -> dispatcher.submit(shard, Request.unkeyed(command))).outcome()
+            instanceof Refused refused
         && refused.rejection() != Rejection.CHART_VERSION_IN_USE
         && refused.rejection() != Rejection.CHART_UNKNOWN) {
       throw Problem.of(refused).thrown();

@@ -12,11 +12,11 @@ import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
-import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.index.DocumentMirror;
+import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.auth.RequestFingerprint;
 import io.seatkeeper.server.exchange.ApiResponse;
@@ -179,7 +179,7 @@ public final class IdempotencyCache {
     // A role sees only its own responses, and a restored cluster none of the lost history.
     String context =
         caller.retryHash() + " " + caller.role() + " " + catalogue.status().incarnation();
-    RequestFingerprint keys = exchange.fingerprint();
+    RequestFingerprint keys = exchange.keys().fingerprint();
     Slot slot =
         new Slot(
             shard,
@@ -225,9 +225,8 @@ public final class IdempotencyCache {
     try {
       apiContext
           .dispatcher()
-          .sendAndWait(
+          .submit(
               slot.shard,
-              null,
               Request.unkeyed(
                   new StorePaper(slot.workspace, slot.name, PaperCommand.ANY_REVISION, sealed)));
     } catch (ProblemException | ShardException e) {

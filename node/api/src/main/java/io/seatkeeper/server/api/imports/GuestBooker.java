@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.imports;
 
+import static io.seatkeeper.server.api.context.CommandDispatcher.allowRejection;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.core.command.Caller;
@@ -19,10 +20,8 @@ import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.context.EventMetadata;
-import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.imports.ImportedOrders.Imported;
 import io.seatkeeper.server.api.mails.NotificationService;
 import io.seatkeeper.server.api.orders.BuyerRetentionPolicy;
@@ -30,6 +29,7 @@ import io.seatkeeper.server.api.orders.ExternallyPaidOrders;
 import io.seatkeeper.server.api.orders.OrderOperations;
 import io.seatkeeper.server.api.orders.OrderService;
 import io.seatkeeper.server.api.orders.OrdersFeature;
+import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.auth.OrderKeys;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.problem.Problem;
@@ -181,8 +181,7 @@ final class GuestBooker {
       EventMetadata metadata, Function<EventMetadata, Command> command)
       throws InterruptedException {
     Reply reply =
-        dispatcher.ask(
-            WorkspaceScope.of(metadata), metadata.key(), at -> Request.unkeyed(command.apply(at)));
+        allowRejection(() -> dispatcher.submit(metadata, at -> Request.unkeyed(command.apply(at))));
     return reply.outcome() instanceof Refused refused ? refused : null;
   }
 

@@ -7,7 +7,6 @@ import io.seatkeeper.core.command.KeyRole;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.Reply;
-import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.context.CommandVersionGuard;
 import io.seatkeeper.server.api.context.EventMetadata;
@@ -21,6 +20,7 @@ import io.seatkeeper.server.api.messages.MessageBodies.MessagePreview;
 import io.seatkeeper.server.api.messages.MessageBodies.NewMessage;
 import io.seatkeeper.server.api.messages.MessageBodies.SentMessage;
 import io.seatkeeper.server.api.messages.MessageBodies.SentMessages;
+import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
@@ -106,7 +106,7 @@ final class MessageEndpoints {
     CommandVersionGuard.require(context.catalogue(), VersionedFeature.CHECKOUT_AND_STAFF);
     var _ = server(event);
     // A retry has the same id. Orders are stamped by the log's clock, which may be ahead.
-    String id = HexFormat.of().toHexDigits(exchange.commandKey("message").identityHigh());
+    String id = HexFormat.of().toHexDigits(exchange.keys().commandKey("message").identityHigh());
     long now = Math.max(context.time().millis(), event.shard().read(ShardView::wallMillis));
     Message message =
         new Message(

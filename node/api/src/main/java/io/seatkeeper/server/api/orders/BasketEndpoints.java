@@ -11,7 +11,6 @@ import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.replication.ShardRouter;
-import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.HoldTokenState;
@@ -25,6 +24,7 @@ import io.seatkeeper.server.api.orders.BasketBodies.NewBasket;
 import io.seatkeeper.server.api.orders.OrderBodies.Order;
 import io.seatkeeper.server.api.orders.OrderBodies.Ticket;
 import io.seatkeeper.server.api.orders.OrderService.Found;
+import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.auth.HoldToken;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
@@ -92,7 +92,7 @@ final class BasketEndpoints {
             "refunds",
             BasketRefund.class,
             (orders, body, exchange) ->
-                operations.refund(orders, body.refund(), exchange::commandKey)));
+                operations.refund(orders, body.refund(), exchange.keys()::commandKey)));
   }
 
   private <T extends Record> Route step(String name, Class<T> type, Step<T> step) {
@@ -127,7 +127,7 @@ final class BasketEndpoints {
     NewBasket body = exchange.body(NewBasket.class);
     HoldToken token = exchange.holdToken(body.holdToken());
     String workspace = exchange.credential().workspace();
-    String basket = BasketService.name(exchange.requestKey("", token));
+    String basket = BasketService.name(exchange.keys().requestKey("", token));
     ShopNote note = OrderMetadataMapper.of(body.reference(), body.metadata(), basket);
     baskets.catchUp();
     Collection<Part> parts = parts(exchange, body.items(), token);
@@ -165,7 +165,7 @@ final class BasketEndpoints {
       return byGroup.values();
     }
     for (BasketTicket ticket : tickets) {
-      RequestKey key = exchange.requestKey(EventDirectory.groupOf(ticket.event()), token);
+      RequestKey key = exchange.keys().requestKey(EventDirectory.groupOf(ticket.event()), token);
       EventMetadata event = events.findForChange(WorkspaceScope.of(exchange), ticket.event(), key);
       byGroup
           .computeIfAbsent(event.group(), _ -> new Part(event, new ArrayList<>()))

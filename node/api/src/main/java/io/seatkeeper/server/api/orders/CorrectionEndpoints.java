@@ -82,7 +82,8 @@ public final class CorrectionEndpoints {
             taken,
             Objects.requireNonNullElse(body.kept(), 0L),
             Objects.requireNonNullElse(body.allowance(), 0L));
-    Reply reply = operations.correct(before, change, exchange.requestKey(metadata.group(), null));
+    Reply reply =
+        operations.correct(before, change, exchange.keys().requestKey(metadata.group(), null));
     Found found = orderService.find(metadata, reference);
     if (!taken.isEmpty()) {
       follow(found);

@@ -84,7 +84,7 @@ public final class OrderEndpoints {
     NewOrder body = exchange.body(NewOrder.class);
     HoldToken token = exchange.holdToken(body.holdToken());
     String eventKey = exchange.param("event");
-    RequestKey key = exchange.requestKey(EventDirectory.groupOf(eventKey), token);
+    RequestKey key = exchange.keys().requestKey(EventDirectory.groupOf(eventKey), token);
     EventMetadata metadata =
         orderService.events().findForChange(WorkspaceScope.of(exchange), eventKey, key);
     boolean withoutFees = Boolean.TRUE.equals(body.withoutFees());
@@ -140,7 +140,7 @@ public final class OrderEndpoints {
       }
     }
     // Browsers share a public key, and the step repeats harmlessly without one of its own.
-    RequestKey key = secret ? exchange.requestKey(metadata.group(), null) : null;
+    RequestKey key = secret ? exchange.keys().requestKey(metadata.group(), null) : null;
     Reply reply = operations.cancel(orderService.find(metadata, reference), key);
     return shown(exchange, 200, metadata, reference, reply);
   }

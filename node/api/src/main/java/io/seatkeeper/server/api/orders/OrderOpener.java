@@ -66,7 +66,7 @@ final class OrderOpener {
   Reply open(Exchange exchange, EventMetadata event, Wish wish, RequestKey named)
       throws InterruptedException {
     HoldToken token = wish.token;
-    RequestKey key = exchange.requestKey(event.group(), token);
+    RequestKey key = exchange.keys().requestKey(event.group(), token);
     OrderKeys keys = orderService.keysOf(event);
     Caller asked = codes.caller(exchange, List.of(event), wish.presaleCode);
     Rules rules = rules(event, asked);

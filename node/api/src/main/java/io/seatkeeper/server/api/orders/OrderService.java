@@ -1,5 +1,7 @@
 package io.seatkeeper.server.api.orders;
 
+import static io.seatkeeper.server.api.context.CommandDispatcher.allowRejection;
+
 import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.command.OrderCommand;
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
@@ -418,9 +420,13 @@ public final class OrderService implements PaymentOrderAccess {
     if (OrderOperations.isPayment(step.apply(event))) {
       hooks.beforePayment(event, reference);
     }
-    return dispatcher.ask(
-        () -> event(WorkspaceScope.of(event), event.key(), reference),
-        known -> new Request(step.apply(known), key));
+    return allowRejection(
+        () ->
+            dispatcher.whileMoving(
+                () -> {
+                  EventMetadata current = event(WorkspaceScope.of(event), event.key(), reference);
+                  return dispatcher.submit(current, new Request(step.apply(current), key));
+                }));
   }
 
   /**

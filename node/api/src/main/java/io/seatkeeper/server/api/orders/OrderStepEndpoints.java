@@ -108,7 +108,7 @@ public final class OrderStepEndpoints {
         step.take(
             orderService.find(metadata, reference),
             body,
-            exchange.requestKey(metadata.group(), null));
+            exchange.keys().requestKey(metadata.group(), null));
     Order order = orderService.find(metadata, reference).document(exchange, true);
     return CommandDispatcher.stamped(ApiResponse.json(200, order), reply);
   }

@@ -122,7 +122,7 @@ public final class PaymentEndpoints {
     Card card = body.card() == null ? null : new Card(body.card().number());
     OrderState state = found.order().state();
     boolean settled = state != OrderState.OPEN && state != OrderState.CONFIRMED;
-    RequestKey key = exchange.commandKey("payment");
+    RequestKey key = exchange.keys().commandKey("payment");
     // A retry of a request that has paid does not pay what a later correction costs.
     boolean owes =
         found.order().owed() > 0 && card != null && !OrderOperations.wasApplied(found, key);

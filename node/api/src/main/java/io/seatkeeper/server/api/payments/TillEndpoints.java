@@ -120,7 +120,7 @@ public final class TillEndpoints {
           .thrown();
     }
     // Who asks again under the same key gets the till that was opened then.
-    long named = exchange.requestKey("tills", null).identityHigh();
+    long named = exchange.keys().requestKey("tills", null).identityHigh();
     String digits = "0".repeat(ID) + Long.toString(named >>> 1, Character.MAX_RADIX);
     String id = digits.substring(digits.length() - ID);
     return answer(201, tills.open(exchange.credential().workspace(), id, body));
@@ -142,7 +142,7 @@ public final class TillEndpoints {
     String reference = OrderKeys.reference(body.order());
     EventMetadata metadata = event(exchange, body.event(), reference);
     Found found = orderService.findLatest(metadata, reference);
-    RequestKey key = exchange.commandKey("");
+    RequestKey key = exchange.keys().commandKey("");
     if (!OrderOperations.wasApplied(found, key)) {
       tills.requireOpen(metadata.workspace(), till, found.order().currency());
       Way way = Objects.requireNonNull(Way.named(body.way()));
@@ -197,7 +197,7 @@ public final class TillEndpoints {
     operations.refundAll(
         found,
         payment -> start + (order.refunds().size() + order.paymentsDue().indexOf(payment) + 1),
-        exchange::commandKey);
+        exchange.keys()::commandKey);
     return shown(exchange, metadata, till, reference);
   }
 

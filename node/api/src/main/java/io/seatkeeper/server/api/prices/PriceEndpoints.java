@@ -182,8 +182,7 @@ public final class PriceEndpoints {
 
   private Reply set(EventMetadata found, Prices prices) throws InterruptedException {
     EventMetadata metadata = events.find(WorkspaceScope.of(found), found.key());
-    return dispatcher.sendAndWait(
-        metadata.shard(), metadata, Request.unkeyed(new SetPrices(metadata.number(), prices)));
+    return dispatcher.submit(metadata, Request.unkeyed(new SetPrices(metadata.number(), prices)));
   }
 
   /** The ticket types that need a code; programs that know of none leave it as it is. */

@@ -1,5 +1,7 @@
 package io.seatkeeper.server.api.resale;
 
+import static io.seatkeeper.server.api.context.CommandDispatcher.allowRejection;
+
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.chart.VenueObject;
 import io.seatkeeper.core.command.Bytes;
@@ -24,10 +26,8 @@ import io.seatkeeper.core.waitinglist.WaitingListEntry.Status;
 import io.seatkeeper.core.waitingroom.QueueDrawHasher;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
-import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.context.EventMetadata;
-import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.mails.ContactMails;
 import io.seatkeeper.server.api.orders.OrderMapper;
 import io.seatkeeper.server.api.orders.OrdersFeature;
@@ -44,6 +44,7 @@ import io.seatkeeper.server.api.tickets.OrderEventDetails.Evening;
 import io.seatkeeper.server.api.tickets.ResalePolicy;
 import io.seatkeeper.server.api.tickets.TicketService;
 import io.seatkeeper.server.api.waitingroom.QueueRequests;
+import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.auth.Secret;
 import io.seatkeeper.server.charts.SeatLabelRowSplitter;
 import io.seatkeeper.server.problem.Problem;
@@ -357,16 +358,7 @@ final class WaitingListService {
 
   private Reply ask(EventMetadata event, Function<EventMetadata, WaitingListCommand> command)
       throws InterruptedException {
-    Reply reply =
-        context
-            .dispatcher()
-            .ask(
-                WorkspaceScope.of(event),
-                event.key(),
-                where -> Request.unkeyed(command.apply(where)));
-    if (reply.outcome() instanceof Refused refused) {
-      throw Problem.of(refused).thrown();
-    }
-    return reply;
+    return 
+                context.dispatcher().submit(event, where -> Request.unkeyed(command.apply(where)));
   }
 }

@@ -1,9 +1,10 @@
 package io.seatkeeper.server.api.restore;
 
+import static io.seatkeeper.server.api.context.CommandDispatcher.allowRejection;
+
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.mails.MailsFeature;
@@ -14,6 +15,7 @@ import io.seatkeeper.server.api.quarantine.LaterSales;
 import io.seatkeeper.server.api.restore.RestoreBodies.ReconciliationRequest;
 import io.seatkeeper.server.api.restore.RestoreBodies.ReconciliationResult;
 import io.seatkeeper.server.api.restore.RestoreBodies.SaleConflict;
+import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.auth.OrderKeys;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemException;
@@ -122,7 +124,8 @@ final class PendingSales {
       }
       Request request =
           Request.unkeyed(LaterSales.store(workspace, document, stored.revision(), kept));
-      if (!(context.dispatcher().ask(context.catalogue(), request).outcome()
+      if (!(allowRejection(() -> context.dispatcher().submit(context.catalogue(), request))
+              .outcome()
           instanceof Refused refused)) {
         return;
       }

@@ -1,5 +1,7 @@
 package io.seatkeeper.server.api.restore;
 
+import static io.seatkeeper.server.api.context.CommandDispatcher.allowRejection;
+
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.RestoreBookings;
 import io.seatkeeper.core.command.Command.RestoredBooking;
@@ -10,10 +12,10 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
-import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.quarantine.LaterSale;
 import io.seatkeeper.server.api.quarantine.LaterSale.LaterOrder;
 import io.seatkeeper.server.api.quarantine.LaterSale.LaterPlace;
+import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.problem.Problem;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -180,7 +182,8 @@ final class Reconciliation {
     commands.addAll(shard.read(view -> WithheldSeats.unblock(view, batch)));
     for (Command command : commands) {
       Request request = Request.unkeyed(command).by(LaterSale.BY_RESTORE + series);
-      if (context.dispatcher().ask(shard, request).outcome() instanceof Refused refused) {
+      if (allowRejection(() -> context.dispatcher().submit(shard, request)).outcome()
+          instanceof Refused refused) {
         return refused;
       }
     }

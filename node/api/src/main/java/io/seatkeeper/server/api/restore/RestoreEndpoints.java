@@ -10,7 +10,6 @@ import static io.seatkeeper.server.route.RouteTrait.ALLOWED_IN_QUARANTINE;
 import io.seatkeeper.core.codec.OrderCodec;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.quarantine.LaterSale;
 import io.seatkeeper.server.api.quarantine.LaterSale.LaterOrder;
 import io.seatkeeper.server.api.quarantine.LaterSale.LaterPlace;
@@ -22,6 +21,7 @@ import io.seatkeeper.server.api.restore.RestoreBodies.ReconciliationRequest;
 import io.seatkeeper.server.api.restore.RestoreBodies.ReconciliationResult;
 import io.seatkeeper.server.api.restore.RestoreBodies.RestoreStatus;
 import io.seatkeeper.server.api.salesrules.PriceBodies;
+import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
@@ -132,7 +132,7 @@ final class RestoreEndpoints {
     Restores.Stored latest = restores.latest();
     if (latest != null && latest.restore().quarantined()) {
       Request promotion = Request.unkeyed(latest.restore().promoted().store(latest.workspace()));
-      context.dispatcher().sendAndWait(context.catalogue(), null, promotion);
+      context.dispatcher().submit(context.catalogue(), promotion);
       LOG.info("The cluster was promoted: it sells and contacts outside services from now on");
     }
     return status(exchange);

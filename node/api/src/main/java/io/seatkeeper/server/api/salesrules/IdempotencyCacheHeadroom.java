@@ -4,9 +4,9 @@ import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.budget.ConcurrencyBudget;
-import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.Problems;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reserves the last tenth of a shard's idempotency cache for purchases in progress, so buyers with
@@ -20,21 +20,12 @@ public final class IdempotencyCacheHeadroom {
 
   private final ConcurrencyBudget looks = new ConcurrencyBudget(MAX_LOOKS);
 
-  /**
-   * Goes on with a request that begins a purchase; where only the reserve is left, it is refused
-   * unless its answer is remembered. Call on the loop.
-   */
-  public void admit(Exchange exchange, Shard shard, RequestKey key, Runnable then) {
-    if (shard.status().retryMemoryUse() < OPEN_TO_ALL) {
-      then.run();
-      return;
-    }
-    exchange.offload(
-        () -> {
-          requireRemembered(shard, key);
-          return then;
-        },
-        Runnable::run);
+  /** A {@link SaleRequest.Stage} that admits only retries once just the reserve is left. */
+  public @Nullable Runnable requireHeadroom(SaleRequest request) {
+    Shard shard = request.events().getFirst().shard();
+    return shard.status().retryMemoryUse() < OPEN_TO_ALL
+        ? null
+        : () -> requireRemembered(shard, request.key());
   }
 
   private void requireRemembered(Shard shard, RequestKey key) {

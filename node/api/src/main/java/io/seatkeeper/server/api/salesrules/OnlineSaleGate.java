@@ -6,7 +6,6 @@ import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
@@ -55,21 +54,20 @@ public final class OnlineSaleGate {
     return read(event) != Closed.NO;
   }
 
-  /** Continues with a hold unless booking has closed. Call on the loop. */
-  public void admit(Exchange exchange, List<EventMetadata> about, Runnable next) {
+  /** A {@link SaleRequest.Stage} that rejects buyers once booking has closed. */
+  public @Nullable Runnable requireOpen(SaleRequest request) {
+    Exchange exchange = request.exchange();
     if (exchange.credential().secret()) {
-      next.run();
-      return;
+      return null;
     }
-    for (EventMetadata event : about) {
+    for (EventMetadata event : request.events()) {
       Closed closed = cached(event);
       if (closed == null) {
-        exchange.offload(() -> checkAll(exchange, about), _ -> next.run());
-        return;
+        return () -> request.events().forEach(each -> check(exchange, each, read(each)));
       }
       check(exchange, event, closed);
     }
-    next.run();
+    return null;
   }
 
   /** Null for the one request that is to read it again; the others use the old value meanwhile. */
@@ -83,11 +81,6 @@ public final class OnlineSaleGate {
         Math.abs(now - known.atMillis) > FRESH_MILLIS
             && cache.replace(event.number(), known, new Cached(known.closed, now, known.changes));
     return renews ? null : known.closed;
-  }
-
-  private boolean checkAll(Exchange exchange, List<EventMetadata> about) {
-    about.forEach(event -> check(exchange, event, read(event)));
-    return true;
   }
 
   private Closed read(EventMetadata event) {

@@ -2,27 +2,17 @@ package io.seatkeeper.server.api.salesrules;
 
 import io.seatkeeper.core.command.Caller;
 import io.seatkeeper.core.command.ChannelAccess;
-import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
-import io.seatkeeper.core.command.Selection;
-import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.replication.Reply;
-import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.PublicKeyRestrictions;
 import io.seatkeeper.server.api.context.RequestedObjects;
-import io.seatkeeper.server.api.context.TokenLeaseConverter;
 import io.seatkeeper.server.auth.HoldToken;
-import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,96 +22,34 @@ import org.jspecify.annotations.Nullable;
 public final class SaleRequestSupport {
   private final EventDirectory events;
   private final CommandDispatcher dispatcher;
-  private final TokenLeaseConverter tokenLeaseConverter;
   private final PromoCodeValidator codes;
 
   public SaleRequestSupport(
-      EventDirectory events,
-      CommandDispatcher dispatcher,
-      TokenLeaseConverter tokenLeaseConverter,
-      PromoCodeValidator codes) {
+      EventDirectory events, CommandDispatcher dispatcher, PromoCodeValidator codes) {
     this.events = events;
     this.dispatcher = dispatcher;
-    this.tokenLeaseConverter = tokenLeaseConverter;
     this.codes = codes;
   }
 
-  /** Makes a command for a shard. */
-  @FunctionalInterface
-  public interface Asking {
-    Request ask(Shard shard, List<Selection> selections);
-  }
-
-  /** Words the answer to a reply about events. */
-  @FunctionalInterface
-  public interface Wording {
-    ApiResponse answer(List<EventMetadata> about, Reply reply);
-  }
-
-  public EventDirectory events() {
+  EventDirectory events() {
     return events;
   }
 
-  public TokenLeaseConverter leases() {
-    return tokenLeaseConverter;
-  }
-
-  public CommandDispatcher sender() {
+  CommandDispatcher dispatcher() {
     return dispatcher;
   }
 
-  /** Turns labels into indexes and sends the command that is made of them. Call on the loop. */
-  public void send(
-      Exchange exchange,
-      RequestedObjects requested,
-      RequestKey key,
-      Asking request,
-      Wording wording) {
+  /** Begins a request for specific objects. */
+  public SaleRequest begin(
+      Exchange exchange, RequestedObjects requested, @Nullable HoldToken token) {
     requested.check();
-    events.withAll(
-        exchange,
-        requested.events(),
-        key,
-        about -> send(exchange, requested, about, request, wording));
+    return begin(exchange, requested.events(), token);
   }
 
-  /** The same where the events have been found. */
-  public void send(
-      Exchange exchange,
-      RequestedObjects requested,
-      List<EventMetadata> about,
-      Asking request,
-      Wording wording) {
-    Consumer<List<Selection>> send =
-        selections ->
-            dispatcher.send(
-                exchange,
-                about,
-                asking(request, selections),
-                reply -> wording.answer(about, reply));
-    if (requested.isExact(about)) {
-      send.accept(selections(requested, about));
-    } else {
-      // The first label that is not in a large house as it stands has all of them looked through.
-      exchange.offload(() -> selections(requested, about), send);
-    }
-  }
-
-  /** Events keep their numbers when they move, so that the selections stay as they are. */
-  private static Function<Shard, Request> asking(Asking request, List<Selection> selections) {
-    return shard -> request.ask(shard, selections);
-  }
-
-  private static List<Selection> selections(RequestedObjects requested, List<EventMetadata> about) {
-    List<Selection> selections = new ArrayList<>(about.size());
-    for (int index = 0; index < about.size(); index++) {
-      EventMetadata metadata = about.get(index);
-      if (!metadata.group().equals(about.getFirst().group())) {
-        throw Problem.of(Rejection.EVENTS_IN_DIFFERENT_GROUPS, metadata.key()).thrown();
-      }
-      selections.add(metadata.select(requested.selections().get(index).objects()));
-    }
-    return selections;
+  public SaleRequest begin(Exchange exchange, List<String> eventKeys, @Nullable HoldToken token) {
+    RequestKey key =
+        exchange.keys().requestKey(EventDirectory.groupOf(eventKeys.getFirst()), token);
+    return new SaleRequest(this, exchange, eventKeys, key);
   }
 
   /**
@@ -129,7 +57,7 @@ public final class SaleRequestSupport {
    * secret key is the organiser, everybody else a buyer. Only the organiser names channels: their
    * names are no secret, a presale's code is.
    */
-  public ChannelAccess access(
+  ChannelAccess access(
       Exchange exchange,
       List<EventMetadata> about,
       @Nullable List<String> channels,

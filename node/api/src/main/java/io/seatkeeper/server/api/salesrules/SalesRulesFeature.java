@@ -1,9 +1,9 @@
 package io.seatkeeper.server.api.salesrules;
 
-import io.seatkeeper.server.api.wiring.ApiContext;
-import io.seatkeeper.server.api.wiring.ApiFeature;
 import io.seatkeeper.server.api.documents.DocumentStore;
 import io.seatkeeper.server.api.salesrules.CheckoutBodies.CheckoutSettings;
+import io.seatkeeper.server.api.wiring.ApiContext;
+import io.seatkeeper.server.api.wiring.ApiFeature;
 
 /** Sales, prices and codes, for the features that sell. */
 public final class SalesRulesFeature extends ApiFeature {
@@ -20,8 +20,7 @@ public final class SalesRulesFeature extends ApiFeature {
     codeDesk =
         new PromoCodeValidator(
             codes, new CodeGuessLimiter(context.proxies(), context.time()), context.time());
-    sale =
-        new SaleRequestSupport(context.events(), context.dispatcher(), context.leases(), codeDesk);
+    sale = new SaleRequestSupport(context.events(), context.dispatcher(), codeDesk);
     checkout = context.stores().of(CheckoutBodies.SETTINGS);
     onlineSale = new OnlineSaleGate(context.time());
     announce(sales.announcement());

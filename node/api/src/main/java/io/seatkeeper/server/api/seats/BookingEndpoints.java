@@ -6,14 +6,14 @@ import static io.seatkeeper.server.route.RouteScope.EVENT;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
 
-import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.command.Command.BookObjects;
-import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.outcome.Outcome.ObjectsBooked;
+import io.seatkeeper.replication.Reply;
 import io.seatkeeper.server.api.context.CommonResponses.TakenObject;
 import io.seatkeeper.server.api.context.PublicKeyRestrictions;
 import io.seatkeeper.server.api.context.RequestedObjects;
+import io.seatkeeper.server.api.salesrules.SaleRequest;
 import io.seatkeeper.server.api.salesrules.SaleRequestSupport;
 import io.seatkeeper.server.api.seats.SeatResponses.Booked;
 import io.seatkeeper.server.auth.HoldToken;
@@ -84,39 +84,22 @@ public final class BookingEndpoints {
     if (body.buyer() != null) {
       PublicKeyRestrictions.checkBuyer(body.buyer());
     }
-    RequestKey key = exchange.requestKey(requested.group(), token);
-    String order = body.order() == null ? orderOf(key) : body.order();
+    SaleRequest request = sale.begin(exchange, requested, token);
+    String order = body.order() == null ? orderOf(request.key()) : body.order();
     String buyer = body.buyer() == null ? "" : body.buyer();
     long number = token == null ? 0 : token.lease().token();
-    requested.check();
-    sale.events()
-        .withAll(
-            exchange,
-            requested.events(),
-            key,
-            about -> {
-              ChannelAccess access =
-                  sale.access(
-                      exchange, about, body.channels(), body.ignoreChannels(), body.presaleCode());
-              SaleRequestSupport.Asking asking =
-                  (_, selections) ->
-                      new Request(new BookObjects(number, order, buyer, selections, access), key);
-              Runnable send =
-                  () -> sale.send(exchange, requested, about, asking, wording(requested));
-              if (exchange.credential().secret()) {
-                send.run();
-              } else {
-                freeEventGuard.permit(exchange, about, send);
-              }
-            });
+    request
+        .resolveChannels(body)
+        .addStage(freeEventGuard::requireFree)
+        .resolveLabels(requested)
+        .submit(
+            _ -> new BookObjects(number, order, buyer, request.selections(), request.access()),
+            reply -> bookedResponse(requested.named(request.events()), reply));
   }
 
-  private static SaleRequestSupport.Wording wording(RequestedObjects requested) {
-    return (about, reply) -> {
-      ObjectsBooked booked = (ObjectsBooked) reply.outcome();
-      List<TakenObject> objects = requested.named(about);
-      return ApiResponse.json(201, new Booked(booked.order(), objects, booked.objects()));
-    };
+  private static ApiResponse bookedResponse(List<TakenObject> objects, Reply reply) {
+    ObjectsBooked booked = (ObjectsBooked) reply.outcome();
+    return ApiResponse.json(201, new Booked(booked.order(), objects, booked.objects()));
   }
 
   /** The reference of an order that the caller gave none: the same whenever it asks again. */

@@ -8,7 +8,7 @@ import io.seatkeeper.replication.ChangeListener;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.context.EventMetadata;
-import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.api.salesrules.SaleRequest;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Prevents public keys from booking tickets that cost money. Caches which events are free until
@@ -46,18 +47,12 @@ public final class FreeEventGuard implements ChangeListener, AutoCloseable {
     free.clear();
   }
 
-  /** Goes on if the events cost nothing, and otherwise refuses. Call on the loop. */
-  void permit(Exchange exchange, List<EventMetadata> events, Runnable then) {
-    if (events.stream().allMatch(event -> free.contains(event.number()))) {
-      then.run();
-      return;
-    }
-    exchange.offload(
-        () -> {
-          events.forEach(this::check);
-          return events;
-        },
-        _ -> then.run());
+  /** A {@link SaleRequest.Stage} that rejects public keys unless the events cost nothing. */
+  @Nullable Runnable requireFree(SaleRequest request) {
+    boolean allowed =
+        request.exchange().credential().secret()
+            || request.events().stream().allMatch(event -> free.contains(event.number()));
+    return allowed ? null : () -> request.events().forEach(this::check);
   }
 
   private void check(EventMetadata event) {

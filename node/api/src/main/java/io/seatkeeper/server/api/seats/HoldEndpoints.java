@@ -10,16 +10,15 @@ import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.HoldBestAvailable;
 import io.seatkeeper.core.command.Command.HoldObjects;
-import io.seatkeeper.core.command.Request;
-import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.command.TokenLease;
 import io.seatkeeper.core.outcome.Outcome.ObjectsHeld;
 import io.seatkeeper.replication.Reply;
-import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.RequestedObjects;
+import io.seatkeeper.server.api.context.TokenLeaseConverter;
 import io.seatkeeper.server.api.salesrules.IdempotencyCacheHeadroom;
 import io.seatkeeper.server.api.salesrules.OnlineSaleGate;
+import io.seatkeeper.server.api.salesrules.SaleRequest;
 import io.seatkeeper.server.api.salesrules.SaleRequestSupport;
 import io.seatkeeper.server.api.seats.SeatRequests.BestAvailable;
 import io.seatkeeper.server.api.seats.SeatResponses.Held;
@@ -31,16 +30,17 @@ import io.seatkeeper.server.exchange.Route.Step;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import java.util.List;
-import java.util.function.Function;
 
 /** Endpoints that hold specific objects or the best available. */
 public final class HoldEndpoints {
 
   private final SaleRequestSupport sale;
   private final OnlineSaleGate gate;
+  private final TokenLeaseConverter leases;
   private final IdempotencyCacheHeadroom reserve = new IdempotencyCacheHeadroom();
 
-  public HoldEndpoints(SaleRequestSupport sale, OnlineSaleGate gate) {
+  public HoldEndpoints(SaleRequestSupport sale, OnlineSaleGate gate, TokenLeaseConverter leases) {
+    this.leases = leases;
     this.gate = gate;
     this.sale = sale;
   }
@@ -68,108 +68,55 @@ public final class HoldEndpoints {
   private void hold(Exchange exchange) {
     SeatRequests.Hold body = exchange.body(SeatRequests.Hold.class);
     HoldToken token = exchange.holdToken(body.holdToken());
-    Function<List<EventMetadata>, ChannelAccess> access =
-        about ->
-            sale.access(
-                exchange, about, body.channels(), body.ignoreChannels(), body.presaleCode());
     BestAvailable best = body.bestAvailable();
-    if (best != null) {
-      if (body.objects() != null) {
-        throw SaleRequestSupport.conflict("objects", "bestAvailable");
-      }
-      String event = exchange.param("event");
-      RequestKey key = exchange.requestKey(EventDirectory.groupOf(event), token);
-      sale.events()
-          .withAll(
-              exchange,
-              List.of(event),
-              key,
-              about ->
-                  gate.admit(
-                      exchange,
-                      about,
-                      () -> holdBest(exchange, about.getFirst(), token, key, best, access)));
-      return;
-    }
-    if (body.objects() == null) {
+    if (best != null && body.objects() != null) {
+      throw SaleRequestSupport.conflict("objects", "bestAvailable");
+    } else if (best != null) {
+      holdBestAvailable(exchange, token, best, body);
+    } else if (body.objects() != null) {
+      holdObjects(exchange, token, RequestedObjects.of(exchange, body.objects()), body);
+    } else {
       throw Problem.of(ProblemCode.FIELD_MISSING, "Provide objects, or bestAvailable with a count.")
           .at("/objects")
           .thrown();
     }
-    holdChosen(exchange, token, RequestedObjects.of(exchange, body.objects()), access);
   }
 
   private void holdAcross(Exchange exchange) {
     SeatRequests.HoldAcross body = exchange.body(SeatRequests.HoldAcross.class);
     HoldToken token = exchange.holdToken(body.holdToken());
-    holdChosen(
-        exchange,
-        token,
-        RequestedObjects.across(body.selections()),
-        about ->
-            sale.access(
-                exchange, about, body.channels(), body.ignoreChannels(), body.presaleCode()));
+    holdObjects(exchange, token, RequestedObjects.across(body.selections()), body);
   }
 
-  private void holdChosen(
+  private void holdObjects(
       Exchange exchange,
       HoldToken token,
       RequestedObjects requested,
-      Function<List<EventMetadata>, ChannelAccess> access) {
-    requested.check();
-    RequestKey key = exchange.requestKey(requested.group(), token);
-    sale.events()
-        .withAll(
-            exchange,
-            requested.events(),
-            key,
-            about ->
-                gate.admit(
-                    exchange,
-                    about,
-                    () -> holdChosen(exchange, token, key, requested, about, access.apply(about))));
+      SaleRequest.ChannelFields body) {
+    SaleRequest request = sale.begin(exchange, requested, token);
+    request
+        .addStage(gate::requireOpen)
+        .resolveChannels(body)
+        .addStage(reserve::requireHeadroom)
+        .resolveLabels(requested)
+        .submit(
+            shard ->
+                new HoldObjects(leases.in(shard, token), request.selections(), request.access()),
+            reply -> held(token, request.events(), requested.across(), reply));
   }
 
-  private void holdChosen(
-      Exchange exchange,
-      HoldToken token,
-      RequestKey key,
-      RequestedObjects requested,
-      List<EventMetadata> about,
-      ChannelAccess access) {
-    SaleRequestSupport.Asking asking =
-        (shard, selections) ->
-            new Request(new HoldObjects(sale.leases().in(shard, token), selections, access), key);
-    SaleRequestSupport.Wording wording =
-        (_, reply) -> held(token, about, requested.across(), reply);
-    reserve.admit(
-        exchange,
-        about.getFirst().shard(),
-        key,
-        () -> sale.send(exchange, requested, about, asking, wording));
-  }
-
-  private void holdBest(
-      Exchange exchange,
-      EventMetadata event,
-      HoldToken token,
-      RequestKey key,
-      BestAvailable best,
-      Function<List<EventMetadata>, ChannelAccess> accessTo) {
-    List<EventMetadata> about = List.of(event);
-    ChannelAccess access = accessTo.apply(about);
-    Runnable send =
-        () ->
-            sale.sender()
-                .send(
-                    exchange,
-                    about,
-                    shard ->
-                        new Request(
-                            bestAvailable(sale.leases().in(shard, token), event, best, access),
-                            key),
-                    reply -> held(token, about, false, reply));
-    reserve.admit(exchange, event.shard(), key, send);
+  private void holdBestAvailable(
+      Exchange exchange, HoldToken token, BestAvailable best, SaleRequest.ChannelFields body) {
+    SaleRequest request = sale.begin(exchange, List.of(exchange.param("event")), token);
+    request
+        .addStage(gate::requireOpen)
+        .resolveChannels(body)
+        .addStage(reserve::requireHeadroom)
+        .submit(
+            shard ->
+                bestAvailable(
+                    leases.in(shard, token), request.events().getFirst(), best, request.access()),
+            reply -> held(token, request.events(), false, reply));
   }
 
   private static Command bestAvailable(

@@ -57,7 +57,7 @@ public final class HoldExtensionEndpoint {
     SeatRequests.Extension body = exchange.body(SeatRequests.Extension.class);
     HoldToken token = exchange.holdToken(exchange.param("holdToken"));
     long wanted = body.extendMillis() == null ? token.holdMillis() : body.extendMillis();
-    RequestKey key = exchange.requestKey("", token);
+    RequestKey key = exchange.keys().requestKey("", token);
     return dispatcher.whileMoving(() -> extend(token, wanted, key));
   }
 
@@ -80,7 +80,7 @@ public final class HoldExtensionEndpoint {
       if (state.asked() || more > 0) {
         ExtendToken command =
             new ExtendToken(number, state.deadlineLogMillis() + Math.max(0, more));
-        Reply reply = dispatcher.sendAndWait(state.shard(), null, new Request(command, key));
+        Reply reply = dispatcher.submit(state.shard(), new Request(command, key));
         response = CommandDispatcher.stamped(response, reply);
       }
     }
@@ -91,7 +91,7 @@ public final class HoldExtensionEndpoint {
   private void checkNotMoving(long token) throws InterruptedException {
     for (Shard shard : shards.ofEvents()) {
       try {
-        dispatcher.sendAndWait(shard, null, Request.unkeyed(new ExtendToken(token, 0)));
+        dispatcher.submit(shard, Request.unkeyed(new ExtendToken(token, 0)));
       } catch (ProblemException refused) {
         Integer number = refused.problem().number();
         if (number == null || number != Rejection.TOKEN_EXPIRED.number()) {

@@ -162,8 +162,7 @@ public final class HoldTokenEndpoints {
     ApiResponse response = ApiResponse.empty(204);
     for (Shard shard : awaited) {
       response =
-          CommandDispatcher.stamped(
-              response, dispatcher.sendAndWait(shard, null, ending(shard, token)));
+          CommandDispatcher.stamped(response, dispatcher.submit(shard, ending(shard, token)));
     }
     for (Shard shard : shards.ofEvents()) {
       if (!awaited.contains(shard)) {

@@ -58,12 +58,12 @@ public final class ObjectPropertyUpdateEndpoint {
     EventMetadata metadata = events.find(exchange);
     List<ObjectUpdate> updates =
         body.updates().stream().map(patch -> update(metadata, patch)).toList();
-    RequestKey key = exchange.requestKey(metadata.group(), null);
+    RequestKey key = exchange.keys().requestKey(metadata.group(), null);
     Request request = new Request(new UpdateObjects(metadata.number(), updates), key);
     return dispatcher.whileMoving(
         () -> {
           EventMetadata there = events.find(exchange);
-          Reply reply = dispatcher.sendAndWait(there.shard(), there, request);
+          Reply reply = dispatcher.submit(there, request);
           int updated = ((ObjectsUpdated) reply.outcome()).objects();
           Updated answer = new Updated(updated, objects(there, updates));
           return CommandDispatcher.stamped(ApiResponse.json(200, answer), reply);

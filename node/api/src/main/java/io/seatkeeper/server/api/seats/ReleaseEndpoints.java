@@ -7,11 +7,10 @@ import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
 
 import io.seatkeeper.core.command.Command.ReleaseObjects;
-import io.seatkeeper.core.command.Request;
-import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.outcome.Outcome.ObjectsReleased;
 import io.seatkeeper.server.api.context.PublicKeyRestrictions;
 import io.seatkeeper.server.api.context.RequestedObjects;
+import io.seatkeeper.server.api.salesrules.SaleRequest;
 import io.seatkeeper.server.api.salesrules.SaleRequestSupport;
 import io.seatkeeper.server.api.seats.SeatResponses.Released;
 import io.seatkeeper.server.auth.HoldToken;
@@ -72,15 +71,13 @@ public final class ReleaseEndpoints {
     if (!exchange.credential().secret()) {
       PublicKeyRestrictions.permitRelease(token);
     }
-    RequestKey key = exchange.requestKey(requested.group(), token);
+    SaleRequest request = sale.begin(exchange, requested, token);
     long number = token == null ? 0 : token.lease().token();
-    sale.send(
-        exchange,
-        requested,
-        key,
-        (_, selections) ->
-            new Request(new ReleaseObjects(number, order == null ? "" : order, selections), key),
-        (_, reply) ->
-            ApiResponse.json(200, new Released(((ObjectsReleased) reply.outcome()).objects())));
+    request
+        .resolveLabels(requested)
+        .submit(
+            _ -> new ReleaseObjects(number, order == null ? "" : order, request.selections()),
+            reply ->
+                ApiResponse.json(200, new Released(((ObjectsReleased) reply.outcome()).objects())));
   }
 }

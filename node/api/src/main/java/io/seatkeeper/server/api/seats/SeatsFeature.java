@@ -1,9 +1,9 @@
 package io.seatkeeper.server.api.seats;
 
-import io.seatkeeper.server.api.wiring.ApiContext;
-import io.seatkeeper.server.api.wiring.ApiFeature;
 import io.seatkeeper.server.api.salesrules.SaleRequestSupport;
 import io.seatkeeper.server.api.salesrules.SalesRulesFeature;
+import io.seatkeeper.server.api.wiring.ApiContext;
+import io.seatkeeper.server.api.wiring.ApiFeature;
 
 /** The routes that hold, book, release and read seats. */
 public final class SeatsFeature extends ApiFeature {
@@ -11,7 +11,7 @@ public final class SeatsFeature extends ApiFeature {
     SaleRequestSupport sale = terms.sale;
     FreeEventGuard freeEventGuard = new FreeEventGuard(context.shards());
     onClose(freeEventGuard::close);
-    addRoutes(new HoldEndpoints(sale, terms.onlineSale).routes());
+    addRoutes(new HoldEndpoints(sale, terms.onlineSale, context.leases()).routes());
     addRoutes(new BookingEndpoints(sale, freeEventGuard).routes());
     addRoutes(new ReleaseEndpoints(sale).routes());
     addRoutes(new StatusEndpoints(sale).routes());

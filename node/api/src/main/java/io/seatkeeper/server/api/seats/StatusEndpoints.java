@@ -7,10 +7,9 @@ import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
 
 import io.seatkeeper.core.command.Command.ChangeObjectStatus;
-import io.seatkeeper.core.command.Request;
-import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.outcome.Outcome.StatusChanged;
 import io.seatkeeper.server.api.context.RequestedObjects;
+import io.seatkeeper.server.api.salesrules.SaleRequest;
 import io.seatkeeper.server.api.salesrules.SaleRequestSupport;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
@@ -71,21 +70,19 @@ public final class StatusEndpoints {
       String status,
       @Nullable List<String> allowed,
       @Nullable List<String> rejected) {
-    RequestKey key = exchange.requestKey(requested.group(), null);
-    sale.send(
-        exchange,
-        requested,
-        key,
-        (_, selections) ->
-            new Request(
+    SaleRequest request = sale.begin(exchange, requested, null);
+    request
+        .resolveLabels(requested)
+        .submit(
+            _ ->
                 new ChangeObjectStatus(
-                    selections,
+                    request.selections(),
                     status,
                     allowed == null ? List.of() : allowed,
                     rejected == null ? List.of() : rejected),
-                key),
-        (_, reply) ->
-            ApiResponse.json(
-                200, new SeatResponses.StatusChanged(((StatusChanged) reply.outcome()).objects())));
+            reply ->
+                ApiResponse.json(
+                    200,
+                    new SeatResponses.StatusChanged(((StatusChanged) reply.outcome()).objects())));
   }
 }

@@ -8,9 +8,9 @@ import io.seatkeeper.core.state.ChartView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.charts.ChartsFeature;
 import io.seatkeeper.server.api.charts.EventChartUpdater;
-import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.seatsio.SeatsioEvents.Listed;
+import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
@@ -200,7 +200,7 @@ final class SeatsioCharts {
       if (event.chart().equals(chart.chart()) && !event.archived()) {
         EventMetadata metadata = events.find(event);
         eventChartUpdater.change(
-            exchange.requestKey(metadata.group(), null, metadata.number()), metadata, 0);
+            exchange.keys().requestKey(metadata.group(), null, metadata.number()), metadata, 0);
         var _ = configs.edit(events.find(event), SeatsioForSale::reapply);
       }
     }

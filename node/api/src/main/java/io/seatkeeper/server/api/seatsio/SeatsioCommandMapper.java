@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.seatsio;
 
+import static io.seatkeeper.server.api.context.CommandDispatcher.allowRejection;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.core.command.ChannelAccess;
@@ -21,12 +22,11 @@ import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
-import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.TokenLeaseConverter;
-import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.seatsio.SeatsioStatusChange.Target;
+import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.auth.HoldToken;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.problem.Problem;
@@ -81,7 +81,7 @@ final class SeatsioCommandMapper {
     if (targets.stream().anyMatch(target -> target.change().holds())) {
       return hold(exchange, targets);
     }
-    RequestKey key = exchange.requestKey(first.group(), null);
+    RequestKey key = exchange.keys().requestKey(first.group(), null);
     List<ObjectStatusStep> steps = new ArrayList<>();
     IdentityHashMap<SeatsioStatusChange, ChannelAccess> access = new IdentityHashMap<>();
     targets.forEach(
@@ -218,7 +218,7 @@ final class SeatsioCommandMapper {
   private boolean hold(Exchange exchange, List<Target> targets) throws InterruptedException {
     SeatsioStatusChange change = targets.getFirst().change();
     EventMetadata first = targets.getFirst().event();
-    RequestKey key = exchange.requestKey(first.group(), null);
+    RequestKey key = exchange.keys().requestKey(first.group(), null);
     boolean repeated = first.shard().read(view -> view.outcomeOf(key)) != null;
     Map<Integer, Map<Integer, Integer>> wanted = new LinkedHashMap<>();
     List<Noted> notes = new ArrayList<>();
@@ -284,7 +284,7 @@ final class SeatsioCommandMapper {
               .toList()) {
         send(
             each.getKey(),
-            exchange.requestKey(each.getKey().group(), null, part++),
+            exchange.keys().requestKey(each.getKey().group(), null, part++),
             at -> new UpdateObjects(at.number(), some));
       }
     }
@@ -315,7 +315,7 @@ final class SeatsioCommandMapper {
       SeatsioBestAvailable available)
       throws InterruptedException {
     change.requirePrevious("free", "the best available objects");
-    RequestKey key = exchange.requestKey(event.group(), null, 1);
+    RequestKey key = exchange.keys().requestKey(event.group(), null, 1);
     HoldToken token =
         change.holds()
             ? Objects.requireNonNull(change.token())
@@ -340,11 +340,13 @@ final class SeatsioCommandMapper {
       if (refused.problem().status() < 500) {
         // A rejection means that nothing is held any more.
         var _ =
-            dispatcher.ask(
-                WorkspaceScope.of(event),
-                event.key(),
-                _ ->
-                    Request.unkeyed(new ReleaseObjects(token.lease().token(), "", List.of(found))));
+            allowRejection(
+                () ->
+                    dispatcher.submit(
+                        event,
+                        _ ->
+                            Request.unkeyed(
+                                new ReleaseObjects(token.lease().token(), "", List.of(found)))));
       }
       throw refused;
     }
@@ -357,7 +359,7 @@ final class SeatsioCommandMapper {
       SeatsioStatusChange change,
       SeatsioBestAvailable available)
       throws InterruptedException {
-    RequestKey key = exchange.requestKey(event.group(), null, 1);
+    RequestKey key = exchange.keys().requestKey(event.group(), null, 1);
     List<String> sections = available.sections().isEmpty() ? List.of("") : available.sections();
     for (String section : sections) {
       try {
@@ -399,12 +401,6 @@ final class SeatsioCommandMapper {
 
   private Reply send(EventMetadata event, RequestKey key, Function<EventMetadata, Command> command)
       throws InterruptedException {
-    Reply reply =
-        dispatcher.ask(
-            WorkspaceScope.of(event), event.key(), at -> new Request(command.apply(at), key));
-    if (reply.outcome() instanceof Refused refused) {
-      throw Problem.of(refused).thrown();
-    }
-    return reply;
+    return  dispatcher.submit(event, at -> new Request(command.apply(at), key));
   }
 }

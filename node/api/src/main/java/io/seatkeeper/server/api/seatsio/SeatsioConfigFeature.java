@@ -4,11 +4,11 @@ import io.seatkeeper.core.command.Command.UpdateObjects;
 import io.seatkeeper.core.command.ObjectUpdate;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.engine.Limits;
+import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.documents.DocumentStore;
 import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.wiring.ApiFeature;
-import io.seatkeeper.server.api.context.CommandDispatcher;
-import io.seatkeeper.server.api.documents.DocumentStore;
-import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.lifecycle.DocumentKind;
 import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
 import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
@@ -82,8 +82,7 @@ public final class SeatsioConfigFeature extends ApiFeature {
           inventory.updates().stream()
               .gather(Gatherers.windowFixed(Limits.OBJECTS_PER_COMMAND))
               .toList()) {
-        dispatcher.sendAndWait(
-            event.shard(), event, Request.unkeyed(new UpdateObjects(event.number(), some)));
+        dispatcher.submit(event, Request.unkeyed(new UpdateObjects(event.number(), some)));
         begun = true;
       }
       if (!next.equals(kept.record())) {

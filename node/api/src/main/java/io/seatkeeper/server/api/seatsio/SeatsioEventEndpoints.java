@@ -11,7 +11,6 @@ import io.seatkeeper.core.engine.Limits;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ChartView;
 import io.seatkeeper.replication.Reply;
-import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.events.DeletedEventDocuments;
@@ -19,6 +18,7 @@ import io.seatkeeper.server.api.events.EventDeleter;
 import io.seatkeeper.server.api.events.EventShardAssigner;
 import io.seatkeeper.server.api.salesrules.PromoCodeStore;
 import io.seatkeeper.server.api.seatsio.SeatsioEvents.Outer;
+import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
@@ -117,7 +117,7 @@ final class SeatsioEventEndpoints {
     }
     List<Outer> outers = new ArrayList<>();
     for (SeatsioRequest request : wanted) {
-      RequestKey key = exchange.requestKey(workspace, null, outers.size());
+      RequestKey key = exchange.keys().requestKey(workspace, null, outers.size());
       String given = request.text("eventKey");
       Outer outer =
           new Outer(
@@ -144,7 +144,7 @@ final class SeatsioEventEndpoints {
     for (Outer outer : outers) {
       SeatsioRequest request = wanted.get(made.size());
       String name = request.text("name");
-      RequestKey key = exchange.requestKey(workspace, null, made.size());
+      RequestKey key = exchange.keys().requestKey(workspace, null, made.size());
       EventMetadata event =
           context.dispatcher().whileMoving(() -> create(workspace, chart, outer, name, key));
       if (isConfigured(request)) {
@@ -169,7 +169,7 @@ final class SeatsioEventEndpoints {
             chart,
             place.chartVersion(),
             SETTINGS);
-    Reply reply = context.dispatcher().sendAndWait(place.shard(), null, new Request(command, key));
+    Reply reply = context.dispatcher().submit(place.shard(), new Request(command, key));
     context.setups().carriedOut(command);
     EventMetadata metadata = context.events().find(WorkspaceScope.of(workspace), inner);
     if (!reply.repeated()) {
@@ -264,6 +264,6 @@ final class SeatsioEventEndpoints {
   }
 
   private void send(EventMetadata metadata, Command command) throws InterruptedException {
-    context.dispatcher().sendAndWait(metadata.shard(), metadata, Request.unkeyed(command));
+    context.dispatcher().submit(metadata, Request.unkeyed(command));
   }
 }

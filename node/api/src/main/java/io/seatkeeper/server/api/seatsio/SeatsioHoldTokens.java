@@ -10,10 +10,10 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
-import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.context.HoldTokenState;
 import io.seatkeeper.server.api.context.TokenLeaseConverter;
+import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.auth.HoldToken;
 import io.seatkeeper.server.auth.HoldTokenSigner;
 import io.seatkeeper.server.exchange.ApiResponse;
@@ -103,9 +103,8 @@ final class SeatsioHoldTokens {
 
   private void setDeadline(Shard shard, HoldToken token, long millis) throws InterruptedException {
     TokenLease lease = token.lease();
-    dispatcher.sendAndWait(
+    dispatcher.submit(
         shard,
-        null,
         Request.unkeyed(
             new SetTokenDeadline(
                 new TokenLease(
@@ -172,8 +171,8 @@ final class SeatsioHoldTokens {
     long number = token.lease().token();
     if (wanted == 0) {
       for (Shard shard : shards.ofEvents()) {
-        dispatcher.sendAndWait(
-            shard, null, Request.unkeyed(new EndToken(tokenLeaseConverter.in(shard, token))));
+        dispatcher.submit(
+            shard, Request.unkeyed(new EndToken(tokenLeaseConverter.in(shard, token))));
       }
       return document(exchange, token.text(), 0);
     }
@@ -193,8 +192,8 @@ final class SeatsioHoldTokens {
             ? List.of(home(exchange))
             : lives.stream().map(HoldTokenState::shard).toList()) {
       if (wanted > remaining && !registers(shard)) {
-        dispatcher.sendAndWait(
-            shard, null, Request.unkeyed(new ExtendToken(number, shard.logMillis() + wanted)));
+        dispatcher.submit(
+            shard, Request.unkeyed(new ExtendToken(number, shard.logMillis() + wanted)));
       } else {
         setDeadline(shard, token, wanted);
       }

@@ -19,12 +19,12 @@ import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.replication.personaldata.PersonalDataRecord;
-import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.documents.DocumentStore;
 import io.seatkeeper.server.api.documents.DocumentStore.Kept;
 import io.seatkeeper.server.api.setup.SetupBodies.RealStart;
 import io.seatkeeper.server.api.setup.SetupBodies.RealWorkspace;
+import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.exchange.ApiResponse;
@@ -132,7 +132,7 @@ public final class GoLiveEndpoint {
           .at("/endTrial")
           .thrown();
     }
-    RequestKey request = exchange.privateRequestKey();
+    RequestKey request = exchange.keys().privateRequestKey();
     String asked = request.identityHigh() + "/" + request.identityLow();
     turn.acquire();
     try {
@@ -244,6 +244,6 @@ public final class GoLiveEndpoint {
   }
 
   private Reply ask(Shard shard, Command command) throws InterruptedException {
-    return context.dispatcher().sendAndWait(shard, null, Request.unkeyed(command));
+    return context.dispatcher().submit(shard, Request.unkeyed(command));
   }
 }

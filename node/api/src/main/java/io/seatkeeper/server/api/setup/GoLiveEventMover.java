@@ -7,7 +7,6 @@ import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Shard;
-import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.WorkspaceScope;
@@ -15,6 +14,7 @@ import io.seatkeeper.server.api.events.EventDeleter;
 import io.seatkeeper.server.api.events.EventsFeature;
 import io.seatkeeper.server.api.orders.OrdersFeature;
 import io.seatkeeper.server.api.receipts.TaxStore;
+import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import java.time.Duration;
 import java.util.List;
@@ -95,6 +95,6 @@ final class GoLiveEventMover {
   }
 
   private void send(EventMetadata event, Command command) throws InterruptedException {
-    context.dispatcher().sendAndWait(event.shard(), event, Request.unkeyed(command));
+    context.dispatcher().submit(event, Request.unkeyed(command));
   }
 }

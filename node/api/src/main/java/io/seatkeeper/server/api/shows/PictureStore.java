@@ -9,8 +9,8 @@ import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.lifecycle.DocumentKind;
 import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
@@ -127,9 +127,8 @@ public final class PictureStore {
     String picture = hash + "." + kind.name().toLowerCase(Locale.ROOT);
     StoredDocument stored = catalogue.read(view -> view.paper(workspace, KIND.prefix() + picture));
     if (stored == null || time.millis() - stored.storedWallMillis() > FRESH_MILLIS) {
-      dispatcher.sendAndWait(
+      dispatcher.submit(
           catalogue,
-          null,
           Request.unkeyed(
               new StorePaper(
                   workspace,

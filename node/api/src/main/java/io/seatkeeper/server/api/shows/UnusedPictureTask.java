@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.shows;
 
+import static io.seatkeeper.server.api.context.CommandDispatcher.allowRejection;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.seatkeeper.core.command.Bytes;
@@ -14,11 +15,11 @@ import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.documents.DocumentStore;
 import io.seatkeeper.server.api.index.DocumentProjection;
 import io.seatkeeper.server.api.index.OrderIndex;
+import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.lifecycle.DataKinds;
 import io.seatkeeper.server.lifecycle.DocumentKind;
 import io.seatkeeper.server.scheduling.PeriodicTask;
@@ -144,6 +145,6 @@ final class UnusedPictureTask {
   }
 
   private void send(Command command) throws InterruptedException {
-    var _ = dispatcher.ask(catalogue, Request.unkeyed(command));
+    var _ = allowRejection(() -> dispatcher.submit(catalogue, Request.unkeyed(command)));
   }
 }

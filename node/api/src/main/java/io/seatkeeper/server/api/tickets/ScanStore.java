@@ -166,9 +166,8 @@ public final class ScanStore {
   private void store(String workspace, String name, long revision, ScanChunk chunk)
       throws InterruptedException {
     try {
-      dispatcher.sendAndWait(
+      dispatcher.submit(
           catalogue,
-          null,
           Request.unkeyed(new StorePaper(workspace, name, revision, Bytes.copyOf(chunk.write()))));
     } catch (ProblemException refused) {
       // The phone has asked another node, too: what that one has kept is looked at again.

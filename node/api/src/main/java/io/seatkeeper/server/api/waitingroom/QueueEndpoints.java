@@ -114,7 +114,7 @@ public final class QueueEndpoints {
                   .credential()
                   .tokens()
                   .make(random, tokenLeaseConverter.nowMillis(), Math.max(1, inside), buyer);
-          dispatcher.send(
+          dispatcher.submitAsync(
               exchange,
               List.of(event),
               shard ->

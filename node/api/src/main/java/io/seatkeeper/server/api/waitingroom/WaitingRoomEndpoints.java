@@ -326,7 +326,7 @@ public final class WaitingRoomEndpoints {
         metadata ->
             new Request(
                 new RoomCommand.AddTime(metadata.number(), millis),
-                exchange.requestKey(metadata.group(), null)));
+                exchange.keys().requestKey(metadata.group(), null)));
   }
 
   private ApiResponse callMore(Exchange exchange) throws InterruptedException {
@@ -336,7 +336,7 @@ public final class WaitingRoomEndpoints {
         metadata ->
             new Request(
                 new RoomCommand.CallMore(metadata.number(), people),
-                exchange.requestKey(metadata.group(), null)));
+                exchange.keys().requestKey(metadata.group(), null)));
   }
 
   private ApiResponse change(Exchange exchange, Function<EventMetadata, Request> request)
@@ -344,7 +344,7 @@ public final class WaitingRoomEndpoints {
     return dispatcher.whileMoving(
         () -> {
           EventMetadata metadata = events.find(exchange);
-          Reply reply = dispatcher.sendAndWait(metadata.shard(), metadata, request.apply(metadata));
+          Reply reply = dispatcher.submit(metadata, request.apply(metadata));
           return CommandDispatcher.stamped(shown(metadata), reply);
         });
   }
@@ -365,8 +365,7 @@ public final class WaitingRoomEndpoints {
                   .make(random, tokenLeaseConverter.nowMillis(), inside, buyer);
           LetIn command =
               new LetIn(metadata.number(), tokenLeaseConverter.in(metadata.shard(), token));
-          Reply reply =
-              dispatcher.sendAndWait(metadata.shard(), metadata, Request.unkeyed(command));
+          Reply reply = dispatcher.submit(metadata, Request.unkeyed(command));
           QueueEndpoints.LetIn answer =
               QueueEndpoints.LetIn.of(
                   exchange.credential(), metadata.key(), token, inside, time.millis());

@@ -3,17 +3,15 @@ package io.seatkeeper.server.api.waitingroom;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RoomCommand;
 import io.seatkeeper.core.outcome.Outcome;
-import io.seatkeeper.replication.Reply;
-import io.seatkeeper.server.api.wiring.ApiContext;
-import io.seatkeeper.server.api.wiring.ApiFeature;
-import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.salesrules.SalesRulesFeature;
 import io.seatkeeper.server.api.shows.EventCancellationBodies.CalledOff;
 import io.seatkeeper.server.api.shows.EventDetailsFeature;
 import io.seatkeeper.server.api.texts.CustomTextsFeature;
+import io.seatkeeper.server.api.wiring.ApiContext;
+import io.seatkeeper.server.api.wiring.ApiFeature;
 import io.seatkeeper.server.metrics.CommandRates;
-import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import io.seatkeeper.server.ticketing.waitingroom.DrandClient;
 import io.seatkeeper.server.ticketing.waitingroom.QueueJoinBatcher;
@@ -39,9 +37,7 @@ public final class WaitingRoomFeature extends ApiFeature {
     QueueSupplementalSettingsStore store = new QueueSupplementalSettingsStore(context);
     QueueJoinBatcher slips =
         new QueueJoinBatcher(
-            (event, command) -> logged(context.dispatcher(), event, command),
-            keys::sign,
-            context.time());
+            (event, command) -> logged(context, event, command), keys::sign, context.time());
     onClose(slips::close);
     RecentJoins recent = new RecentJoins(context.time());
     schedule(
@@ -102,15 +98,13 @@ public final class WaitingRoomFeature extends ApiFeature {
   }
 
   private static Outcome logged(
-      CommandDispatcher dispatcher, String event, IntFunction<RoomCommand> command)
+      ApiContext context, String eventKey, IntFunction<RoomCommand> command)
       throws InterruptedException {
-    Reply reply =
-        dispatcher.ask(
-            WorkspaceScope.any(), event, about -> Request.unkeyed(command.apply(about.number())));
-    if (reply.outcome() instanceof Outcome.Refused refused) {
-      throw Problem.of(refused).thrown();
-    }
-    return reply.outcome();
+    EventMetadata event = context.events().find(WorkspaceScope.any(), eventKey);
+    return context
+        .dispatcher()
+        .submit(event, at -> Request.unkeyed(command.apply(at.number())))
+        .outcome();
   }
 
   /** Whether nearly all commands of the last second were answered in time. */

@@ -1,0 +1,193 @@
+package io.seatkeeper.server.http;
+
+import java.util.function.Supplier;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.replication.ShardStatus;
+import io.seatkeeper.replication.backup.BackupSettings;
+import io.seatkeeper.replication.backup.ContinuousBackup;
+import io.seatkeeper.replication.cluster.ClusterParticipant;
+import io.seatkeeper.replication.node.Node;
+import io.seatkeeper.replication.storage.Stop;
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.Api;
+import io.seatkeeper.server.api.cluster.BackupEndpoints;
+import io.seatkeeper.server.api.cluster.ClusterEndpoints;
+import io.seatkeeper.server.api.cluster.NodeReporter;
+import io.seatkeeper.server.api.cluster.Readiness;
+import io.seatkeeper.server.api.wiring.ApiContext;
+import io.seatkeeper.server.api.context.SetupListener;
+import io.seatkeeper.server.api.events.EventStatisticsEndpoint;
+import io.seatkeeper.server.api.events.LiveEndpoints;
+import io.seatkeeper.server.api.health.NodeCondition;
+import io.seatkeeper.server.api.openapi.OpenApiEndpoints;
+import io.seatkeeper.server.api.setup.IntegrationFileSettings;
+import io.seatkeeper.server.api.waitingroom.ShopRedirectPasses;
+import io.seatkeeper.server.auth.ApiKeyCache;
+import io.seatkeeper.server.auth.WorkspaceKeys;
+import io.seatkeeper.server.certificate.AcmeSettings;
+import io.seatkeeper.server.exchange.RateLimits;
+import io.seatkeeper.server.exchange.RequestPipeline;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteTable;
+import io.seatkeeper.server.exchange.TroubledRequests;
+import io.seatkeeper.server.listener.ConnectionLimits;
+import io.seatkeeper.server.listener.Listeners;
+import io.seatkeeper.server.live.EncodedSeatMapCache;
+import io.seatkeeper.server.live.LiveFeed;
+import io.seatkeeper.server.live.LiveFeedLimits;
+import io.seatkeeper.server.mail.ActiveMailServer;
+import io.seatkeeper.server.metrics.BackupMetrics;
+import io.seatkeeper.server.metrics.MetricRegistry;
+import io.seatkeeper.server.metrics.ShutdownMetrics;
+import io.seatkeeper.server.payment.PageSalePolicy;
+import io.seatkeeper.server.payment.PaymentSettings;
+import io.seatkeeper.server.rebalance.GroupBalancer;
+import io.seatkeeper.server.rebalance.PlacementGroupMoveStep;
+import io.seatkeeper.server.rebalance.PlacementGroupMover;
+import io.seatkeeper.server.scheduling.PeriodicTask;
+import io.seatkeeper.server.telemetry.Tracing;
+import io.seatkeeper.server.ticketing.page.PageHandler;
+import io.vertx.core.Handler;
+import io.vertx.core.http.HttpServerRequest;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+/** Assembles the API, the live feed and the pages behind the listeners, and closes them in order. */
+final class HttpStack implements AutoCloseable {
+
+  /** Longer than a mail is on its way to its server, if that answers. */
+  private static final Duration MAIL_HANDOVER = Duration.ofSeconds(20);
+
+  private final Api api;
+  private final ExecutorService liveThreads = Executors.newVirtualThreadPerTaskExecutor();
+  private final LiveFeed feed;
+  private final PageHandler page;
+  private final RequestPipeline pipeline;
+  private final TlsPorts ports;
+  private final Listeners listeners;
+  private final AcmeHttpsPorts https;
+  private final ClusterEndpoints cluster;
+
+  HttpStack(ServerConfig config, Node node, ApiContext context, ApiKeyCache keys, IntegrationFileSettings outside, DrainState drain, Supplier<@Nullable ContinuousBackup> backup, Tracing tracing) throws IOException {
+    TimeSource time = context.time();
+    MetricRegistry metricRegistry = context.metrics();
+    RateLimits limits = config.limits().withGatewaysAt(config.gatewayPort());
+    Duration handover = node.cluster().isPresent() ? MAIL_HANDOVER : Duration.ZERO;
+    this.api = new Api(context, keys, drain, outside, handover);
+    metricRegistry.findEvents(api::eventNumber);
+    EncodedSeatMapCache cache = new EncodedSeatMapCache(node.router(), liveThreads, time);
+    this.feed =
+        new LiveFeed(
+            node.router(),
+            cache,
+            liveThreads,
+            LiveFeedLimits.DEFAULT.withWatchers(config.bounds().watchers()),
+            api.announcements(),
+            time);
+    ServerMetrics.watch(feed.counters(), metricRegistry);
+    List<Route> routes = new ArrayList<>(api.routes());
+    routes.addAll(new LiveEndpoints(cache, feed, liveThreads, time).routes());
+    node.router().subscribe(_ -> metricRegistry.rates());
+    node.router().subscribe(_ -> metricRegistry.witness());
+    routes.addAll(
+        new EventStatisticsEndpoint(api.events(), metricRegistry, feed::watchers, time).routes());
+    this.cluster =
+        new ClusterEndpoints(
+            new NodeReporter(
+                node,
+                config.node().dataDirectory(),
+                drain::isDraining,
+                () -> feed.counters().watchers(),
+                time),
+            metricRegistry.commandRates(),
+            config.telemetry().alertmanager(),
+            drain.standaloneDrain(),
+            time);
+    Stream.concat(
+            cluster.routes().stream(), new BackupEndpoints(node, backup).routes().stream())
+        .forEach(route -> routes.add(route.withScopeCheck(keys)));
+    this.page =
+        new PageHandler(
+            config.origins(),
+            api::pageKey,
+            api::hasRoom,
+            new ShopRedirectPasses(api.events(), keys, time),
+            api.shows(),
+            api.texts().pages(),
+            context.pageSale(),
+            context.mail()::sends);
+    this.pipeline =
+        new RequestPipeline(
+            new RouteTable(new OpenApiEndpoints(routes).allRoutes()),
+            keys,
+            node.router(),
+            metricRegistry,
+            config.bounds(),
+            limits,
+            config.origins(),
+            tracing,
+            new TroubledRequests(config.telemetry().slowRequestMillis()),
+            context.mail()::pages,
+            pages(config, page),
+            time);
+    this.ports = TlsPorts.open(config, metricRegistry);
+    this.listeners =
+        Listeners.open(
+            Listeners.vertx(),
+            config.host(),
+            config.port(),
+            pipeline,
+            ports.ports(),
+            new ConnectionLimits(config.bounds(), limits.proxies()));
+    this.https =
+        new AcmeHttpsPorts(api.certificates(), listeners, config.node().dataDirectory(), metricRegistry, context.scheduler());
+  }
+
+  private static Handler<HttpServerRequest> pages(ServerConfig config, PageHandler page) {
+    HttpsSettings https = config.https();
+    return https == null ? page : new HttpsRedirect(https.port(), page);
+  }
+
+  int port() {
+    return listeners.port();
+  }
+
+  List<Route> routes() {
+    return pipeline.routes();
+  }
+
+  void followPages(Path sources) {
+    page.follow(sources);
+  }
+
+  void refreshTexts() {
+    api.texts().refresh();
+  }
+
+  @Override
+  public void close() {
+    pipeline.drain();
+    feed.close();
+    https.close();
+    listeners.close();
+    liveThreads.shutdown();
+    cluster.close();
+    api.close();
+    ports.close();
+  }
+}
