@@ -29,4 +29,7 @@ public @interface FieldLimits {
 
   /** The only strings allowed, in the field or in its list; empty for any. */
   String[] words() default {};
+
+  /** Whether the string must be the code of a supported language. */
+  boolean language() default false;
 }

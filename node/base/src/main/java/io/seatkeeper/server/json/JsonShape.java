@@ -1,5 +1,6 @@
 package io.seatkeeper.server.json;
 
+import io.seatkeeper.server.text.Languages;
 import java.lang.reflect.AnnotatedParameterizedType;
 import java.lang.reflect.AnnotatedType;
 import java.lang.reflect.RecordComponent;
@@ -118,7 +119,7 @@ public sealed interface JsonShape {
         : new Text(
             (int) fieldLimits.least(),
             (int) Math.min(fieldLimits.most(), FieldLimits.MAX_CHARACTERS),
-            List.of(fieldLimits.words()));
+            fieldLimits.language() ? Languages.SUPPORTED : List.of(fieldLimits.words()));
   }
 
   private static JsonShape item(AnnotatedType annotated, @Nullable FieldLimits ofList) {

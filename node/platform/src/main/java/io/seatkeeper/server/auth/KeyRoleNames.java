@@ -1,5 +1,6 @@
 package io.seatkeeper.server.auth;
 
+import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.core.command.KeyRole;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
@@ -28,9 +29,6 @@ public final class KeyRoleNames {
         return role;
       }
     }
-    throw Problem.of(
-            ProblemCode.VALUE_INVALID, "The key's role must be owner, box-office, door or reader.")
-        .at("/role")
-        .thrown();
+    throw Problems.invalidValue("/role", "The key's role must be owner, box-office, door or reader.");
   }
 }

@@ -86,12 +86,8 @@ public final class CausalReads {
       return false;
     }
     if (!consistency.equals(LINEARIZABLE)) {
-      throw Problem.of(
-              ProblemCode.QUERY_INVALID,
-              "The only valid value for consistency is linearizable. Omit it to read this node's"
-                  + " local state.")
-          .about(Route.CONSISTENCY)
-          .thrown();
+      throw Problems.invalidQuery(Route.CONSISTENCY, "The only valid value for consistency is linearizable. Omit it to read this node's"
+                  + " local state.");
     }
     return true;
   }

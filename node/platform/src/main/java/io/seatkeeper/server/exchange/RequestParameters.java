@@ -1,5 +1,6 @@
 package io.seatkeeper.server.exchange;
 
+import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import java.util.List;
@@ -35,11 +36,7 @@ record RequestParameters(String template, List<String> values, Map<String, Strin
       }
     }
     if (value < least || value > most) {
-      throw Problem.of(
-              ProblemCode.QUERY_INVALID,
-              "The parameter " + name + " must be a number from " + least + " to " + most + ".")
-          .about(name)
-          .thrown();
+      throw Problems.invalidQuery(name, "The parameter " + name + " must be a number from " + least + " to " + most + ".");
     }
     return value;
   }

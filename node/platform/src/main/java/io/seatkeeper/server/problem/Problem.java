@@ -1,5 +1,6 @@
 package io.seatkeeper.server.problem;
 
+import java.util.function.Consumer;
 import io.avaje.jsonb.Json;
 import io.avaje.jsonb.JsonType;
 import io.seatkeeper.core.outcome.Outcome.Refused;
@@ -131,143 +132,43 @@ public record Problem(
 
   /** The same, about one field, header or parameter. */
   public Problem about(String aboutField) {
-    return new Problem(
-        type,
-        title,
-        status,
-        detail,
-        code,
-        number,
-        objects,
-        aboutField,
-        pointer,
-        retryAfterSeconds,
-        allow,
-        faults,
-        question,
-        requestId);
+    return copyWith(copy -> copy.field = aboutField);
   }
 
   /** The same, about a place in the body. */
   public Problem at(String place) {
     String last = place.substring(place.lastIndexOf('/') + 1);
-    return new Problem(
-        type,
-        title,
-        status,
-        detail,
-        code,
-        number,
-        objects,
-        last.isEmpty() ? null : last,
-        place,
-        retryAfterSeconds,
-        allow,
-        faults,
-        question,
-        requestId);
+    return copyWith(copy -> {copy.field = last.isEmpty() ? null : last;copy.pointer = place;});
   }
 
   /** The same, naming the labels or keys it is about. */
   public Problem naming(List<String> labels) {
-    return new Problem(
-        type,
-        title,
-        status,
-        detail,
-        code,
-        number,
-        List.copyOf(labels),
-        field,
-        pointer,
-        retryAfterSeconds,
-        allow,
-        faults,
-        question,
-        requestId);
+    return copyWith(copy -> copy.objects = List.copyOf(labels));
   }
 
   /** The same, saying when to ask again. */
   public Problem retryAfter(int seconds) {
-    return new Problem(
-        type, title, status, detail, code, number, objects, field, pointer, seconds, allow, faults,
-        question, requestId);
+    return copyWith(copy -> copy.retryAfterSeconds = seconds);
   }
 
   /** The same, naming the methods that the path takes. */
   public Problem allowing(String methods) {
-    return new Problem(
-        type,
-        title,
-        status,
-        detail,
-        code,
-        number,
-        objects,
-        field,
-        pointer,
-        retryAfterSeconds,
-        methods,
-        faults,
-        question,
-        requestId);
+    return copyWith(copy -> copy.allow = methods);
   }
 
   /** The same, with a drawing's faults. */
   public Problem with(List<DrawingFault> drawingFaults) {
-    return new Problem(
-        type,
-        title,
-        status,
-        detail,
-        code,
-        number,
-        objects,
-        field,
-        pointer,
-        retryAfterSeconds,
-        allow,
-        List.copyOf(drawingFaults),
-        question,
-        requestId);
+    return copyWith(copy -> copy.faults = List.copyOf(drawingFaults));
   }
 
   /** The same, with what would make a seat list clear; null for nothing. */
   public Problem asking(@Nullable SeatListImportQuestion asked) {
-    return new Problem(
-        type,
-        title,
-        status,
-        detail,
-        code,
-        number,
-        objects,
-        field,
-        pointer,
-        retryAfterSeconds,
-        allow,
-        faults,
-        asked,
-        requestId);
+    return copyWith(copy -> copy.question = asked);
   }
 
   /** The same, as the answer to one request. */
   public Problem ofRequest(String id) {
-    return new Problem(
-        type,
-        title,
-        status,
-        detail,
-        code,
-        number,
-        objects,
-        field,
-        pointer,
-        retryAfterSeconds,
-        allow,
-        faults,
-        question,
-        id);
+    return copyWith(copy -> copy.requestId = id);
   }
 
   /** This problem thrown. */
@@ -279,4 +180,21 @@ public record Problem(
   public byte[] toJson() {
     return JSON.toJsonBytes(this);
   }
+
+  private Problem copyWith(Consumer<Copy> change) {
+ Copy copy = new Copy();
+ change.accept(copy);
+ return new Problem(type, title, status, detail, code, number, copy.objects, copy.field, copy.pointer, copy.retryAfterSeconds, copy.allow, copy.faults, copy.question, copy.requestId);
+ }
+
+  private final class Copy {
+@Nullable List<String> objects = objects();
+@Nullable String field = field();
+@Nullable String pointer = pointer();
+@Nullable Integer retryAfterSeconds = retryAfterSeconds();
+@Nullable String allow = allow();
+@Nullable List<DrawingFault> faults = faults();
+@Nullable SeatListImportQuestion question = question();
+@Nullable String requestId = requestId();
+}
 }

@@ -90,4 +90,17 @@ public final class Problems {
         "The node had an internal error; details are in its log. Retry with the same idempotency"
             + " key, and tell the operator if it persists.");
   }
+
+  /** Rejects the value at a JSON pointer in the body. */
+  public static ProblemException invalidValue(String pointer, String detail) {
+    return Problem.of(ProblemCode.VALUE_INVALID, detail).at(pointer).thrown();
+  }
+
+  public static ProblemException missingField(String pointer, String detail) {
+    return Problem.of(ProblemCode.FIELD_MISSING, detail).at(pointer).thrown();
+  }
+
+  public static ProblemException invalidQuery(String parameter, String detail) {
+    return Problem.of(ProblemCode.QUERY_INVALID, detail).about(parameter).thrown();
+  }
 }

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.http;
 
+import java.util.function.Consumer;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.replication.FatalHandler;
 import io.seatkeeper.replication.NodeConfig;
@@ -104,210 +105,77 @@ public record ServerConfig(
 
   /** The same on another port. */
   public ServerConfig onPort(int other) {
-    return new ServerConfig(
-        node,
-        host,
-        other,
-        workspace,
-        mode,
-        bounds,
-        limits,
-        origins,
-        retries,
-        telemetry,
-        fatal,
-        gatewayPort,
-        https,
-        mail);
+    return copyWith(copy -> copy.port = other);
   }
 
   /** The same on another address. */
   public ServerConfig onHost(String other) {
-    return new ServerConfig(
-        node,
-        other,
-        port,
-        workspace,
-        mode,
-        bounds,
-        limits,
-        origins,
-        retries,
-        telemetry,
-        fatal,
-        gatewayPort,
-        https,
-        mail);
+    return copyWith(copy -> copy.host = other);
   }
 
   /** The same with another log. */
   public ServerConfig withNode(NodeConfig other) {
-    return new ServerConfig(
-        other,
-        host,
-        port,
-        workspace,
-        mode,
-        bounds,
-        limits,
-        origins,
-        retries,
-        telemetry,
-        fatal,
-        gatewayPort,
-        https,
-        mail);
+    return copyWith(copy -> copy.node = other);
   }
 
   /** The same with other bounds. */
   public ServerConfig withBounds(HttpBounds other) {
-    return new ServerConfig(
-        node,
-        host,
-        port,
-        workspace,
-        mode,
-        other,
-        limits,
-        origins,
-        retries,
-        telemetry,
-        fatal,
-        gatewayPort,
-        https,
-        mail);
+    return copyWith(copy -> copy.bounds = other);
   }
 
   /** The same with other limits. */
   public ServerConfig withLimits(RateLimits others) {
-    return new ServerConfig(
-        node,
-        host,
-        port,
-        workspace,
-        mode,
-        bounds,
-        others,
-        origins,
-        retries,
-        telemetry,
-        fatal,
-        gatewayPort,
-        https,
-        mail);
+    return copyWith(copy -> copy.limits = others);
   }
 
   /** The same with other origins. */
   public ServerConfig withOrigins(AllowedOrigins others) {
-    return new ServerConfig(
-        node,
-        host,
-        port,
-        workspace,
-        mode,
-        bounds,
-        limits,
-        others,
-        retries,
-        telemetry,
-        fatal,
-        gatewayPort,
-        https,
-        mail);
+    return copyWith(copy -> copy.origins = others);
   }
 
   /** The same with another first workspace. */
   public ServerConfig withWorkspace(String name, Mode itsMode) {
-    return new ServerConfig(
-        node,
-        host,
-        port,
-        name,
-        itsMode,
-        bounds,
-        limits,
-        origins,
-        retries,
-        telemetry,
-        fatal,
-        gatewayPort,
-        https,
-        mail);
+    return copyWith(copy -> {copy.workspace = name;copy.mode = itsMode;});
   }
 
   /** The same with another memory for retries. */
   public ServerConfig withRetries(RetryMemory other) {
-    return new ServerConfig(
-        node,
-        host,
-        port,
-        workspace,
-        mode,
-        bounds,
-        limits,
-        origins,
-        other,
-        telemetry,
-        fatal,
-        gatewayPort,
-        https,
-        mail);
+    return copyWith(copy -> copy.retries = other);
   }
 
   /** The same, which speaks HTTPS as well. */
   public ServerConfig withHttps(HttpsSettings other) {
-    return new ServerConfig(
-        node,
-        host,
-        port,
-        workspace,
-        mode,
-        bounds,
-        limits,
-        origins,
-        retries,
-        telemetry,
-        fatal,
-        gatewayPort,
-        other,
-        mail);
+    return copyWith(copy -> copy.https = other);
   }
 
   /** The same, which sends mail to buyers. */
   public ServerConfig withMail(MailSettings other) {
-    return new ServerConfig(
-        node,
-        host,
-        port,
-        workspace,
-        mode,
-        bounds,
-        limits,
-        origins,
-        retries,
-        telemetry,
-        fatal,
-        gatewayPort,
-        https,
-        other);
+    return copyWith(copy -> copy.mail = other);
   }
 
   /** The same, telling other things. */
   public ServerConfig withTelemetry(Telemetry other) {
-    return new ServerConfig(
-        node,
-        host,
-        port,
-        workspace,
-        mode,
-        bounds,
-        limits,
-        origins,
-        retries,
-        other,
-        fatal,
-        gatewayPort,
-        https,
-        mail);
+    return copyWith(copy -> copy.telemetry = other);
   }
+
+  private ServerConfig copyWith(Consumer<Copy> change) {
+ Copy copy = new Copy();
+ change.accept(copy);
+ return new ServerConfig(copy.node, copy.host, copy.port, copy.workspace, copy.mode, copy.bounds, copy.limits, copy.origins, copy.retries, copy.telemetry, fatal, gatewayPort, copy.https, copy.mail);
+ }
+
+  private final class Copy {
+NodeConfig node = node();
+String host = host();
+int port = port();
+String workspace = workspace();
+Mode mode = mode();
+HttpBounds bounds = bounds();
+RateLimits limits = limits();
+AllowedOrigins origins = origins();
+RetryMemory retries = retries();
+Telemetry telemetry = telemetry();
+@Nullable HttpsSettings https = https();
+@Nullable MailSettings mail = mail();
+}
 }

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.access;
 
+import io.seatkeeper.server.problem.Problems;
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
@@ -131,10 +132,7 @@ public final class KeyEndpoints {
     boolean secret = isSecret(wanted);
     KeyRole role = KeyRoleNames.of(wanted.role());
     if (!secret && role != KeyRole.OWNER) {
-      throw Problem.of(
-              ProblemCode.VALUE_INVALID, "Only secret keys have a role. Omit role or kind.")
-          .at("/role")
-          .thrown();
+      throw Problems.invalidValue("/role", "Only secret keys have a role. Omit role or kind.");
     }
     WorkspaceView workspace = workspace(exchange.credential());
     RequestKey asked = exchange.keys().privateRequestKey();
@@ -177,9 +175,7 @@ public final class KeyEndpoints {
   private static boolean isSecret(KeyRequests.NewKey wanted) {
     String kind = wanted.kind() == null ? SECRET : wanted.kind();
     if (!kind.equals(SECRET) && !kind.equals(PUBLIC)) {
-      throw Problem.of(ProblemCode.VALUE_INVALID, "The key's kind must be secret or public.")
-          .at("/kind")
-          .thrown();
+      throw Problems.invalidValue("/kind", "The key's kind must be secret or public.");
     }
     return kind.equals(SECRET);
   }

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.access;
 
+import io.seatkeeper.server.problem.Problems;
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.DOOR;
 import static io.seatkeeper.core.command.KeyRole.READER;
@@ -116,9 +117,7 @@ public final class SessionEndpoints {
     } else if (mail != null && password != null) {
       credential = staff.logIn(exchange, mail, password, body.code());
     } else {
-      throw Problem.of(ProblemCode.FIELD_MISSING, "Provide secretKey, or mail and password.")
-          .at("/secretKey")
-          .thrown();
+      throw Problems.missingField("/secretKey", "Provide secretKey, or mail and password.");
     }
     Session session = keys.begin(credential, random, time.millis());
     return described(credential, session)

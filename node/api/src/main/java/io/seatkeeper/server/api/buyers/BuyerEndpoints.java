@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.buyers;
 
+import io.seatkeeper.server.problem.Problems;
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.server.route.RouteAccess.OPTIONAL;
 import static io.seatkeeper.server.route.RouteAccess.PUBLIC;
@@ -191,10 +192,7 @@ public final class BuyerEndpoints {
     String name = NormalizedText.clean(text(body.name()));
     String mail = MailAddress.checked(text(body.mail()), "/mail");
     if (NormalizedText.hasControls(name)) {
-      throw Problem.of(
-              ProblemCode.VALUE_INVALID, "Enter the name on one line, without control characters.")
-          .at("/name")
-          .thrown();
+      throw Problems.invalidValue("/name", "Enter the name on one line, without control characters.");
     }
     Kept before = people.buyer(event.workspace(), event.group(), order);
     boolean anonymous = name.isEmpty() && mail.isEmpty();

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.buyers;
 
+import io.seatkeeper.server.problem.Problems;
 import static io.seatkeeper.server.route.RouteAccess.OPEN;
 import static io.seatkeeper.server.route.RouteScope.ORDER;
 
@@ -63,12 +64,8 @@ public final class EmailVerificationEndpoint {
         || !orders
             .keysOf(metadata)
             .isMailCode(metadata.group(), order, kept.buyer().mail(), code)) {
-      throw Problem.of(
-              ProblemCode.VALUE_INVALID,
-              "This link does not match the order's email address. Use the link in the most recent"
-                  + " email.")
-          .at("/code")
-          .thrown();
+      throw Problems.invalidValue("/code", "This link does not match the order's email address. Use the link in the most recent"
+                  + " email.");
     }
     if (!kept.buyer().unconfirmed()) {
       return true;

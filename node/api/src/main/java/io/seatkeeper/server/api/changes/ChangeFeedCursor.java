@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.changes;
 
+import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import java.util.Comparator;
@@ -93,12 +94,8 @@ record ChangeFeedCursor(long incarnation, List<Position> positions) {
     } catch (NumberFormatException _) {
       // Refused like a text without positions.
     }
-    throw Problem.of(
-            ProblemCode.QUERY_INVALID,
-            "Invalid cursor. Send the unmodified cursor from an earlier response, the word now, or"
-                + " no cursor.")
-        .about("after")
-        .thrown();
+    throw Problems.invalidQuery("after", "Invalid cursor. Send the unmodified cursor from an earlier response, the word now, or"
+                + " no cursor.");
   }
 
   private static Position position(String text) {

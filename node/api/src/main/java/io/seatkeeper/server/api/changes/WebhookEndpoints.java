@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.changes;
 
+import io.seatkeeper.server.problem.Problems;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
@@ -172,9 +173,7 @@ final class WebhookEndpoints {
       webhookUrlPolicy.resolve(uri);
       return uri.toString();
     } catch (WebhookUrlPolicy.Closed e) {
-      throw Problem.of(ProblemCode.VALUE_INVALID, String.valueOf(e.getMessage()))
-          .at("/url")
-          .thrown();
+      throw Problems.invalidValue("/url", String.valueOf(e.getMessage()));
     }
   }
 

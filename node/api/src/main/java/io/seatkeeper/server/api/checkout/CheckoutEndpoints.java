@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.checkout;
 
+import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.version.VersionedFeature;
@@ -48,8 +49,7 @@ final class CheckoutEndpoints {
     // Older nodes would ignore these rules, and drop the answers when they update a buyer.
     CommandVersionGuard.require(context.catalogue(), VersionedFeature.CHECKOUT_AND_STAFF);
     if (Boolean.TRUE.equals(wanted.ticketList()) && !hasOnlyAreas(event.venue())) {
-      throw invalid(
-          "/ticketList", "The ticket list needs a seating chart that has only standing areas.");
+      throw Problems.invalidValue("/ticketList", "The ticket list needs a seating chart that has only standing areas.");
     }
     Set<String> keys = new HashSet<>();
     for (CheckoutQuestion question : wanted.questionsAsked()) {
@@ -58,9 +58,7 @@ final class CheckoutEndpoints {
     Boolean before = store.of(event.workspace(), event.key()).record().shortReceiptNumbers();
     Boolean after = wanted.shortReceiptNumbers();
     if (after != null && after != Boolean.TRUE.equals(before) && hasReceipts(event)) {
-      throw invalid(
-          "/shortReceiptNumbers",
-          "Receipts were already issued, and keep their numbers. Omit this field.");
+      throw Problems.invalidValue("/shortReceiptNumbers", "Receipts were already issued, and keep their numbers. Omit this field.");
     }
     return after == null ? wanted.withShortReceiptNumbers(before) : wanted;
   }
@@ -78,21 +76,16 @@ final class CheckoutEndpoints {
 
   private static void check(CheckoutQuestion question, String place, Set<String> keys) {
     if (!KEY.matcher(question.key()).matches() || !keys.add(question.key())) {
-      throw invalid(place + "/key", "Give each question its own key of letters, digits, _ and -.");
+      throw Problems.invalidValue(place + "/key", "Give each question its own key of letters, digits, _ and -.");
     }
     if (question.label().isBlank()) {
-      throw invalid(place + "/label", "Enter the question.");
+      throw Problems.invalidValue(place + "/label", "Enter the question.");
     }
     List<String> options = Objects.requireNonNullElse(question.options(), List.of());
     if (question.type().equals("choice") == options.isEmpty()
         || options.stream().anyMatch(String::isBlank)) {
-      throw invalid(
-          place + "/options",
-          "A choice needs options that are not blank. Other questions have none.");
+      throw Problems.invalidValue(place + "/options", "A choice needs options that are not blank. Other questions have none.");
     }
   }
 
-  private static RuntimeException invalid(String place, String detail) {
-    return Problem.of(ProblemCode.VALUE_INVALID, detail).at(place).thrown();
-  }
 }

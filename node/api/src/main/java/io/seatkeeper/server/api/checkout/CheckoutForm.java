@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.checkout;
 
+import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.documents.DocumentStore;
 import io.seatkeeper.server.api.orders.OrderService.Found;
@@ -97,6 +98,6 @@ public final class CheckoutForm {
   }
 
   private static RuntimeException invalid(String detail) {
-    return Problem.of(ProblemCode.VALUE_INVALID, detail).at("/answers").thrown();
+    return Problems.invalidValue("/answers", detail);
   }
 }

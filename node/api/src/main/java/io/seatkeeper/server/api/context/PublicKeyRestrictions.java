@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.context;
 
+import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.auth.HoldToken;
@@ -47,12 +48,8 @@ public final class PublicKeyRestrictions {
   }
 
   public static RuntimeException tooLong() {
-    return Problem.of(
-            ProblemCode.VALUE_INVALID,
-            "With a public key, a hold token lasts at most an hour. Request less time and extend it"
-                + " later, or have the shop create the token.")
-        .at("/holdMillis")
-        .thrown();
+    return Problems.invalidValue("/holdMillis", "With a public key, a hold token lasts at most an hour. Request less time and extend it"
+                + " later, or have the shop create the token.");
   }
 
   /**
@@ -65,12 +62,8 @@ public final class PublicKeyRestrictions {
       @Nullable Credential credential, Mode mode, @Nullable String signature) {
     boolean organiser = credential != null && credential.secret();
     if (signature == null && !organiser && mode == Mode.LIVE) {
-      throw Problem.of(
-              ProblemCode.FIELD_MISSING,
-              "Only buyers signed by the shop may hold seats here. Have your server put buyer and"
-                  + " buyerSignature into the page, or create the hold token itself.")
-          .at("/buyerSignature")
-          .thrown();
+      throw Problems.missingField("/buyerSignature", "Only buyers signed by the shop may hold seats here. Have your server put buyer and"
+                  + " buyerSignature into the page, or create the hold token itself.");
     }
   }
 
@@ -83,9 +76,7 @@ public final class PublicKeyRestrictions {
       Credential credential, @Nullable String buyer, @Nullable String signature) {
     if (buyer == null) {
       if (signature != null) {
-        throw Problem.of(ProblemCode.FIELD_MISSING, "Specify the buyer that the signature is for.")
-            .at("/buyer")
-            .thrown();
+        throw Problems.missingField("/buyer", "Specify the buyer that the signature is for.");
       }
       return "";
     }
@@ -107,13 +98,9 @@ public final class PublicKeyRestrictions {
   /** Refuses buyers' names that stand for tokens. */
   public static void checkBuyer(String buyer) {
     if (buyer.startsWith(HoldTokenSigner.TOKEN_BUYER)) {
-      throw Problem.of(
-              ProblemCode.VALUE_INVALID,
-              "A buyer's pseudonym cannot begin with "
+      throw Problems.invalidValue("/buyer", "A buyer's pseudonym cannot begin with "
                   + HoldTokenSigner.TOKEN_BUYER
-                  + ". Use another.")
-          .at("/buyer")
-          .thrown();
+                  + ". Use another.");
     }
   }
 

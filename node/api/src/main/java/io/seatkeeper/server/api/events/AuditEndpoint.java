@@ -142,9 +142,7 @@ public final class AuditEndpoint {
     String label = exchange.query("object");
     String order = exchange.query("order");
     if (label != null && order != null) {
-      throw Problem.of(ProblemCode.QUERY_INVALID, "Filter by object or by order, not both.")
-          .about("order")
-          .thrown();
+      throw Problems.invalidQuery("order", "Filter by object or by order, not both.");
     }
     if (label != null) {
       return new OneObject(metadata.object(label));
@@ -165,10 +163,7 @@ public final class AuditEndpoint {
       case "oldest" -> Direction.OLDEST_FIRST;
       case "newest" -> Direction.NEWEST_FIRST;
       default ->
-          throw Problem.of(
-                  ProblemCode.QUERY_INVALID, "The parameter direction must be oldest or newest.")
-              .about("direction")
-              .thrown();
+          throw Problems.invalidQuery("direction", "The parameter direction must be oldest or newest.");
     };
   }
 

@@ -282,9 +282,7 @@ public final class EventCopier {
         key = base + MINUTE.format(starts.atZone(zone));
       }
       if (keys.putIfAbsent(key, starts) != null) {
-        throw Problem.of(ProblemCode.VALUE_INVALID, "The date " + key + " is given twice.")
-            .at("/dates/" + at)
-            .thrown();
+        throw Problems.invalidValue("/dates/" + at, "The date " + key + " is given twice.");
       }
     }
     return keys;

@@ -95,11 +95,7 @@ public final class EventDetailsEndpoints {
     check(typed);
     Show show = OffsetTimeZone.told(typed, zoneOfSale(metadata));
     if (show.picture() != null && !pictures.has(metadata.workspace(), show.picture())) {
-      throw Problem.of(
-              ProblemCode.VALUE_INVALID,
-              "There is no such picture. Upload it with POST /v1/pictures first.")
-          .at("/picture")
-          .thrown();
+      throw Problems.invalidValue("/picture", "There is no such picture. Upload it with POST /v1/pictures first.");
     }
     return show;
   }
@@ -117,9 +113,7 @@ public final class EventDetailsEndpoints {
   private static void check(Show show) {
     String website = show.website();
     if (website != null && !website.isEmpty() && !UrlInput.isPage(website)) {
-      throw Problem.of(ProblemCode.VALUE_INVALID, "Enter the full URL, starting with https://.")
-          .at("/website")
-          .thrown();
+      throw Problems.invalidValue("/website", "Enter the full URL, starting with https://.");
     }
     OrganiserProfileStore.checkCountry(
         show.place() == null ? null : show.place().country(), "/place/country");

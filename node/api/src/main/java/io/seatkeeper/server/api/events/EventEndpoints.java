@@ -106,12 +106,8 @@ public final class EventEndpoints {
   private ApiResponse create(Exchange exchange) throws InterruptedException {
     EventRequests.NewEvent body = exchange.body(EventRequests.NewEvent.class);
     if (!KEY.matcher(body.key()).matches()) {
-      throw Problem.of(
-              ProblemCode.VALUE_INVALID,
-              "An event key must be name or group.name. Each part has up to 64 lower-case letters,"
-                  + " digits, _ and -, and begins with a letter or digit.")
-          .at("/key")
-          .thrown();
+      throw Problems.invalidValue("/key", "An event key must be name or group.name. Each part has up to 64 lower-case letters,"
+                  + " digits, _ and -, and begins with a letter or digit.");
     }
     EventSettings settings =
         EventRequests.Settings.change(body.settings()).appliedTo(EventSettings.DEFAULT);
@@ -174,19 +170,11 @@ public final class EventEndpoints {
     EventRequests.EventPatch body = exchange.body(EventRequests.EventPatch.class);
     boolean describes = body.name() != null || body.settings() != null;
     if (!describes && body.chartVersion() == null) {
-      throw Problem.of(
-              ProblemCode.FIELD_MISSING,
-              "The request changes nothing. Provide name, settings or chartVersion.")
-          .at("/name")
-          .thrown();
+      throw Problems.missingField("/name", "The request changes nothing. Provide name, settings or chartVersion.");
     }
     if (describes && body.chartVersion() != null) {
-      throw Problem.of(
-              ProblemCode.VALUE_INVALID,
-              "The chart must be changed in a separate request. Send name and settings in another"
-                  + " one.")
-          .at("/chartVersion")
-          .thrown();
+      throw Problems.invalidValue("/chartVersion", "The chart must be changed in a separate request. Send name and settings in another"
+                  + " one.");
     }
     return dispatcher.whileMoving(() -> update(exchange, body));
   }

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.events;
 
+import io.seatkeeper.server.problem.Problems;
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.DOOR;
 import static io.seatkeeper.core.command.KeyRole.READER;
@@ -75,7 +76,7 @@ final class EventListEndpoints {
     int limit = limit(exchange);
     String text = Objects.requireNonNullElse(exchange.query("search"), "");
     if (text.length() > MAX_TEXT) {
-      throw invalid("search", "The search text must have at most " + MAX_TEXT + " characters.");
+      throw Problems.invalidQuery("search", "The search text must have at most " + MAX_TEXT + " characters.");
     }
     Search search =
         new Search(
@@ -98,14 +99,11 @@ final class EventListEndpoints {
     }
     Matcher parts = CURSOR.matcher(cursor);
     if (!parts.matches() || new BigInteger(parts.group(1)).bitLength() >= Long.SIZE) {
-      throw invalid(Route.AFTER, "Invalid cursor. Send the value of next from the previous page.");
+      throw Problems.invalidQuery(Route.AFTER, "Invalid cursor. Send the value of next from the previous page.");
     }
     return new Position(Long.parseLong(parts.group(1)), parts.group(2));
   }
 
-  private static RuntimeException invalid(String parameter, String sentence) {
-    return Problem.of(ProblemCode.QUERY_INVALID, sentence).about(parameter).thrown();
-  }
 
   private ApiResponse page(Exchange exchange, Stream<String> keys, @Nullable String next) {
     List<Event> items =

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.export;
 
+import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.charts.SeatListImportOptions;
 import io.seatkeeper.server.charts.SeatListImporter;
 import io.seatkeeper.server.exchange.Exchange;
@@ -49,7 +50,7 @@ public final class SeatListQuery {
   public static String encoding(Exchange exchange) {
     String encoding = given(exchange, ENCODING);
     if (!encoding.isEmpty() && !SeatListImporter.isEncoding(encoding)) {
-      throw invalid(ENCODING, "Specify an encoding such as windows-1252, shift_jis or utf-8.");
+      throw Problems.invalidQuery(ENCODING, "Specify an encoding such as windows-1252, shift_jis or utf-8.");
     }
     return encoding;
   }
@@ -58,7 +59,7 @@ public final class SeatListQuery {
   public static boolean flag(Exchange exchange, String name, boolean otherwise) {
     String said = given(exchange, name);
     if (!Set.of("", "true", "false").contains(said)) {
-      throw invalid(name, "Use " + name + "=true or " + name + "=false.");
+      throw Problems.invalidQuery(name, "Use " + name + "=true or " + name + "=false.");
     }
     return said.isEmpty() ? otherwise : said.equals("true");
   }
@@ -70,7 +71,7 @@ public final class SeatListQuery {
         : Stream.of(SeatListImportOptions.Order.values())
             .filter(order -> order.word().equalsIgnoreCase(given))
             .findFirst()
-            .orElseThrow(() -> invalid(ORDER, "Use order=listed, order=counted or order=sides."));
+            .orElseThrow(() -> Problems.invalidQuery(ORDER, "Use order=listed, order=counted or order=sides."));
   }
 
   private static List<String> columns(Exchange exchange) {
@@ -85,9 +86,7 @@ public final class SeatListQuery {
     for (String column : columns) {
       boolean isKnown = column.isEmpty() || SeatListImportOptions.COLUMNS.contains(column);
       if (!isKnown || !(column.isEmpty() || column.equals("section") || once.add(column))) {
-        throw invalid(
-            COLUMNS,
-            "List the columns from left to right, as in columns=section,row,seat. Leave unused"
+        throw Problems.invalidQuery(COLUMNS, "List the columns from left to right, as in columns=section,row,seat. Leave unused"
                 + " columns empty. Only section may be repeated. Valid names are "
                 + String.join(", ", SeatListImportOptions.COLUMNS)
                 + ".");
@@ -102,7 +101,4 @@ public final class SeatListQuery {
     return value == null ? "" : value.strip();
   }
 
-  private static RuntimeException invalid(String name, String detail) {
-    return Problem.of(ProblemCode.QUERY_INVALID, detail).about(name).thrown();
-  }
 }

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.imports;
 
+import io.seatkeeper.server.text.Languages;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.EVENT;
 
@@ -246,11 +247,7 @@ final class GuestListImportEndpoint {
   private static String choice(Exchange exchange, String option, String one, String other) {
     String given = SeatListQuery.given(exchange, option);
     if (!List.of("", one, other).contains(given)) {
-      throw Problem.of(
-              ProblemCode.QUERY_INVALID,
-              "Use %s=%s or %s=%s.".formatted(option, one, option, other))
-          .about(option)
-          .thrown();
+      throw Problems.invalidQuery(option, "Use %s=%s or %s=%s.".formatted(option, one, option, other));
     }
     return given;
   }
@@ -259,9 +256,7 @@ final class GuestListImportEndpoint {
     String said = SeatListQuery.given(exchange, LANGUAGE);
     String language = GuestListReader.languageIn(said);
     if (language.isEmpty() && !said.isEmpty()) {
-      throw Problem.of(ProblemCode.QUERY_INVALID, "The language must be en, de, fr, es or it.")
-          .about(LANGUAGE)
-          .thrown();
+      throw Problems.invalidQuery(LANGUAGE, "The language must be one of " + String.join(", ", Languages.SUPPORTED) + ".");
     }
     return language;
   }

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.imports;
 
+import io.seatkeeper.server.text.Languages;
 import static io.seatkeeper.server.api.imports.ImportColumnKind.ACTIVE;
 import static io.seatkeeper.server.api.imports.ImportColumnKind.BARCODE;
 import static io.seatkeeper.server.api.imports.ImportColumnKind.CANCELLED;
@@ -359,7 +360,7 @@ final class GuestListReader {
   static String languageIn(String text) {
     return text.isEmpty()
         ? ""
-        : Stream.of("en", "de", "fr", "es", "it")
+        : Languages.SUPPORTED.stream()
             .map(Locale::of)
             .filter(
                 each ->

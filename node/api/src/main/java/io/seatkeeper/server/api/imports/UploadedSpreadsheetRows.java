@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.imports;
 
+import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.api.export.SeatListQuery;
 import io.seatkeeper.server.api.imports.ListImportBodies.ImportPreview;
 import io.seatkeeper.server.cells.DateCorruptedRange;
@@ -113,13 +114,9 @@ final class UploadedSpreadsheetRows {
     for (int column = 0; column < each.length; column++) {
       int kind = choices().indexOf(each[column].strip());
       if (kind < 0 && !each[column].isBlank()) {
-        throw Problem.of(
-                ProblemCode.QUERY_INVALID,
-                "List the columns from left to right, and leave unused ones empty. Valid names are "
+        throw Problems.invalidQuery(COLUMNS, "List the columns from left to right, and leave unused ones empty. Valid names are "
                     + String.join(", ", choices())
-                    + ".")
-            .about(COLUMNS)
-            .thrown();
+                    + ".");
       }
       chosen.set(column, kind < 0 ? null : form.read().get(kind));
     }

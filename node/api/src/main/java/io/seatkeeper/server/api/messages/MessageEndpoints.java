@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.messages;
 
+import io.seatkeeper.server.problem.Problems;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.EVENT;
 
@@ -186,12 +187,10 @@ final class MessageEndpoints {
   private static String checkedSubject(String typed, String text) {
     String subject = NormalizedText.clean(typed);
     if (subject.isBlank() || NormalizedText.hasControls(subject)) {
-      throw Problem.of(ProblemCode.VALUE_INVALID, "Enter a subject of one line.")
-          .at("/subject")
-          .thrown();
+      throw Problems.invalidValue("/subject", "Enter a subject of one line.");
     }
     if (text.isBlank()) {
-      throw Problem.of(ProblemCode.VALUE_INVALID, "Enter the message.").at("/text").thrown();
+      throw Problems.invalidValue("/text", "Enter the message.");
     }
     return subject;
   }

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.orders;
 
+import io.seatkeeper.server.problem.Problems;
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
@@ -133,10 +134,7 @@ public final class OrderLists {
 
   private static boolean isNewestFirst(@Nullable String direction) {
     if (direction != null && !direction.equals("newest")) {
-      throw Problem.of(
-              ProblemCode.QUERY_INVALID, "The parameter direction must be newest, or omitted.")
-          .about("direction")
-          .thrown();
+      throw Problems.invalidQuery("direction", "The parameter direction must be newest, or omitted.");
     }
     return direction != null;
   }
@@ -206,15 +204,11 @@ public final class OrderLists {
         return state;
       }
     }
-    throw Problem.of(
-            ProblemCode.QUERY_INVALID,
-            "The parameter state must be one of "
+    throw Problems.invalidQuery("state", "The parameter state must be one of "
                 + Stream.of(OrderState.values())
                     .map(OrderMapper::state)
                     .collect(Collectors.joining(", "))
-                + ".")
-        .about("state")
-        .thrown();
+                + ".");
   }
 
   /**

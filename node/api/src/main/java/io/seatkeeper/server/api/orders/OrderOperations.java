@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.orders;
 
+import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.core.command.OrderCommand;
 import io.seatkeeper.core.command.OrderCommand.CancelOrder;
 import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
@@ -115,13 +116,9 @@ public final class OrderOperations {
     long deadline = payment.deadlineMillis(order.order());
     if (untilMillis < deadline
         || untilMillis > order.order().openedWallMillis() + MAX_RESERVATION.toMillis()) {
-      throw Problem.of(
-              ProblemCode.VALUE_INVALID,
-              "Enter a time after the current deadline, "
+      throw Problems.invalidValue("/until", "Enter a time after the current deadline, "
                   + OrderMapper.time(deadline)
-                  + ", and at most two years after the order.")
-          .at("/until")
-          .thrown();
+                  + ", and at most two years after the order.");
     }
     return take(
         order,

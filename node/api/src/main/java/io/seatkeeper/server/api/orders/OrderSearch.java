@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.orders;
 
+import io.seatkeeper.server.problem.Problems;
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
@@ -265,9 +266,6 @@ public final class OrderSearch implements OrderProjection {
   }
 
   private static RuntimeException invalid(String parameter, String form) {
-    return Problem.of(
-            ProblemCode.QUERY_INVALID, "The parameter " + parameter + " must be " + form + ".")
-        .about(parameter)
-        .thrown();
+    return Problems.invalidQuery(parameter, "The parameter " + parameter + " must be " + form + ".");
   }
 }

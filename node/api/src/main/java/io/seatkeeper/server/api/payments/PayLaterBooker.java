@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.payments;
 
+import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Rejection;
@@ -58,12 +59,8 @@ final class PayLaterBooker {
     }
     Instant until = methods.until(metadata, way, Instant.ofEpochMilli(order.openedWallMillis()));
     if (until == null) {
-      throw Problem.of(
-              ProblemCode.VALUE_INVALID,
-              "This payment method is not currently available for this event. Read its payment-ways"
-                  + " for the available methods.")
-          .at("/way")
-          .thrown();
+      throw Problems.invalidValue("/way", "This payment method is not currently available for this event. Read its payment-ways"
+                  + " for the available methods.");
     }
     for (String event : metadata.shard().read(view -> eventsWithReturns(view, order))) {
       until = Collections.min(List.of(until, resale.of(order.workspace(), event).closes()));

@@ -142,12 +142,8 @@ public final class PaymentEndpoints {
     if (!found.order().isFree()) {
       check(event, card);
       if (!exchange.credential().secret() && !methods.of(event).hasCard()) {
-        throw Problem.of(
-                ProblemCode.VALUE_INVALID,
-                "This event does not accept cards. Read its payment-ways for the available"
-                    + " methods.")
-            .at("/card")
-            .thrown();
+        throw Problems.invalidValue("/card", "This event does not accept cards. Read its payment-ways for the available"
+                    + " methods.");
       }
     }
     OrderName name = new OrderName(event.key(), reference);
@@ -189,14 +185,11 @@ public final class PaymentEndpoints {
       throw Providers.none().thrown();
     }
     if (card == null) {
-      throw Problem.of(
-              ProblemCode.FIELD_MISSING, "The order is not free. Provide a card to pay with.")
-          .at("/card")
-          .thrown();
+      throw Problems.missingField("/card", "The order is not free. Provide a card to pay with.");
     }
     String fault = provider.fault(card);
     if (fault != null) {
-      throw Problem.of(ProblemCode.VALUE_INVALID, fault).at("/card/number").thrown();
+      throw Problems.invalidValue("/card/number", fault);
     }
   }
 

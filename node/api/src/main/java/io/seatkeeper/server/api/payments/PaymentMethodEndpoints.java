@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.payments;
 
+import io.seatkeeper.server.problem.Problems;
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
 import static io.seatkeeper.server.route.RouteAccess.OPTIONAL;
@@ -100,10 +101,10 @@ public final class PaymentMethodEndpoints {
     if (wanted.counter() != null
         && wanted.counter().hoursBefore() == null
         && wanted.counter().days() == null) {
-      throw wrong("/counter", "Specify for how many days, or until when, the places are reserved.");
+      throw Problems.invalidValue("/counter", "Specify for how many days, or until when, the places are reserved.");
     }
     if (!wanted.hasCard() && wanted.transfer() == null && wanted.counter() == null) {
-      throw wrong("/card", "At least one payment method must be enabled.");
+      throw Problems.invalidValue("/card", "At least one payment method must be enabled.");
     }
     BankTransfer transfer = wanted.transfer();
     return transfer == null ? wanted : new Ways(wanted.card(), checked(transfer), wanted.counter());
@@ -113,13 +114,13 @@ public final class PaymentMethodEndpoints {
     String iban = transfer.iban() == null ? "" : Iban.plain(transfer.iban());
     boolean other = transfer.account() != null && !transfer.account().isBlank();
     if (transfer.holder().isBlank()) {
-      throw wrong("/transfer/holder", "Enter the account holder.");
+      throw Problems.invalidValue("/transfer/holder", "Enter the account holder.");
     }
     if (iban.isEmpty() && !other) {
-      throw wrong("/transfer/iban", "Enter the account's IBAN, or other account details.");
+      throw Problems.invalidValue("/transfer/iban", "Enter the account's IBAN, or other account details.");
     }
     if (!iban.isEmpty() && !Iban.isRight(iban)) {
-      throw wrong("/transfer/iban", "Invalid IBAN. Check for a wrong, missing or extra character.");
+      throw Problems.invalidValue("/transfer/iban", "Invalid IBAN. Check for a wrong, missing or extra character.");
     }
     return new BankTransfer(
         transfer.days(),
@@ -130,9 +131,6 @@ public final class PaymentMethodEndpoints {
         transfer.text());
   }
 
-  private static RuntimeException wrong(String place, String detail) {
-    return Problem.of(ProblemCode.VALUE_INVALID, detail).at(place).thrown();
-  }
 
   private ApiResponse instructions(Exchange exchange) {
     String reference = OrderEndpoints.reference(exchange);

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.payments;
 
+import io.seatkeeper.server.problem.Problems;
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
@@ -111,13 +112,10 @@ public final class TillEndpoints {
   private ApiResponse open(Exchange exchange) throws InterruptedException {
     NewTill body = exchange.body(NewTill.class);
     if (body.name().isBlank()) {
-      throw Problem.of(ProblemCode.VALUE_INVALID, "Give the till a name.").at("/name").thrown();
+      throw Problems.invalidValue("/name", "Give the till a name.");
     }
     if (PriceBodies.digits(body.currency()) < 0) {
-      throw Problem.of(
-              ProblemCode.VALUE_INVALID, "The currency must be an ISO 4217 code, such as EUR.")
-          .at("/currency")
-          .thrown();
+      throw Problems.invalidValue("/currency", "The currency must be an ISO 4217 code, such as EUR.");
     }
     // Who asks again under the same key gets the till that was opened then.
     long named = exchange.keys().requestKey("tills", null).identityHigh();

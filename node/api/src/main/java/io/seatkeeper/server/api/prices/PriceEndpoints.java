@@ -200,14 +200,10 @@ public final class PriceEndpoints {
   private static void check(Prices prices, PaymentProvider provider, String code, CodeTerms terms) {
     String fault = PromoCodeTermsCheck.fault(provider, prices, terms);
     if (fault != null) {
-      throw Problem.of(
-              ProblemCode.VALUE_INVALID,
-              "With promo code "
+      throw Problems.invalidValue("/prices", "With promo code "
                   + code
                   + ", a ticket would cost too little. End the code first. "
-                  + fault)
-          .at("/prices")
-          .thrown();
+                  + fault);
     }
   }
 
@@ -217,7 +213,7 @@ public final class PriceEndpoints {
       long least = price.amount() + prices.feePerTicket() + prices.feePerOrder();
       String fault = price.amount() == 0 ? null : provider.amountFault(prices.currency(), least);
       if (fault != null) {
-        throw Problem.of(ProblemCode.VALUE_INVALID, fault).at("/prices").thrown();
+        throw Problems.invalidValue("/prices", fault);
       }
     }
   }

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.prices;
 
+import io.seatkeeper.server.problem.Problems;
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.EVENT;
@@ -237,16 +238,12 @@ public final class PromoCodeEndpoints {
     for (KeptList list : kept.lists()) {
       if (list.list().equals(key)) {
         if (list.codes() != wanted.codes()) {
-          throw Problem.of(
-                  ProblemCode.VALUE_INVALID,
-                  list.isOwn()
+          throw Problems.invalidValue("/codes", list.isOwn()
                       ? "The codes of this list are imported. Set codes to 0."
                       : "This list has "
                           + list.codes()
                           + " codes, which cannot be changed. For other codes, create another"
-                          + " list.")
-              .at("/codes")
-              .thrown();
+                          + " list.");
         }
         return new KeptList(
             key, wanted.name(), list.first(), list.codes(), list.key(), wanted.terms(), false);

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.prices;
 
+import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.core.command.OrderCode;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.command.Prices.Price;
@@ -40,9 +41,7 @@ final class PromoCodeTermsCheck {
       throw SaleRequestSupport.conflict("percent", "amount");
     }
     if (terms.opened().isEmpty() && !terms.takesOff()) {
-      throw wrong(
-          place + "/opens",
-          "This promo code has no effect. Specify the ticket types that it unlocks, or a"
+      throw Problems.invalidValue(place + "/opens", "This promo code has no effect. Specify the ticket types that it unlocks, or a"
               + " discount.");
     }
     long from =
@@ -52,7 +51,7 @@ final class PromoCodeTermsCheck {
             ? Long.MAX_VALUE
             : SaleScheduleBuilder.millis(terms.until(), place + "/until");
     if (until <= from) {
-      throw wrong(place + "/until", "The code's end time must be after its start time.");
+      throw Problems.invalidValue(place + "/until", "The code's end time must be after its start time.");
     }
     Prices prices = PromoCodeStore.pricesOf(metadata);
     requireTypes(prices, terms.opened(), place + "/opens/");
@@ -67,8 +66,7 @@ final class PromoCodeTermsCheck {
     List<String> known = prices.ticketTypes().stream().map(TicketType::key).toList();
     for (int at = 0; at < types.size(); at++) {
       if (!known.contains(types.get(at))) {
-        throw wrong(
-            place + at, "The event has no ticket type " + types.get(at) + ". Set its price first.");
+        throw Problems.invalidValue(place + at, "The event has no ticket type " + types.get(at) + ". Set its price first.");
       }
     }
   }
@@ -76,11 +74,11 @@ final class PromoCodeTermsCheck {
   private void requirePayable(
       EventMetadata metadata, Prices prices, CodeTerms terms, String place) {
     if (prices.isFree()) {
-      throw wrong(place, "This event is free, so there is nothing to discount.");
+      throw Problems.invalidValue(place, "This event is free, so there is nothing to discount.");
     }
     String fault = fault(providers.of(metadata.mode()), prices, terms);
     if (fault != null) {
-      throw wrong(place, "With this code a ticket would cost too little. " + fault);
+      throw Problems.invalidValue(place, "With this code a ticket would cost too little. " + fault);
     }
   }
 
@@ -102,7 +100,4 @@ final class PromoCodeTermsCheck {
     return null;
   }
 
-  private static RuntimeException wrong(String place, String detail) {
-    return Problem.of(ProblemCode.VALUE_INVALID, detail).at(place).thrown();
-  }
 }

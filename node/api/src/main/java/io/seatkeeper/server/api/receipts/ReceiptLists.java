@@ -101,10 +101,7 @@ public final class ReceiptLists {
   private static String month(Exchange exchange) {
     String month = Objects.requireNonNullElse(exchange.query(MONTH), "");
     if (!month.isEmpty() && !MONTHS.matcher(month).matches()) {
-      throw Problem.of(
-              ProblemCode.QUERY_INVALID, "Specify the month as year and month, such as 2027-03.")
-          .about(MONTH)
-          .thrown();
+      throw Problems.invalidQuery(MONTH, "Specify the month as year and month, such as 2027-03.");
     }
     return month;
   }

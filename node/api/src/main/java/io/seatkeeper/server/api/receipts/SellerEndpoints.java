@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.receipts;
 
+import io.seatkeeper.server.problem.Problems;
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
@@ -64,9 +65,7 @@ public final class SellerEndpoints {
 
   private static void check(String place, @Nullable String address) {
     if (address != null && !address.isEmpty() && !UrlInput.isPage(address)) {
-      throw Problem.of(ProblemCode.VALUE_INVALID, "Enter the full URL, starting with https://.")
-          .at(place)
-          .thrown();
+      throw Problems.invalidValue(place, "Enter the full URL, starting with https://.");
     }
   }
 }

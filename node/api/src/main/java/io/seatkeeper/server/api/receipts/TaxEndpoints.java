@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.receipts;
 
+import io.seatkeeper.server.problem.Problems;
 import static io.seatkeeper.server.route.RouteAccess.OPEN;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.EVENT;
@@ -81,31 +82,19 @@ public final class TaxEndpoints {
       String place = "/ticketTypes/" + at;
       check(place, type.percent(), type.reason());
       if (!named.add(type.ticketType())) {
-        throw Problem.of(
-                ProblemCode.VALUE_INVALID,
-                "The ticket type " + type.ticketType() + " has two rates. Specify only one.")
-            .at(place + "/ticketType")
-            .thrown();
+        throw Problems.invalidValue(place + "/ticketType", "The ticket type " + type.ticketType() + " has two rates. Specify only one.");
       }
     }
   }
 
   private static void check(String place, String percent, @Nullable String reason) {
     if (!TaxRate.isPercent(percent)) {
-      throw Problem.of(
-              ProblemCode.VALUE_INVALID,
-              "The rate must be a percentage below 100, as a string with at most three decimal"
-                  + " places, such as 7 or 8.875.")
-          .at(place + "/percent")
-          .thrown();
+      throw Problems.invalidValue(place + "/percent", "The rate must be a percentage below 100, as a string with at most three decimal"
+                  + " places, such as 7 or 8.875.");
     }
     if (TaxRate.isZero(percent) && (reason == null || reason.isBlank())) {
-      throw Problem.of(
-              ProblemCode.VALUE_INVALID,
-              "Specify why no tax is due, such as the law that exempts the ticket. The reason is"
-                  + " printed on receipts.")
-          .at(place + "/reason")
-          .thrown();
+      throw Problems.invalidValue(place + "/reason", "Specify why no tax is due, such as the law that exempts the ticket. The reason is"
+                  + " printed on receipts.");
     }
   }
 }

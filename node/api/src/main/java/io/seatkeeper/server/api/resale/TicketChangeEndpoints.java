@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.resale;
 
+import io.seatkeeper.server.problem.Problems;
 import static io.seatkeeper.server.route.RouteAccess.OPEN;
 import static io.seatkeeper.server.route.RouteAccess.OPTIONAL;
 import static io.seatkeeper.server.route.RouteScope.ORDER;
@@ -133,9 +134,7 @@ final class TicketChangeEndpoints {
     TicketKey body = exchange.body(TicketKey.class);
     String name = NormalizedText.clean(Objects.requireNonNullElse(body.name(), "").strip());
     if (NormalizedText.hasControls(name)) {
-      throw Problem.of(ProblemCode.VALUE_INVALID, "Enter the name on one line.")
-          .at("/name")
-          .thrown();
+      throw Problems.invalidValue("/name", "Enter the name on one line.");
     }
     Found order = order(exchange);
     Stored invitation = transfers.withKey(order, exchange.param("ticket"), body.key());

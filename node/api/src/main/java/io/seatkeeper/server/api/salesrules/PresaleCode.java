@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.salesrules;
 
+import io.seatkeeper.server.problem.Problems;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.core.command.Caller;
@@ -39,15 +40,11 @@ public record PresaleCode(String hash, String earlierHash) {
     if (plain.length() < SaleRequests.LEAST_CODE
         || plain.length() > SaleRequests.CODE
         || seen.isEmpty()) {
-      throw Problem.of(
-              ProblemCode.VALUE_INVALID,
-              "A presale code must have "
+      throw Problems.invalidValue(place, "A presale code must have "
                   + SaleRequests.LEAST_CODE
                   + " to "
                   + SaleRequests.CODE
-                  + " characters, not counting surrounding spaces.")
-          .at(place)
-          .thrown();
+                  + " characters, not counting surrounding spaces.");
     }
     return new PresaleCode(sha256(seen), sha256(plain));
   }

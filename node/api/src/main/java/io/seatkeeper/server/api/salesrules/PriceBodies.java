@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.salesrules;
 
+import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.core.command.OrderCode;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.command.Prices.Price;
@@ -195,14 +196,10 @@ public final class PriceBodies {
      */
     public Prices checked(Prices current) {
       if (!currency.isEmpty() && digits(currency) < 0) {
-        throw Problem.of(
-                ProblemCode.VALUE_INVALID,
-                "Unsupported currency "
+        throw Problems.invalidValue("/currency", "Unsupported currency "
                     + currency
                     + ". Use an ISO 4217 code of three capital letters, such as EUR, or an empty"
-                    + " string for a free event.")
-            .at("/currency")
-            .thrown();
+                    + " string for a free event.");
       }
       List<TicketType> types = new ArrayList<>();
       for (TypeOfTicket type : ticketTypes) {

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.salesrules;
 
+import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.core.command.Caller;
 import io.seatkeeper.core.command.OrderCode;
 import io.seatkeeper.core.command.OrderItem;
@@ -100,12 +101,8 @@ public final class PromoCodeValidator {
       return presaleCode(exchange, about, presaleCode).buyer(about);
     }
     if (presaleCode != null) {
-      throw Problem.of(
-              ProblemCode.VALUE_INVALID,
-              "Presale codes are for buyers using the public key. With the secret key, specify the"
-                  + " channels instead.")
-          .at(PRESALE_CODE)
-          .thrown();
+      throw Problems.invalidValue(PRESALE_CODE, "Presale codes are for buyers using the public key. With the secret key, specify the"
+                  + " channels instead.");
     }
     return Caller.ORGANISER;
   }

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.salesrules;
 
+import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.core.command.SaleSchedule;
 import io.seatkeeper.core.command.SaleSchedule.PresaleWindow;
 import io.seatkeeper.server.problem.Problem;
@@ -61,11 +62,7 @@ public final class SaleScheduleBuilder {
     if (hashes.size() == 1) {
       return hashes.getFirst();
     }
-    throw Problem.of(
-            ProblemCode.VALUE_INVALID,
-            "This presale needs a code: its channel has no existing code, or more than one.")
-        .at(place)
-        .thrown();
+    throw Problems.invalidValue(place, "This presale needs a code: its channel has no existing code, or more than one.");
   }
 
   private static List<String> hashes(SaleSchedule schedule, Predicate<PresaleWindow> wanted) {
@@ -90,12 +87,8 @@ public final class SaleScheduleBuilder {
     } catch (DateTimeException _) {
       // Said below, with what it should be.
     }
-    throw Problem.of(
-            ProblemCode.VALUE_INVALID,
-            "The time must be after 1970, in ISO 8601 with an offset, such as"
-                + " 2026-12-01T10:00:00Z.")
-        .at(place)
-        .thrown();
+    throw Problems.invalidValue(place, "The time must be after 1970, in ISO 8601 with an offset, such as"
+                + " 2026-12-01T10:00:00Z.");
   }
 
   /**
@@ -108,11 +101,7 @@ public final class SaleScheduleBuilder {
       return "";
     }
     if (!TIME_ZONES.contains(name)) {
-      throw Problem.of(
-              ProblemCode.VALUE_INVALID,
-              "The time zone must be an IANA name, such as Europe/Zurich. Omit it for UTC.")
-          .at("/timeZone")
-          .thrown();
+      throw Problems.invalidValue("/timeZone", "The time zone must be an IANA name, such as Europe/Zurich. Omit it for UTC.");
     }
     return name;
   }

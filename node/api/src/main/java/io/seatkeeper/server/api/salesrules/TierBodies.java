@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.salesrules;
 
+import io.seatkeeper.server.problem.Problems;
 import io.avaje.jsonb.Json;
 import io.seatkeeper.core.command.Prices.TicketType;
 import io.seatkeeper.core.command.Prices.Tier;
@@ -58,7 +59,7 @@ public final class TierBodies {
       long starts = from == null ? 0 : SaleScheduleBuilder.millis(from, place + "/from");
       long ends = until == null ? 0 : SaleScheduleBuilder.millis(until, place + "/until");
       if (until != null && ends <= starts) {
-        throw invalid(place + "/until", "A tier must end after it starts.");
+        throw Problems.invalidValue(place + "/until", "A tier must end after it starts.");
       }
       if (after != null) {
         Tier before =
@@ -67,23 +68,16 @@ public final class TierBodies {
                 .findFirst()
                 .orElseThrow(
                     () ->
-                        invalid(
-                            place + "/after",
-                            "A tier can only follow a ticket type that is listed before it."))
+                        Problems.invalidValue(place + "/after", "A tier can only follow a ticket type that is listed before it."))
                 .tier();
         if (before.quantity() == 0 && before.untilWallMillis() == 0) {
-          throw invalid(
-              place + "/after",
-              "The tier would never open. Give " + after + " a quantity or an end date.");
+          throw Problems.invalidValue(place + "/after", "The tier would never open. Give " + after + " a quantity or an end date.");
         }
       }
       return new Tier(quantity == null ? 0 : quantity, starts, ends, after == null ? "" : after);
     }
 
-    private static RuntimeException invalid(String place, String detail) {
-      return Problem.of(ProblemCode.VALUE_INVALID, detail).at(place).thrown();
     }
-  }
 
   /** Whether a ticket type can be ordered now. */
   @Json

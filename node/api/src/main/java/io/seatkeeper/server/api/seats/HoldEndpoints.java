@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.seats;
 
+import io.seatkeeper.server.problem.Problems;
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.server.route.RouteAccess.PUBLIC;
 import static io.seatkeeper.server.route.RouteScope.EVENT;
@@ -76,9 +77,7 @@ public final class HoldEndpoints {
     } else if (body.objects() != null) {
       holdObjects(exchange, token, RequestedObjects.of(exchange, body.objects()), body);
     } else {
-      throw Problem.of(ProblemCode.FIELD_MISSING, "Provide objects, or bestAvailable with a count.")
-          .at("/objects")
-          .thrown();
+      throw Problems.missingField("/objects", "Provide objects, or bestAvailable with a count.");
     }
   }
 

@@ -129,7 +129,7 @@ final class SettlementEndpoints {
     LocalDate until = day(exchange, UNTIL);
     ZoneId zone = zone(exchange);
     if (until.isBefore(from)) {
-      throw wrong(UNTIL, "The end date is before the start date. Swap them.");
+      throw Problems.invalidQuery(UNTIL, "The end date is before the start date. Swap them.");
     }
     String workspace = exchange.credential().workspace();
     Map<String, SettlementTotals> counts = new TreeMap<>();
@@ -182,7 +182,7 @@ final class SettlementEndpoints {
     try {
       return LocalDate.parse(Objects.requireNonNullElse(exchange.query(parameter), ""));
     } catch (DateTimeParseException _) {
-      throw wrong(parameter, "The parameter " + parameter + " must be a date, such as 2027-03-31.");
+      throw Problems.invalidQuery(parameter, "The parameter " + parameter + " must be a date, such as 2027-03-31.");
     }
   }
 
@@ -190,11 +190,8 @@ final class SettlementEndpoints {
     try {
       return ZoneId.of(Objects.requireNonNullElse(exchange.query(ZONE), "UTC"));
     } catch (DateTimeException _) {
-      throw wrong(ZONE, "The time zone must be an IANA name, such as Europe/Berlin.");
+      throw Problems.invalidQuery(ZONE, "The time zone must be an IANA name, such as Europe/Berlin.");
     }
   }
 
-  private static RuntimeException wrong(String parameter, String sentence) {
-    return Problem.of(ProblemCode.QUERY_INVALID, sentence).about(parameter).thrown();
-  }
 }

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.setup;
 
+import io.seatkeeper.server.problem.Problems;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
@@ -125,12 +126,8 @@ public final class GoLiveEndpoint {
 
   private ApiResponse start(Exchange exchange) throws InterruptedException {
     if (!exchange.body(RealStart.class).endTrial()) {
-      throw Problem.of(
-              ProblemCode.VALUE_INVALID,
-              "Going live ends the test workspace's events and orders. Confirm with endTrial:"
-                  + " true.")
-          .at("/endTrial")
-          .thrown();
+      throw Problems.invalidValue("/endTrial", "Going live ends the test workspace's events and orders. Confirm with endTrial:"
+                  + " true.");
     }
     RequestKey request = exchange.keys().privateRequestKey();
     String asked = request.identityHigh() + "/" + request.identityLow();

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.setup;
 
+import io.seatkeeper.server.problem.Problems;
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
@@ -142,9 +143,7 @@ final class IntegrationSettingsEndpoints {
     try {
       keys = IntegrationSettingsStore.stripeKeys(typed);
     } catch (IllegalArgumentException e) {
-      throw Problem.of(ProblemCode.VALUE_INVALID, String.valueOf(e.getMessage()))
-          .at("/secret")
-          .thrown();
+      throw Problems.invalidValue("/secret", String.valueOf(e.getMessage()));
     }
     require(
         keys.mode() == exchange.credential().mode(),
@@ -198,7 +197,7 @@ final class IntegrationSettingsEndpoints {
 
   private static void require(boolean right, String place, String sentence) {
     if (!right) {
-      throw Problem.of(ProblemCode.VALUE_INVALID, sentence).at(place).thrown();
+      throw Problems.invalidValue(place, sentence);
     }
   }
 

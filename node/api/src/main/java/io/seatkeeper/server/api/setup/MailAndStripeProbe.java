@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.setup;
 
+import io.seatkeeper.server.problem.Problems;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.CLUSTER;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
@@ -101,15 +102,12 @@ final class MailAndStripeProbe {
           .thrown();
     }
     if (PriceBodies.digits(wanted.currency()) < 0) {
-      throw Problem.of(
-              ProblemCode.VALUE_INVALID, "The currency must be an ISO 4217 code, such as EUR.")
-          .at("/currency")
-          .thrown();
+      throw Problems.invalidValue("/currency", "The currency must be an ISO 4217 code, such as EUR.");
     }
     Card card = new Card(wanted.card());
     String fault = provider.fault(card);
     if (fault != null) {
-      throw Problem.of(ProblemCode.VALUE_INVALID, fault).at("/card").thrown();
+      throw Problems.invalidValue("/card", fault);
     }
     // A token works once, so it names its payment, on whichever node the approval comes.
     String id =

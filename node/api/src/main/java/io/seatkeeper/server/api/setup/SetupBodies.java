@@ -93,7 +93,7 @@ public final class SetupBodies {
   public record TestMail(
       @ApiDoc("The recipient.") @FieldLimits(least = 3, most = LINE) String to,
       @ApiDoc("The email's language; defaults to English.")
-          @FieldLimits(words = {"en", "de", "fr", "es", "it"})
+          @FieldLimits(language = true)
           @Nullable String language) {}
 
   /** A payment to try the keys with. */

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.shows;
 
+import io.seatkeeper.server.problem.Problems;
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
@@ -109,11 +110,7 @@ public final class OrganiserProfileStore {
     if (country != null
         && !country.isEmpty()
         && !List.of(Locale.getISOCountries()).contains(country)) {
-      throw Problem.of(
-              ProblemCode.VALUE_INVALID,
-              "The country must be an ISO 3166 code of two capital letters, such as DE.")
-          .at(place)
-          .thrown();
+      throw Problems.invalidValue(place, "The country must be an ISO 3166 code of two capital letters, such as DE.");
     }
   }
 
@@ -137,6 +134,6 @@ public final class OrganiserProfileStore {
   }
 
   private static RuntimeException wrongLogo(String sentence) {
-    return Problem.of(ProblemCode.VALUE_INVALID, sentence).at("/logo").thrown();
+    return Problems.invalidValue("/logo", sentence);
   }
 }

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.shows;
 
+import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.api.salesrules.SaleBodies;
 import io.seatkeeper.server.api.salesrules.SaleScheduleBuilder;
 import io.seatkeeper.server.problem.Problem;
@@ -36,14 +37,10 @@ public record ShowTimeParser(
                     ? SaleBodies.UTC
                     : String.valueOf(show.timeZone())));
     if (parser.starts != null && parser.ends != null && parser.ends.isBefore(parser.starts)) {
-      throw Problem.of(ProblemCode.VALUE_INVALID, "The event must not end before it starts.")
-          .at("/endsAt")
-          .thrown();
+      throw Problems.invalidValue("/endsAt", "The event must not end before it starts.");
     }
     if (parser.starts != null && parser.doors != null && parser.doors.isAfter(parser.starts)) {
-      throw Problem.of(ProblemCode.VALUE_INVALID, "The doors must not open after the event starts.")
-          .at("/doorsAt")
-          .thrown();
+      throw Problems.invalidValue("/doorsAt", "The doors must not open after the event starts.");
     }
     return parser;
   }

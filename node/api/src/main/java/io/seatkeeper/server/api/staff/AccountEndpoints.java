@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.staff;
 
+import io.seatkeeper.server.problem.Problems;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 import static io.seatkeeper.server.route.RouteTrait.ALLOWED_IN_QUARANTINE;
@@ -121,11 +122,7 @@ final class AccountEndpoints {
 
   private ApiResponse beginTotp(Stored stored) throws InterruptedException {
     if (stored.account().secondFactor().enabled()) {
-      throw Problem.of(
-              ProblemCode.VALUE_INVALID,
-              "Two-factor authentication is already on. Turn it off first.")
-          .at("/action")
-          .thrown();
+      throw Problems.invalidValue("/action", "Two-factor authentication is already on. Turn it off first.");
     }
     StaffAccount account = stored.account().with(stored.account().secondFactor().begun());
     store.save(stored, account);
@@ -150,12 +147,8 @@ final class AccountEndpoints {
   private SecondFactor confirmed(SecondFactor factor, String code) {
     SecondFactor enabled = factor.afterCode(code, time.millis());
     if (enabled == null) {
-      throw Problem.of(
-              ProblemCode.VALUE_INVALID,
-              "The code is wrong. Check the phone's clock, and enter the code that the app shows"
-                  + " now.")
-          .at("/code")
-          .thrown();
+      throw Problems.invalidValue("/code", "The code is wrong. Check the phone's clock, and enter the code that the app shows"
+                  + " now.");
     }
     return enabled;
   }
@@ -181,9 +174,7 @@ final class AccountEndpoints {
 
   private static String required(@Nullable String value, String field) {
     if (value == null) {
-      throw Problem.of(ProblemCode.FIELD_MISSING, "This action needs " + field + ".")
-          .at("/" + field)
-          .thrown();
+      throw Problems.missingField("/" + field, "This action needs " + field + ".");
     }
     return value;
   }

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.staff;
 
+import io.seatkeeper.server.problem.Problems;
 import static io.seatkeeper.server.route.RouteAccess.OPEN;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 import static io.seatkeeper.server.route.RouteTrait.ALLOWED_IN_QUARANTINE;
@@ -98,9 +99,7 @@ final class PasswordEndpoints {
     String mail = body.mail();
     String code = body.recoveryCode();
     if (mail == null || code == null) {
-      throw Problem.of(ProblemCode.FIELD_MISSING, "Provide token, or mail and recoveryCode.")
-          .at("/token")
-          .thrown();
+      throw Problems.missingField("/token", "Provide token, or mail and recoveryCode.");
     }
     Stored stored = store.byLogin(mail).orElse(null);
     SecondFactor after =

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.staff;
 
+import io.seatkeeper.server.problem.Problems;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 import static io.seatkeeper.server.route.RouteTrait.ALLOWED_IN_QUARANTINE;
@@ -102,10 +103,7 @@ final class StaffEndpoints {
     String name = NormalizedText.clean(body.name());
     String mail = MailAddress.checked(body.mail(), "/mail");
     if (name.isBlank() || NormalizedText.hasControls(name) || mail.isEmpty()) {
-      throw Problem.of(
-              ProblemCode.VALUE_INVALID, "Enter the person's name, on one line, and email address.")
-          .at(mail.isEmpty() ? "/mail" : "/name")
-          .thrown();
+      throw Problems.invalidValue(mail.isEmpty() ? "/mail" : "/name", "Enter the person's name, on one line, and email address.");
     }
     context.personalData().catchUp(workspace);
     if (store.byLogin(mail).isPresent()) {

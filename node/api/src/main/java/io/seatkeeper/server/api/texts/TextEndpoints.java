@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.texts;
 
+import io.seatkeeper.server.text.Languages;
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
@@ -97,13 +98,13 @@ public final class TextEndpoints {
   }
 
   private static NavigableMap<String, Map<String, String>> originals(String language) {
-    if (!PageTexts.LANGUAGES.contains(language)) {
+    if (!Languages.SUPPORTED.contains(language)) {
       throw Problem.of(
               ProblemCode.PATH_UNKNOWN,
               "The pages are not available in "
                   + language
                   + ". Supported languages are "
-                  + String.join(", ", PageTexts.LANGUAGES)
+                  + String.join(", ", Languages.SUPPORTED)
                   + ".")
           .thrown();
     }

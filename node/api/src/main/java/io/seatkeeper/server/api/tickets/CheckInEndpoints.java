@@ -226,21 +226,14 @@ public final class CheckInEndpoints {
     ScannerToken token = keys.verified(body.pass(), SCANS_TAKEN);
     EventMetadata metadata = event(token, body.event());
     if (!PHONE.matcher(body.phone()).matches()) {
-      throw Problem.of(
-              ProblemCode.VALUE_INVALID, "The phone id must be 12 characters of 0-9 and a-f.")
-          .at("/phone")
-          .thrown();
+      throw Problems.invalidValue("/phone", "The phone id must be 12 characters of 0-9 and a-f.");
     }
     List<Scan> scans = new ArrayList<>(body.scans().size());
     for (String text : body.scans()) {
       Scan scan = Scan.of(text);
       if (scan == null) {
-        throw Problem.of(
-                ProblemCode.VALUE_INVALID,
-                "A scan must be 20 characters of base64url, as described in"
-                    + " docs/organisers/check-in.md.")
-            .at("/scans/" + scans.size())
-            .thrown();
+        throw Problems.invalidValue("/scans/" + scans.size(), "A scan must be 20 characters of base64url, as described in"
+                    + " docs/organisers/check-in.md.");
       }
       scans.add(scan);
     }

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.tickets;
 
+import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.core.command.ArchiveCommand.ArchiveDocuments;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command.StorePaper;
@@ -153,13 +154,9 @@ public final class ScanStore {
   private void requireRoom(String workspace, String event) {
     String folder = folder(event);
     if (catalogue.read(view -> view.papers(workspace, folder)).size() >= MAX_SHEETS) {
-      throw Problem.of(
-              ProblemCode.VALUE_INVALID,
-              "This event has reached the maximum of "
+      throw Problems.invalidValue("/scans", "This event has reached the maximum of "
                   + MAX_SHEETS * ScanChunk.MOST
-                  + " scans. Scanners continue to work offline.")
-          .at("/scans")
-          .thrown();
+                  + " scans. Scanners continue to work offline.");
     }
   }
 

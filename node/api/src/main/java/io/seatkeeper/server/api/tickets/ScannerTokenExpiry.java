@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.tickets;
 
+import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.api.salesrules.SaleScheduleBuilder;
 import io.seatkeeper.server.api.shows.ShowTimeParser;
 import io.seatkeeper.server.problem.Problem;
@@ -40,11 +41,7 @@ public final class ScannerTokenExpiry {
     }
     Instant until = Instant.ofEpochMilli(SaleScheduleBuilder.millis(wanted, "/until"));
     if (!until.isAfter(now) || until.isAfter(now.plus(AT_MOST))) {
-      throw Problem.of(
-              ProblemCode.VALUE_INVALID,
-              "A scanner token must expire in the future, within two years.")
-          .at("/until")
-          .thrown();
+      throw Problems.invalidValue("/until", "A scanner token must expire in the future, within two years.");
     }
     return until;
   }

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.tickets;
 
+import io.seatkeeper.server.problem.Problems;
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
 import static io.seatkeeper.server.route.RouteAccess.OPTIONAL;
@@ -101,9 +102,7 @@ public final class TicketEndpoints {
   private static boolean isForRoll(Exchange exchange) {
     String paper = Objects.requireNonNullElse(exchange.query("paper"), "a4");
     if (!paper.equals("a4") && !paper.equals("roll")) {
-      throw Problem.of(ProblemCode.QUERY_INVALID, "The parameter paper must be a4 or roll.")
-          .about("paper")
-          .thrown();
+      throw Problems.invalidQuery("paper", "The parameter paper must be a4 or roll.");
     }
     return paper.equals("roll");
   }

@@ -181,9 +181,7 @@ public final class QueueJoinEndpoint {
       PublicKeyRestrictions.requireSignature(credential, event.mode(), null);
     }
     if (body.slip() == null) {
-      throw Problem.of(ProblemCode.FIELD_MISSING, "Send a slip, or a buyer signed by your shop.")
-          .at("/slip")
-          .thrown();
+      throw Problems.missingField("/slip", "Send a slip, or a buyer signed by your shop.");
     }
     byte[] slip = QueueRequests.bytes(body.slip(), "/slip");
     List<Long> answers = body.answers() == null ? List.of() : body.answers();

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.waitingroom;
 
+import io.seatkeeper.server.problem.Problems;
 import static io.seatkeeper.server.route.RouteAccess.OPEN;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.EVENT;
@@ -160,7 +161,7 @@ public final class QueueRegistrationEndpoints {
       }
       return address.toASCIIString();
     } catch (WebhookUrlPolicy.Closed e) {
-      throw Problem.of(ProblemCode.VALUE_INVALID, String.valueOf(e.getMessage())).at(at).thrown();
+      throw Problems.invalidValue(at, String.valueOf(e.getMessage()));
     }
   }
 
@@ -189,11 +190,7 @@ public final class QueueRegistrationEndpoints {
   private static QueueSupplementalSettings withCodes(QueueSupplementalSettings was, int more) {
     int left = SignedPromoCodes.NUMBERS - was.codes();
     if (more > left) {
-      throw Problem.of(
-              ProblemCode.VALUE_INVALID,
-              "This queue can have at most " + left + " more codes. Request fewer.")
-          .at("/count")
-          .thrown();
+      throw Problems.invalidValue("/count", "This queue can have at most " + left + " more codes. Request fewer.");
     }
     return new QueueSupplementalSettings(
         was.message(), was.byMail(), was.smsUrl(), was.byCode(), was.codes() + more);
@@ -315,11 +312,7 @@ public final class QueueRegistrationEndpoints {
             .replaceAll("[- ./()]", "")
             .replaceFirst("^00", "+");
     if (!PHONE.matcher(phone).matches()) {
-      throw Problem.of(
-              ProblemCode.VALUE_INVALID,
-              "Enter the number with its country code, such as +49 170 1234567.")
-          .at("/phone")
-          .thrown();
+      throw Problems.invalidValue("/phone", "Enter the number with its country code, such as +49 170 1234567.");
     }
     return phone;
   }

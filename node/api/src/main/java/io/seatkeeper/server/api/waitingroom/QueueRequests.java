@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.waitingroom;
 
+import io.seatkeeper.server.problem.Problems;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.avaje.jsonb.Json;
@@ -31,11 +32,7 @@ public final class QueueRequests {
     try {
       return Base64.getUrlDecoder().decode(text.getBytes(UTF_8));
     } catch (IllegalArgumentException e) {
-      throw Problem.of(
-              ProblemCode.VALUE_INVALID,
-              "The value is not valid base64url. Send it exactly as you received it.")
-          .at(at)
-          .thrown();
+      throw Problems.invalidValue(at, "The value is not valid base64url. Send it exactly as you received it.");
     }
   }
 

@@ -236,11 +236,7 @@ final class RegistrationLinkSender implements AutoCloseable {
   }
 
   static RuntimeException noAddress() {
-    return Problem.of(
-            ProblemCode.VALUE_INVALID,
-            "Email cannot be delivered to this address. Check the spelling.")
-        .at("/mail")
-        .thrown();
+    return Problems.invalidValue("/mail", "Email cannot be delivered to this address. Check the spelling.");
   }
 
   /** Who has got the link lately is answered like everybody else, and gets nothing. */

@@ -239,12 +239,8 @@ public final class WaitingRoomEndpoints {
             or(wish.genesisSeconds(), usual.genesisSeconds()),
             Objects.requireNonNullElse(wish.periodSeconds(), usual.periodSeconds()));
     if (!beacon.hasKey()) {
-      throw Problem.of(
-              ProblemCode.VALUE_INVALID,
-              "This is not a valid public key for such a drand network. Use public_key from its"
-                  + " /info.")
-          .at("/beacon/publicKey")
-          .thrown();
+      throw Problems.invalidValue("/beacon/publicKey", "This is not a valid public key for such a drand network. Use public_key from its"
+                  + " /info.");
     }
     return beacon;
   }

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.ticketing.page;
 
+import io.seatkeeper.server.text.Languages;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.stream.Collectors;
@@ -14,7 +15,7 @@ public final class EmailTexts {
   /** Words in a language that the pages have; in English for others. */
   public EmailTexts(PageTexts texts, String language) {
     this.texts = texts;
-    this.language = PageTexts.LANGUAGES.contains(language) ? language : "en";
+    this.language = Languages.orDefault(language);
   }
 
   public String text(String name) {

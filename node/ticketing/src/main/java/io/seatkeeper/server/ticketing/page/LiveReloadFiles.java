@@ -1,5 +1,6 @@
 package io.seatkeeper.server.ticketing.page;
 
+import io.seatkeeper.server.text.Languages;
 import io.seatkeeper.server.ticketing.page.files.PageFile;
 import io.seatkeeper.server.ticketing.page.files.PageSourceFiles;
 import java.io.IOException;
@@ -74,7 +75,7 @@ final class LiveReloadFiles {
   }
 
   private synchronized void readChanged(PageTexts texts) {
-    String now = PageTexts.LANGUAGES.stream().map(this::stamp).collect(Collectors.joining(" "));
+    String now = Languages.SUPPORTED.stream().map(this::stamp).collect(Collectors.joining(" "));
     if (!now.equals(textsRead)) {
       textsRead = now;
       try {

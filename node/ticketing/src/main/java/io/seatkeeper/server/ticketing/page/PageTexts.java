@@ -1,5 +1,6 @@
 package io.seatkeeper.server.ticketing.page;
 
+import io.seatkeeper.server.text.Languages;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.server.ticketing.page.files.PageFile;
@@ -20,8 +21,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Safe for concurrent use.
  */
 public final class PageTexts {
-  /** The languages there are, English first. */
-  public static final List<String> LANGUAGES = List.of("en", "de", "fr", "es", "it");
 
   /** The parts that buyers read. */
   static final Set<String> FOR_BUYERS =
@@ -59,7 +58,7 @@ public final class PageTexts {
         Function<String, NavigableMap<String, Map<String, String>>> source) {
       Map<String, NavigableMap<String, Map<String, String>>> all = new HashMap<>();
       Map<String, PageFile> files = new HashMap<>();
-      for (String language : LANGUAGES) {
+      for (String language : Languages.SUPPORTED) {
         NavigableMap<String, Map<String, String>> texts = whole(source, language);
         own.getOrDefault(language, Map.of())
             .forEach((name, forms) -> texts.computeIfPresent(name, (_, ours) -> own(ours, forms)));
@@ -123,7 +122,7 @@ public final class PageTexts {
   /** All that pages say in a language: in English what it does not have. */
   private static NavigableMap<String, Map<String, String>> whole(
       Function<String, NavigableMap<String, Map<String, String>>> files, String language) {
-    NavigableMap<String, Map<String, String>> texts = files.apply(LANGUAGES.getFirst());
+    NavigableMap<String, Map<String, String>> texts = files.apply(Languages.DEFAULT);
     texts.putAll(files.apply(language));
     return texts;
   }

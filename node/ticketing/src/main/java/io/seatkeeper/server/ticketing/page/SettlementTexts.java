@@ -1,5 +1,6 @@
 package io.seatkeeper.server.ticketing.page;
 
+import io.seatkeeper.server.text.Languages;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.util.stream.Stream;
@@ -13,7 +14,7 @@ public final class SettlementTexts {
   /** Words in a language that the pages have; in English for others. */
   public SettlementTexts(PageTexts texts, String language) {
     this.texts = texts;
-    this.language = PageTexts.LANGUAGES.contains(language) ? language : "en";
+    this.language = Languages.orDefault(language);
   }
 
   /** One of the texts of {@code settlement-sheet.js}, by its name there. */

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.ticketing.page;
 
+import io.seatkeeper.server.text.Languages;
 import java.math.BigDecimal;
 import java.text.NumberFormat;
 import java.time.Instant;
@@ -18,7 +19,7 @@ public final class TicketTexts {
   /** Words in a language that the pages have; in English for others. */
   public TicketTexts(PageTexts texts, String language) {
     this.texts = texts;
-    this.language = PageTexts.LANGUAGES.contains(language) ? language : "en";
+    this.language = Languages.orDefault(language);
     // Pages write English dates as in Europe, too.
     this.locale = this.language.equals("en") ? Locale.UK : Locale.of(this.language);
   }

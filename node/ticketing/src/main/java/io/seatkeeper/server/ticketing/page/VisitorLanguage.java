@@ -1,5 +1,6 @@
 package io.seatkeeper.server.ticketing.page;
 
+import io.seatkeeper.server.text.Languages;
 import io.vertx.core.http.Cookie;
 import io.vertx.core.http.CookieSameSite;
 import io.vertx.core.http.HttpHeaders;
@@ -45,7 +46,7 @@ final class VisitorLanguage {
 
   private static @Nullable String remembered(HttpServerRequest request) {
     Cookie chosen = request.getCookie(COOKIE);
-    return chosen != null && PageTexts.LANGUAGES.contains(chosen.getValue())
+    return chosen != null && Languages.SUPPORTED.contains(chosen.getValue())
         ? chosen.getValue()
         : null;
   }
@@ -54,7 +55,7 @@ final class VisitorLanguage {
     if (query != null) {
       for (String field : query.split("&", -1)) {
         if (field.startsWith(FIELD)
-            && PageTexts.LANGUAGES.contains(field.substring(FIELD.length()))) {
+            && Languages.SUPPORTED.contains(field.substring(FIELD.length()))) {
           return field.substring(FIELD.length());
         }
       }
@@ -67,11 +68,11 @@ final class VisitorLanguage {
     if (header != null) {
       try {
         List<LanguageRange> ranges = LanguageRange.parse(header);
-        found = Locale.lookupTag(ranges, PageTexts.LANGUAGES);
+        found = Locale.lookupTag(ranges, Languages.SUPPORTED);
       } catch (IllegalArgumentException _) {
         // A header that nobody can read asks for nothing.
       }
     }
-    return found == null ? PageTexts.LANGUAGES.getFirst() : found;
+    return found == null ? Languages.DEFAULT : found;
   }
 }

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.ticketing.personaldata;
 
+import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.text.NormalizedText;
@@ -34,10 +35,7 @@ public final class MailAddress {
   public static String checked(String text, String place) {
     String mail = typed(text.strip());
     if (!mail.isEmpty() && !isOne(mail)) {
-      throw Problem.of(
-              ProblemCode.VALUE_INVALID, "Enter a single email address, such as name@example.org.")
-          .at(place)
-          .thrown();
+      throw Problems.invalidValue(place, "Enter a single email address, such as name@example.org.");
     }
     return mail;
   }
@@ -51,7 +49,7 @@ public final class MailAddress {
   public static String required(String text, String place) {
     String mail = checked(text, place);
     if (mail.isEmpty()) {
-      throw Problem.of(ProblemCode.VALUE_INVALID, "Enter an email address.").at(place).thrown();
+      throw Problems.invalidValue(place, "Enter an email address.");
     }
     return mail;
   }

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.ticketing.page;
 
+import io.seatkeeper.server.text.Languages;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -200,7 +201,7 @@ class PageTextsTest {
   }
 
   private static List<String> languages() {
-    return PageTexts.LANGUAGES;
+    return Languages.SUPPORTED;
   }
 
   @Test
@@ -242,5 +243,13 @@ class PageTextsTest {
     texts.reword(Map.of("de", Map.of("line.room", Map.of("one", "Foyer", "other", "Foyers"))));
 
     assertThat(texts.text("de", "line.room")).isEqualTo("Warteraum");
+  }
+
+  @Test
+  void shouldOfferExactlyTheSupportedLanguagesOnThePages() throws IOException {
+    String script = Files.readString(Repository.path("web/pages/src/main/resources/page/text/language.js"));
+    String list = script.lines().filter(line -> line.contains("const LANGUAGES")).findFirst().orElseThrow();
+
+    assertThat(Pattern.compile("(\\w+): '").matcher(list).results().map(each -> each.group(1))).containsExactlyElementsOf(Languages.SUPPORTED);
   }
 }
