@@ -1,6 +1,7 @@
 package io.seatkeeper.server.text;
 
 import java.util.List;
+
 /** The languages of pages, emails and documents. */
 public final class Languages {
 

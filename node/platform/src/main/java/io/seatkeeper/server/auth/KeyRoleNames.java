@@ -1,9 +1,7 @@
 package io.seatkeeper.server.auth;
 
-import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.core.command.KeyRole;
-import io.seatkeeper.server.problem.Problem;
-import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
 import org.jspecify.annotations.Nullable;
 
 /** The API's names for the roles of secret keys. */
@@ -29,6 +27,7 @@ public final class KeyRoleNames {
         return role;
       }
     }
-    throw Problems.invalidValue("/role", "The key's role must be owner, box-office, door or reader.");
+    throw Problems.invalidValue(
+        "/role", "The key's role must be owner, box-office, door or reader.");
   }
 }

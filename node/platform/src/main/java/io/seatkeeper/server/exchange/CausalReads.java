@@ -86,8 +86,10 @@ public final class CausalReads {
       return false;
     }
     if (!consistency.equals(LINEARIZABLE)) {
-      throw Problems.invalidQuery(Route.CONSISTENCY, "The only valid value for consistency is linearizable. Omit it to read this node's"
-                  + " local state.");
+      throw Problems.invalidQuery(
+          Route.CONSISTENCY,
+          "The only valid value for consistency is linearizable. Omit it to read this node's"
+              + " local state.");
     }
     return true;
   }

@@ -1,6 +1,5 @@
 package io.seatkeeper.server.exchange;
 
-
 import io.seatkeeper.replication.CommandTrace;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.auth.HoldToken;

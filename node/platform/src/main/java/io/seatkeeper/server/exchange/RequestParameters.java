@@ -1,8 +1,6 @@
 package io.seatkeeper.server.exchange;
 
 import io.seatkeeper.server.problem.Problems;
-import io.seatkeeper.server.problem.Problem;
-import io.seatkeeper.server.problem.ProblemCode;
 import java.util.List;
 import java.util.Map;
 
@@ -36,7 +34,8 @@ record RequestParameters(String template, List<String> values, Map<String, Strin
       }
     }
     if (value < least || value > most) {
-      throw Problems.invalidQuery(name, "The parameter " + name + " must be a number from " + least + " to " + most + ".");
+      throw Problems.invalidQuery(
+          name, "The parameter " + name + " must be a number from " + least + " to " + most + ".");
     }
     return value;
   }

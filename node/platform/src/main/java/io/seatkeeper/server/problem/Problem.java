@@ -1,6 +1,5 @@
 package io.seatkeeper.server.problem;
 
-import java.util.function.Consumer;
 import io.avaje.jsonb.Json;
 import io.avaje.jsonb.JsonType;
 import io.seatkeeper.core.outcome.Outcome.Refused;
@@ -8,6 +7,7 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.server.question.SeatListImportQuestion;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -138,7 +138,11 @@ public record Problem(
   /** The same, about a place in the body. */
   public Problem at(String place) {
     String last = place.substring(place.lastIndexOf('/') + 1);
-    return copyWith(copy -> {copy.field = last.isEmpty() ? null : last;copy.pointer = place;});
+    return copyWith(
+        copy -> {
+          copy.field = last.isEmpty() ? null : last;
+          copy.pointer = place;
+        });
   }
 
   /** The same, naming the labels or keys it is about. */
@@ -182,19 +186,33 @@ public record Problem(
   }
 
   private Problem copyWith(Consumer<Copy> change) {
- Copy copy = new Copy();
- change.accept(copy);
- return new Problem(type, title, status, detail, code, number, copy.objects, copy.field, copy.pointer, copy.retryAfterSeconds, copy.allow, copy.faults, copy.question, copy.requestId);
- }
+    Copy copy = new Copy();
+    change.accept(copy);
+    return new Problem(
+        type,
+        title,
+        status,
+        detail,
+        code,
+        number,
+        copy.objects,
+        copy.field,
+        copy.pointer,
+        copy.retryAfterSeconds,
+        copy.allow,
+        copy.faults,
+        copy.question,
+        copy.requestId);
+  }
 
   private final class Copy {
-@Nullable List<String> objects = objects();
-@Nullable String field = field();
-@Nullable String pointer = pointer();
-@Nullable Integer retryAfterSeconds = retryAfterSeconds();
-@Nullable String allow = allow();
-@Nullable List<DrawingFault> faults = faults();
-@Nullable SeatListImportQuestion question = question();
-@Nullable String requestId = requestId();
-}
+    @Nullable List<String> objects = objects();
+    @Nullable String field = field();
+    @Nullable String pointer = pointer();
+    @Nullable Integer retryAfterSeconds = retryAfterSeconds();
+    @Nullable String allow = allow();
+    @Nullable List<DrawingFault> faults = faults();
+    @Nullable SeatListImportQuestion question = question();
+    @Nullable String requestId = requestId();
+  }
 }

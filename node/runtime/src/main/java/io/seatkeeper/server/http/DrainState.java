@@ -1,12 +1,13 @@
 package io.seatkeeper.server.http;
 
-import io.seatkeeper.server.api.health.NodeCondition;
-import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.cluster.ClusterParticipant;
-import java.util.concurrent.atomic.AtomicBoolean;
+import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.storage.Stop;
 import io.seatkeeper.server.api.cluster.Readiness;
+import io.seatkeeper.server.api.health.NodeCondition;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+
 /** Whether a node is handing its work over, on request or because it is stopping. */
 final class DrainState implements NodeCondition {
 
@@ -28,7 +29,8 @@ final class DrainState implements NodeCondition {
   }
 
   boolean isDraining() {
-    return stopping || node.cluster().map(ClusterParticipant::isDraining).orElseGet(standaloneDrain::get);
+    return stopping
+        || node.cluster().map(ClusterParticipant::isDraining).orElseGet(standaloneDrain::get);
   }
 
   @Override

@@ -1,34 +1,19 @@
 package io.seatkeeper.server.http;
 
-import java.util.function.Supplier;
-import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.replication.Shard;
-import io.seatkeeper.replication.ShardRouter;
-import io.seatkeeper.replication.ShardStatus;
-import io.seatkeeper.replication.backup.BackupSettings;
 import io.seatkeeper.replication.backup.ContinuousBackup;
-import io.seatkeeper.replication.cluster.ClusterParticipant;
 import io.seatkeeper.replication.node.Node;
-import io.seatkeeper.replication.storage.Stop;
-import io.seatkeeper.replication.time.ScheduledTask;
-import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.Api;
 import io.seatkeeper.server.api.cluster.BackupEndpoints;
 import io.seatkeeper.server.api.cluster.ClusterEndpoints;
 import io.seatkeeper.server.api.cluster.NodeReporter;
-import io.seatkeeper.server.api.cluster.Readiness;
-import io.seatkeeper.server.api.wiring.ApiContext;
-import io.seatkeeper.server.api.context.SetupListener;
 import io.seatkeeper.server.api.events.EventStatisticsEndpoint;
 import io.seatkeeper.server.api.events.LiveEndpoints;
-import io.seatkeeper.server.api.health.NodeCondition;
 import io.seatkeeper.server.api.openapi.OpenApiEndpoints;
 import io.seatkeeper.server.api.setup.IntegrationFileSettings;
 import io.seatkeeper.server.api.waitingroom.ShopRedirectPasses;
+import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.auth.ApiKeyCache;
-import io.seatkeeper.server.auth.WorkspaceKeys;
-import io.seatkeeper.server.certificate.AcmeSettings;
 import io.seatkeeper.server.exchange.RateLimits;
 import io.seatkeeper.server.exchange.RequestPipeline;
 import io.seatkeeper.server.exchange.Route;
@@ -39,16 +24,7 @@ import io.seatkeeper.server.listener.Listeners;
 import io.seatkeeper.server.live.EncodedSeatMapCache;
 import io.seatkeeper.server.live.LiveFeed;
 import io.seatkeeper.server.live.LiveFeedLimits;
-import io.seatkeeper.server.mail.ActiveMailServer;
-import io.seatkeeper.server.metrics.BackupMetrics;
 import io.seatkeeper.server.metrics.MetricRegistry;
-import io.seatkeeper.server.metrics.ShutdownMetrics;
-import io.seatkeeper.server.payment.PageSalePolicy;
-import io.seatkeeper.server.payment.PaymentSettings;
-import io.seatkeeper.server.rebalance.GroupBalancer;
-import io.seatkeeper.server.rebalance.PlacementGroupMoveStep;
-import io.seatkeeper.server.rebalance.PlacementGroupMover;
-import io.seatkeeper.server.scheduling.PeriodicTask;
 import io.seatkeeper.server.telemetry.Tracing;
 import io.seatkeeper.server.ticketing.page.PageHandler;
 import io.vertx.core.Handler;
@@ -58,16 +34,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-/** Assembles the API, the live feed and the pages behind the listeners, and closes them in order. */
+
+/**
+ * Assembles the API, the live feed and the pages behind the listeners, and closes them in order.
+ */
 final class HttpStack implements AutoCloseable {
 
   /** Longer than a mail is on its way to its server, if that answers. */
@@ -83,7 +58,16 @@ final class HttpStack implements AutoCloseable {
   private final AcmeHttpsPorts https;
   private final ClusterEndpoints cluster;
 
-  HttpStack(ServerConfig config, Node node, ApiContext context, ApiKeyCache keys, IntegrationFileSettings outside, DrainState drain, Supplier<@Nullable ContinuousBackup> backup, Tracing tracing) throws IOException {
+  HttpStack(
+      ServerConfig config,
+      Node node,
+      ApiContext context,
+      ApiKeyCache keys,
+      IntegrationFileSettings outside,
+      DrainState drain,
+      Supplier<@Nullable ContinuousBackup> backup,
+      Tracing tracing)
+      throws IOException {
     TimeSource time = context.time();
     MetricRegistry metricRegistry = context.metrics();
     RateLimits limits = config.limits().withGatewaysAt(config.gatewayPort());
@@ -118,8 +102,7 @@ final class HttpStack implements AutoCloseable {
             config.telemetry().alertmanager(),
             drain.standaloneDrain(),
             time);
-    Stream.concat(
-            cluster.routes().stream(), new BackupEndpoints(node, backup).routes().stream())
+    Stream.concat(cluster.routes().stream(), new BackupEndpoints(node, backup).routes().stream())
         .forEach(route -> routes.add(route.withScopeCheck(keys)));
     this.page =
         new PageHandler(
@@ -155,7 +138,12 @@ final class HttpStack implements AutoCloseable {
             ports.ports(),
             new ConnectionLimits(config.bounds(), limits.proxies()));
     this.https =
-        new AcmeHttpsPorts(api.certificates(), listeners, config.node().dataDirectory(), metricRegistry, context.scheduler());
+        new AcmeHttpsPorts(
+            api.certificates(),
+            listeners,
+            config.node().dataDirectory(),
+            metricRegistry,
+            context.scheduler());
   }
 
   private static Handler<HttpServerRequest> pages(ServerConfig config, PageHandler page) {

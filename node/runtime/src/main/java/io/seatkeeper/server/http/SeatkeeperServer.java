@@ -6,38 +6,18 @@ import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.ShardStatus;
 import io.seatkeeper.replication.backup.BackupSettings;
 import io.seatkeeper.replication.backup.ContinuousBackup;
-import io.seatkeeper.replication.cluster.ClusterParticipant;
 import io.seatkeeper.replication.node.Node;
-import io.seatkeeper.replication.storage.Stop;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.Api;
-import io.seatkeeper.server.api.cluster.BackupEndpoints;
-import io.seatkeeper.server.api.cluster.ClusterEndpoints;
-import io.seatkeeper.server.api.cluster.NodeReporter;
-import io.seatkeeper.server.api.cluster.Readiness;
-import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.context.SetupListener;
-import io.seatkeeper.server.api.events.EventStatisticsEndpoint;
-import io.seatkeeper.server.api.events.LiveEndpoints;
-import io.seatkeeper.server.api.health.NodeCondition;
-import io.seatkeeper.server.api.openapi.OpenApiEndpoints;
 import io.seatkeeper.server.api.setup.IntegrationFileSettings;
-import io.seatkeeper.server.api.waitingroom.ShopRedirectPasses;
+import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.certificate.AcmeSettings;
 import io.seatkeeper.server.exchange.RateLimits;
-import io.seatkeeper.server.exchange.RequestPipeline;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.exchange.RouteTable;
-import io.seatkeeper.server.exchange.TroubledRequests;
-import io.seatkeeper.server.listener.ConnectionLimits;
-import io.seatkeeper.server.listener.Listeners;
-import io.seatkeeper.server.live.EncodedSeatMapCache;
-import io.seatkeeper.server.live.LiveFeed;
-import io.seatkeeper.server.live.LiveFeedLimits;
 import io.seatkeeper.server.mail.ActiveMailServer;
 import io.seatkeeper.server.metrics.BackupMetrics;
 import io.seatkeeper.server.metrics.MetricRegistry;
@@ -50,19 +30,11 @@ import io.seatkeeper.server.rebalance.PlacementGroupMover;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import io.seatkeeper.server.telemetry.Tracing;
 import io.seatkeeper.server.ticketing.page.PageHandler;
-import io.vertx.core.Handler;
-import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -75,7 +47,6 @@ public final class SeatkeeperServer implements AutoCloseable {
   private static final long KEYS_MILLIS = 200;
 
   private static final long TEXTS_MILLIS = 1000;
-
 
   private final Node node;
   private final TimeSource time;
@@ -109,7 +80,7 @@ public final class SeatkeeperServer implements AutoCloseable {
     Scheduler scheduler = config.node().scheduler();
     this.time = scheduler.time();
     this.node = node;
- this.drain = new DrainState(node);
+    this.drain = new DrainState(node);
     this.tracing = tracing;
     this.drainMillis = config.bounds().drainMillis();
     this.initialKeysFile = new InitialKeysFile(config.node().dataDirectory());
@@ -384,7 +355,4 @@ public final class SeatkeeperServer implements AutoCloseable {
       Thread.currentThread().interrupt();
     }
   }
-
-
-
 }

@@ -1,6 +1,5 @@
 package io.seatkeeper.server.http;
 
-import java.util.function.Consumer;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.replication.FatalHandler;
 import io.seatkeeper.replication.NodeConfig;
@@ -10,6 +9,7 @@ import io.seatkeeper.server.exchange.RateLimits;
 import io.seatkeeper.server.mail.MailSettings;
 import io.seatkeeper.server.telemetry.Telemetry;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -135,7 +135,11 @@ public record ServerConfig(
 
   /** The same with another first workspace. */
   public ServerConfig withWorkspace(String name, Mode itsMode) {
-    return copyWith(copy -> {copy.workspace = name;copy.mode = itsMode;});
+    return copyWith(
+        copy -> {
+          copy.workspace = name;
+          copy.mode = itsMode;
+        });
   }
 
   /** The same with another memory for retries. */
@@ -159,23 +163,37 @@ public record ServerConfig(
   }
 
   private ServerConfig copyWith(Consumer<Copy> change) {
- Copy copy = new Copy();
- change.accept(copy);
- return new ServerConfig(copy.node, copy.host, copy.port, copy.workspace, copy.mode, copy.bounds, copy.limits, copy.origins, copy.retries, copy.telemetry, fatal, gatewayPort, copy.https, copy.mail);
- }
+    Copy copy = new Copy();
+    change.accept(copy);
+    return new ServerConfig(
+        copy.node,
+        copy.host,
+        copy.port,
+        copy.workspace,
+        copy.mode,
+        copy.bounds,
+        copy.limits,
+        copy.origins,
+        copy.retries,
+        copy.telemetry,
+        fatal,
+        gatewayPort,
+        copy.https,
+        copy.mail);
+  }
 
   private final class Copy {
-NodeConfig node = node();
-String host = host();
-int port = port();
-String workspace = workspace();
-Mode mode = mode();
-HttpBounds bounds = bounds();
-RateLimits limits = limits();
-AllowedOrigins origins = origins();
-RetryMemory retries = retries();
-Telemetry telemetry = telemetry();
-@Nullable HttpsSettings https = https();
-@Nullable MailSettings mail = mail();
-}
+    NodeConfig node = node();
+    String host = host();
+    int port = port();
+    String workspace = workspace();
+    Mode mode = mode();
+    HttpBounds bounds = bounds();
+    RateLimits limits = limits();
+    AllowedOrigins origins = origins();
+    RetryMemory retries = retries();
+    Telemetry telemetry = telemetry();
+    @Nullable HttpsSettings https = https();
+    @Nullable MailSettings mail = mail();
+  }
 }

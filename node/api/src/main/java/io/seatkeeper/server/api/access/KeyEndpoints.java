@@ -1,6 +1,5 @@
 package io.seatkeeper.server.api.access;
 
-import io.seatkeeper.server.problem.Problems;
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
@@ -36,9 +35,8 @@ import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
 import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
 import io.seatkeeper.server.lifecycle.DocumentOwner;
 import io.seatkeeper.server.lifecycle.OnGoLive;
-import io.seatkeeper.server.problem.Problem;
-import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.route.RouteAccess;
 import java.time.Instant;
 import java.util.List;

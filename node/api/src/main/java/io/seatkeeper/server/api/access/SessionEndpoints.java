@@ -1,6 +1,5 @@
 package io.seatkeeper.server.api.access;
 
-import io.seatkeeper.server.problem.Problems;
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.DOOR;
 import static io.seatkeeper.core.command.KeyRole.READER;
@@ -18,7 +17,7 @@ import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.access.KeyResponses.LoggedIn;
 import io.seatkeeper.server.api.context.CommandDispatcher;
-import io.seatkeeper.server.api.setup.SetupFeature;
+import io.seatkeeper.server.api.setup.GoLiveEndpoint;
 import io.seatkeeper.server.api.staff.StaffLogin;
 import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.auth.Credential;
@@ -36,6 +35,7 @@ import io.seatkeeper.server.exchange.TrustedProxies;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.problem.Problems;
 import io.vertx.core.http.HttpServerRequest;
 import java.net.InetAddress;
 import java.security.SecureRandom;
@@ -226,6 +226,6 @@ public final class SessionEndpoints {
             remaining,
             KeyRoleNames.word(credential.role()),
             StaffGrants.accountOf(credential),
-            SetupFeature.hasGoneLive(catalogue, credential.workspace()) ? Boolean.TRUE : null));
+            GoLiveEndpoint.isDone(catalogue, credential.workspace()) ? Boolean.TRUE : null));
   }
 }

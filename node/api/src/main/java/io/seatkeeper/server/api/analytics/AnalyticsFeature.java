@@ -3,12 +3,12 @@ package io.seatkeeper.server.api.analytics;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
+import io.seatkeeper.server.api.export.TableDownload;
+import io.seatkeeper.server.api.payments.TillStore;
+import io.seatkeeper.server.api.shows.EventDetailsStore;
+import io.seatkeeper.server.api.tickets.ScanStore;
 import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.wiring.ApiFeature;
-import io.seatkeeper.server.api.export.TableDownload;
-import io.seatkeeper.server.api.payments.PaymentsFeature;
-import io.seatkeeper.server.api.shows.EventDetailsFeature;
-import io.seatkeeper.server.api.tickets.TicketsFeature;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.problem.Problems;
@@ -37,12 +37,11 @@ public final class AnalyticsFeature extends ApiFeature {
   private final Semaphore downloads = new Semaphore(1);
 
   public AnalyticsFeature(
-      ApiContext context,
-      EventDetailsFeature shows,
-      PaymentsFeature money,
-      TicketsFeature tickets) {
+      ApiContext context, EventDetailsStore eventDetails, TillStore tills, ScanStore scans) {
     this.context = context;
-    this.snapshot = new SqlSnapshot(context, shows, money.tills, tickets.scans);
+    this.snapshot =
+        new SqlSnapshot(
+            context.shards(), context.archive(), context.time(), eventDetails, tills, scans);
     this.budget = context.background().share("snapshot");
     addRoutes(
         Route.read("/v1/sales.sqlite", WORKSPACE, SECRET)

@@ -4,7 +4,8 @@ import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Shard;
-import io.seatkeeper.server.api.wiring.ApiContext;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.context.EventArchive;
 import io.seatkeeper.server.api.orders.ExternallyPaidOrders;
 import io.seatkeeper.server.api.orders.OrderBodies.Line;
@@ -12,7 +13,6 @@ import io.seatkeeper.server.api.orders.OrderMapper;
 import io.seatkeeper.server.api.payments.TillStore;
 import io.seatkeeper.server.api.salesrules.PriceBodies;
 import io.seatkeeper.server.api.shows.EventDetailsBodies.Show;
-import io.seatkeeper.server.api.shows.EventDetailsFeature;
 import io.seatkeeper.server.api.shows.EventDetailsStore;
 import io.seatkeeper.server.api.tickets.ScanStore;
 import io.seatkeeper.server.readmodel.Sql;
@@ -58,7 +58,9 @@ final class SqlSnapshot {
         entrance TEXT NOT NULL, scanned_at TEXT NOT NULL);
       """;
 
-  private final ApiContext context;
+  private final ShardRouter shards;
+  private final EventArchive archive;
+  private final TimeSource time;
   private final EventDetailsStore shows;
   private final TillStore tills;
   private final ScanStore scans;
@@ -94,21 +96,29 @@ final class SqlSnapshot {
 
   private record Read(Event event, Stream<OrderView> orders) {}
 
-  SqlSnapshot(ApiContext context, EventDetailsFeature shows, TillStore tills, ScanStore scans) {
-    this.context = context;
-    this.shows = shows.book;
+  SqlSnapshot(
+      ShardRouter shards,
+      EventArchive archive,
+      TimeSource time,
+      EventDetailsStore shows,
+      TillStore tills,
+      ScanStore scans) {
+    this.shards = shards;
+    this.archive = archive;
+    this.time = time;
+    this.shows = shows;
     this.tills = tills;
     this.scans = scans;
   }
 
   void write(String workspace, Sql sql) throws SQLException {
     sql.script(SCHEMA);
-    sql.update("INSERT INTO snapshot VALUES (?, ?)", workspace, time(context.time().millis()));
+    sql.update("INSERT INTO snapshot VALUES (?, ?)", workspace, time(time.millis()));
     for (int number : eventNumbers(workspace)) {
       Read read = read(number);
       if (read != null) {
         writeEvent(sql, workspace, read.event);
-        OrderMapper mapper = new OrderMapper(context.archive(), null);
+        OrderMapper mapper = new OrderMapper(archive, null);
         for (Iterator<OrderView> each = read.orders.iterator(); each.hasNext(); ) {
           OrderView order = each.next();
           // An order for several dates is written with its first one.
@@ -122,18 +132,18 @@ final class SqlSnapshot {
 
   private SortedSet<Integer> eventNumbers(String workspace) {
     SortedSet<Integer> numbers = new TreeSet<>();
-    for (Shard shard : context.shards().ofEvents()) {
+    for (Shard shard : shards.ofEvents()) {
       numbers.addAll(
           shard.<List<Integer>>read(
               view -> view.events(workspace).stream().map(EventView::event).toList()));
     }
-    context.archive().of(workspace).forEach(past -> numbers.add(past.name().number()));
+    archive.of(workspace).forEach(past -> numbers.add(past.name().number()));
     return numbers;
   }
 
   /** Null if the event was purged meanwhile, and had no orders. */
   private @Nullable Read read(int number) {
-    for (Shard shard : context.archive().homeFirst(number).toList()) {
+    for (Shard shard : archive.homeFirst(number).toList()) {
       Read read =
           shard.read(
               view -> {
@@ -148,13 +158,12 @@ final class SqlSnapshot {
         return read;
       }
     }
-    EventArchive.Past past = context.archive().purged(number);
+    EventArchive.Past past = archive.purged(number);
     return past == null
         ? null
         : past.read(
             (event, orders) ->
-                new Read(
-                    Event.of(event, Status.PURGED), orders.get().map(context.archive()::latest)));
+                new Read(Event.of(event, Status.PURGED), orders.get().map(archive::latest)));
   }
 
   private void writeEvent(Sql sql, String workspace, Event event) throws SQLException {

@@ -4,9 +4,9 @@ import io.seatkeeper.core.command.ArchiveCommand.Drop;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.api.shows.EventDetailsStore;
 import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.wiring.ApiFeature;
-import io.seatkeeper.server.api.shows.EventDetailsFeature;
 import io.seatkeeper.server.lifecycle.DataKinds;
 import io.seatkeeper.server.metrics.HeapUsage;
 import io.seatkeeper.server.metrics.LimitUsage;
@@ -28,10 +28,10 @@ public final class ArchiveFeature extends ApiFeature {
   private final FinishedGroups groups;
   private final FinishedDocuments documents;
 
-  public ArchiveFeature(ApiContext context, EventDetailsFeature shows, DataKinds kinds) {
+  public ArchiveFeature(ApiContext context, EventDetailsStore eventDetails, DataKinds kinds) {
     this.context = context;
     this.heap = new HeapUsage(context.shards());
-    this.groups = new FinishedGroups(shows.book);
+    this.groups = new FinishedGroups(eventDetails);
     this.documents = new FinishedDocuments(context.shards(), kinds);
     schedule(scheduler -> PeriodicTask.every(scheduler, EVERY_MILLIS, "archive", this::run));
   }

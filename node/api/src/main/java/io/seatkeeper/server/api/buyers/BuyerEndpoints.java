@@ -1,6 +1,5 @@
 package io.seatkeeper.server.api.buyers;
 
-import io.seatkeeper.server.problem.Problems;
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.server.route.RouteAccess.OPTIONAL;
 import static io.seatkeeper.server.route.RouteAccess.PUBLIC;
@@ -10,7 +9,6 @@ import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 import static io.seatkeeper.server.route.RouteTrait.NEEDS_LINK_KEY;
 
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.server.api.checkout.CheckoutFeature;
 import io.seatkeeper.server.api.checkout.CheckoutForm;
 import io.seatkeeper.server.api.checkout.CheckoutGuard;
 import io.seatkeeper.server.api.checkout.MarketingConsents;
@@ -29,9 +27,8 @@ import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.problem.Problem;
-import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.text.NormalizedText;
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
 import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
@@ -78,12 +75,14 @@ public final class BuyerEndpoints {
       PersonalDataStore people,
       BuyerRetentionPolicy policy,
       NotificationService service,
-      CheckoutFeature checkout,
+      CheckoutForm form,
+      CheckoutGuard limits,
+      MarketingConsents consents,
       MailGuard guard) {
     this.guard = guard;
-    this.form = checkout.form;
-    this.limits = checkout.guard;
-    this.consents = checkout.consents;
+    this.form = form;
+    this.limits = limits;
+    this.consents = consents;
     this.orders = orders;
     this.people = people;
     this.recipients = new ReceiptRecipientStore(people);
@@ -192,7 +191,8 @@ public final class BuyerEndpoints {
     String name = NormalizedText.clean(text(body.name()));
     String mail = MailAddress.checked(text(body.mail()), "/mail");
     if (NormalizedText.hasControls(name)) {
-      throw Problems.invalidValue("/name", "Enter the name on one line, without control characters.");
+      throw Problems.invalidValue(
+          "/name", "Enter the name on one line, without control characters.");
     }
     Kept before = people.buyer(event.workspace(), event.group(), order);
     boolean anonymous = name.isEmpty() && mail.isEmpty();

@@ -1,39 +1,55 @@
 package io.seatkeeper.server.api.buyers;
 
-import io.seatkeeper.server.api.checkout.CheckoutFeature;
+import io.seatkeeper.server.api.checkout.CheckoutForm;
+import io.seatkeeper.server.api.checkout.CheckoutGuard;
+import io.seatkeeper.server.api.checkout.MarketingConsents;
+import io.seatkeeper.server.api.mailguard.MailGuard;
+import io.seatkeeper.server.api.mails.NotificationService;
+import io.seatkeeper.server.api.mails.OrderLinkRecovery;
+import io.seatkeeper.server.api.orders.BuyerRetentionPolicy;
+import io.seatkeeper.server.api.orders.OrderService;
+import io.seatkeeper.server.api.receipts.ReceiptService;
+import io.seatkeeper.server.api.tickets.ScanStore;
 import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.wiring.ApiFeature;
-import io.seatkeeper.server.api.mails.MailsFeature;
-import io.seatkeeper.server.api.orders.OrderService;
-import io.seatkeeper.server.api.orders.OrdersFeature;
-import io.seatkeeper.server.api.receipts.ReceiptsFeature;
-import io.seatkeeper.server.api.tickets.TicketsFeature;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 
 /** The routes and tasks for buyers' personal data. */
 public final class BuyersFeature extends ApiFeature {
   public BuyersFeature(
       ApiContext context,
-      OrdersFeature feature,
-      ReceiptsFeature receipts,
-      TicketsFeature tickets,
-      MailsFeature mails,
-      CheckoutFeature checkout) {
-    OrderService orders = feature.orders;
+      OrderService orders,
+      BuyerRetentionPolicy retention,
+      ReceiptService receipts,
+      ScanStore scans,
+      NotificationService notifications,
+      MailGuard mailGuard,
+      OrderLinkRecovery linkRecovery,
+      CheckoutForm checkoutForm,
+      CheckoutGuard checkoutGuard,
+      MarketingConsents consents) {
     PersonalDataStore people = context.personalData();
     addRoutes(
-        new BuyerEndpoints(orders, people, feature.times, mails.desk, checkout, mails.guard)
+        new BuyerEndpoints(
+                orders,
+                people,
+                retention,
+                notifications,
+                checkoutForm,
+                checkoutGuard,
+                consents,
+                mailGuard)
             .routes());
-    addRoutes(new EmailVerificationEndpoint(orders, people, mails.desk).route());
+    addRoutes(new EmailVerificationEndpoint(orders, people, notifications).route());
     addRoutes(
         new LostOrderEndpoint(
-                mails.lost, mails.desk, context.proxies(), context.time(), mails.guard)
+                linkRecovery, notifications, context.proxies(), context.time(), mailGuard)
             .route());
-    OrderCheckIns ins = new OrderCheckIns(context.archive(), tickets.scans);
-    addRoutes(new PersonalDataExportEndpoint(people, orders, receipts.receipts, ins).route());
+    OrderCheckIns ins = new OrderCheckIns(context.archive(), scans);
+    addRoutes(new PersonalDataExportEndpoint(people, orders, receipts, ins).route());
     schedule(
         new BuyerRetentionTask(
-                context.shards(), orders, people, feature.times, checkout.guard, context.time())
+                context.shards(), orders, people, retention, checkoutGuard, context.time())
             ::start);
   }
 }

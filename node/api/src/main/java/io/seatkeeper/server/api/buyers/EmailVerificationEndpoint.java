@@ -1,6 +1,5 @@
 package io.seatkeeper.server.api.buyers;
 
-import io.seatkeeper.server.problem.Problems;
 import static io.seatkeeper.server.route.RouteAccess.OPEN;
 import static io.seatkeeper.server.route.RouteScope.ORDER;
 
@@ -12,9 +11,8 @@ import io.seatkeeper.server.api.orders.OrderService;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.problem.Problem;
-import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.ticketing.personaldata.MailRequests.Confirmation;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.Kept;
@@ -64,8 +62,10 @@ public final class EmailVerificationEndpoint {
         || !orders
             .keysOf(metadata)
             .isMailCode(metadata.group(), order, kept.buyer().mail(), code)) {
-      throw Problems.invalidValue("/code", "This link does not match the order's email address. Use the link in the most recent"
-                  + " email.");
+      throw Problems.invalidValue(
+          "/code",
+          "This link does not match the order's email address. Use the link in the most recent"
+              + " email.");
     }
     if (!kept.buyer().unconfirmed()) {
       return true;

@@ -9,8 +9,8 @@ import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.changes.ChangeBodies.ChangePage;
 import io.seatkeeper.server.api.changes.ChangeBodies.WorkspaceChange;
 import io.seatkeeper.server.api.changes.ChangeFeedCursor.Position;
-import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.readmodel.ReadModel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -36,9 +36,13 @@ final class ChangeFeed {
   private final FeedIndex index;
   private final Map<Shard, Map<Integer, AuditChangeSource.Gap>> gaps = new ConcurrentHashMap<>();
 
-  ChangeFeed(ApiContext context, DocumentChangeSource.Books books, ChangeMapper mapper) {
-    this.shards = context.shards();
-    this.index = new FeedIndex(context.readModel(), shards, books.folders());
+  ChangeFeed(
+      ShardRouter shards,
+      ReadModel readModel,
+      DocumentChangeSource.Books books,
+      ChangeMapper mapper) {
+    this.shards = shards;
+    this.index = new FeedIndex(readModel, shards, books.folders());
     this.books = books;
     this.mapper = mapper;
   }

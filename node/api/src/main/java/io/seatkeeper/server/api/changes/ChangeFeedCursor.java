@@ -1,8 +1,6 @@
 package io.seatkeeper.server.api.changes;
 
 import io.seatkeeper.server.problem.Problems;
-import io.seatkeeper.server.problem.Problem;
-import io.seatkeeper.server.problem.ProblemCode;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -94,8 +92,10 @@ record ChangeFeedCursor(long incarnation, List<Position> positions) {
     } catch (NumberFormatException _) {
       // Refused like a text without positions.
     }
-    throw Problems.invalidQuery("after", "Invalid cursor. Send the unmodified cursor from an earlier response, the word now, or"
-                + " no cursor.");
+    throw Problems.invalidQuery(
+        "after",
+        "Invalid cursor. Send the unmodified cursor from an earlier response, the word now, or"
+            + " no cursor.");
   }
 
   private static Position position(String text) {

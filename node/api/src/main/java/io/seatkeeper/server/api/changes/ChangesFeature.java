@@ -2,8 +2,6 @@ package io.seatkeeper.server.api.changes;
 
 import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.wiring.ApiFeature;
-import io.seatkeeper.server.api.shows.EventDetailsFeature;
-import io.seatkeeper.server.api.tickets.TicketsFeature;
 import io.seatkeeper.server.webhook.WebhookClient;
 import io.seatkeeper.server.webhook.WebhookUrlPolicy;
 
@@ -11,14 +9,11 @@ import io.seatkeeper.server.webhook.WebhookUrlPolicy;
 public final class ChangesFeature extends ApiFeature {
   private final WebhookEndpoints webhooks;
 
-  public ChangesFeature(
-      ApiContext context,
-      EventDetailsFeature shows,
-      TicketsFeature tickets,
-      WebhookUrlPolicy webhookUrlPolicy) {
+  public ChangesFeature(ApiContext context, WebhookUrlPolicy webhookUrlPolicy) {
     ChangeFeed feed =
         new ChangeFeed(
-            context,
+            context.shards(),
+            context.readModel(),
             new DocumentChangeSource.Books(context.catalogue(), context.events()),
             new ChangeMapper(context.archive(), context.auditLog()));
     ChangeEndpoints changes = new ChangeEndpoints(feed, context.events(), context.time());
@@ -26,7 +21,8 @@ public final class ChangesFeature extends ApiFeature {
     addRoutes(changes.routes());
     WebhookClient webhookClient = new WebhookClient(webhookUrlPolicy, context.time());
     onClose(webhookClient::close);
-    WebhookStore book = new WebhookStore(context, webhookClient);
+    WebhookStore book =
+        new WebhookStore(context.catalogue(), context.stores(), context.time(), webhookClient);
     webhooks = new WebhookEndpoints(book, feed, webhookUrlPolicy, context.time());
     addRoutes(webhooks.routes());
     WebhookDispatcher dispatcher =

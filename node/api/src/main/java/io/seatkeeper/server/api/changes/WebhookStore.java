@@ -7,9 +7,9 @@ import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.changes.ChangeBodies.WorkspaceChange;
 import io.seatkeeper.server.api.changes.WebhookProgress.Parcel;
-import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.documents.DocumentStore;
 import io.seatkeeper.server.api.documents.DocumentStore.Kept;
+import io.seatkeeper.server.api.documents.DocumentStores;
 import io.seatkeeper.server.api.orders.OrderOperations;
 import io.seatkeeper.server.auth.HoldTokenSigner;
 import io.seatkeeper.server.json.Json;
@@ -88,12 +88,13 @@ public final class WebhookStore {
   @io.avaje.jsonb.Json
   record PreviousSecret(String salt, long untilMillis) {}
 
-  WebhookStore(ApiContext context, WebhookClient webhookClient) {
-    this.time = context.time();
-    this.catalogue = context.catalogue();
+  WebhookStore(
+      Shard catalogue, DocumentStores stores, TimeSource time, WebhookClient webhookClient) {
+    this.time = time;
+    this.catalogue = catalogue;
     this.webhookClient = webhookClient;
-    this.hooks = context.stores().of(WEBHOOKS);
-    this.progress = context.stores().of(DELIVERIES);
+    this.hooks = stores.of(WEBHOOKS);
+    this.progress = stores.of(DELIVERIES);
   }
 
   /** It follows from the workspace's secret: nothing more has to be kept safe. */

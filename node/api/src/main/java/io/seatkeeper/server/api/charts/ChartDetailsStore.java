@@ -3,8 +3,9 @@ package io.seatkeeper.server.api.charts;
 import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.version.VersionedFeature;
-import io.seatkeeper.server.api.wiring.ApiContext;
+import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.documents.DocumentStore;
+import io.seatkeeper.server.api.documents.DocumentStores;
 import io.seatkeeper.server.chartdetails.ChartDetails;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.lifecycle.DocumentKind;
@@ -34,12 +35,12 @@ public final class ChartDetailsStore {
   /** Below the default maximum size of a log entry. */
   private static final int MAX_BYTES = 1_000_000;
 
-  private final ApiContext context;
+  private final Shard catalogue;
   private final DocumentStore<ChartDetails> documents;
 
-  ChartDetailsStore(ApiContext context) {
-    this.context = context;
-    this.documents = context.stores().of(KIND);
+  ChartDetailsStore(Shard catalogue, DocumentStores stores) {
+    this.catalogue = catalogue;
+    this.documents = stores.of(KIND);
   }
 
   public DocumentStore.Kept<ChartDetails> of(String workspace, String chart) {
@@ -51,13 +52,12 @@ public final class ChartDetailsStore {
    * from the chart editor has no details, and keeps those of the imported one.
    */
   void store(String workspace, String chart, ChartDetails details) throws InterruptedException {
-    if (!VersionedFeature.TOKEN_DEADLINES.isIn(
-        context.catalogue().read(ShardView::behaviourVersion))) {
+    if (!VersionedFeature.TOKEN_DEADLINES.isIn(catalogue.read(ShardView::behaviourVersion))) {
       return;
     }
     ChartDetails before = of(workspace, chart).record();
     boolean isNew =
-        before.id() == 0 && context.catalogue().read(view -> view.chart(workspace, chart)) == null;
+        before.id() == 0 && catalogue.read(view -> view.chart(workspace, chart)) == null;
     boolean keeps =
         details.equals(ChartDetails.NONE)
             || Json.type(ChartDetails.class).toJsonBytes(details).length > MAX_BYTES;
@@ -69,6 +69,6 @@ public final class ChartDetailsStore {
 
   /** Above the ids of earlier releases' charts. The key tells concurrent imports apart. */
   private long nextId(String chart) {
-    return (1L << 31) + (context.catalogue().status().index() << 10) + (chart.hashCode() & 1023);
+    return (1L << 31) + (catalogue.status().index() << 10) + (chart.hashCode() & 1023);
   }
 }

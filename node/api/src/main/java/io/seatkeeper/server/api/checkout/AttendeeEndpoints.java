@@ -6,9 +6,10 @@ import static io.seatkeeper.server.route.RouteScope.EVENT;
 import io.seatkeeper.core.command.KeyRole;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.server.api.wiring.ApiContext;
-import io.seatkeeper.server.api.documents.DocumentStore;
+import io.seatkeeper.server.api.context.EventArchive;
+import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.documents.DocumentStore;
 import io.seatkeeper.server.api.export.CsvTable;
 import io.seatkeeper.server.api.export.DownloadSlots;
 import io.seatkeeper.server.api.export.StreamedRows;
@@ -45,7 +46,9 @@ import org.jspecify.annotations.Nullable;
 final class AttendeeEndpoints {
   private static final String PATH = "/v1/events/{event}/attendees";
 
-  private final ApiContext context;
+  private final PersonalDataStore personalData;
+  private final EventDirectory events;
+  private final EventArchive archive;
   private final EventDetailsStore shows;
   private final DocumentStore<CheckoutSettings> settings;
   private final MarketingConsents consents;
@@ -53,13 +56,17 @@ final class AttendeeEndpoints {
   private final DownloadSlots downloads = new DownloadSlots();
 
   AttendeeEndpoints(
-      ApiContext context,
+      PersonalDataStore personalData,
+      EventDirectory events,
+      EventArchive archive,
       EventDetailsStore shows,
       DocumentStore<CheckoutSettings> settings,
       MarketingConsents consents,
       TicketHolders holders) {
+    this.personalData = personalData;
+    this.events = events;
+    this.archive = archive;
     this.holders = holders;
-    this.context = context;
     this.shows = shows;
     this.settings = settings;
     this.consents = consents;
@@ -82,7 +89,7 @@ final class AttendeeEndpoints {
         exchange,
         "attendees-" + exchange.param("event"),
         () -> {
-          EventMetadata event = context.events().find(exchange);
+          EventMetadata event = events.find(exchange);
           List<OrderView> orders =
               event.shard().read(view -> view.orders(event.number())).stream()
                   .filter(order -> order.state().isBooked())
@@ -106,7 +113,7 @@ final class AttendeeEndpoints {
     Rows(EventMetadata event, List<OrderView> orders, TableExport table) {
       this.event = event;
       this.table = table;
-      this.mapper = new OrderMapper(context.archive(), event.shard());
+      this.mapper = new OrderMapper(archive, event.shard());
       settings
           .of(event.workspace(), event.key())
           .record()
@@ -136,7 +143,7 @@ final class AttendeeEndpoints {
 
     private @Nullable Buyer buyerOf(OrderView order) {
       PersonalDataStore.Kept kept =
-          context.personalData().buyer(order.workspace(), order.group(), order.reference());
+          personalData.buyer(order.workspace(), order.group(), order.reference());
       return kept == null ? null : kept.buyer();
     }
 

@@ -1,20 +1,20 @@
 package io.seatkeeper.server.api.checkout;
 
-import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.version.VersionedFeature;
-import io.seatkeeper.server.api.wiring.ApiContext;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.context.CommandVersionGuard;
+import io.seatkeeper.server.api.context.EventDirectory;
+import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.documents.DocumentEndpoint;
 import io.seatkeeper.server.api.documents.DocumentStore;
-import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.salesrules.CheckoutBodies.CheckoutQuestion;
 import io.seatkeeper.server.api.salesrules.CheckoutBodies.CheckoutSettings;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.problem.Problem;
-import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.route.RouteAccess;
 import java.util.HashSet;
 import java.util.List;
@@ -27,29 +27,38 @@ import java.util.stream.IntStream;
 final class CheckoutEndpoints {
   private static final Pattern KEY = Pattern.compile("[A-Za-z0-9_-]+");
 
-  private final ApiContext context;
+  private final Shard catalogue;
+  private final EventDirectory events;
+  private final TimeSource time;
   private final DocumentStore<CheckoutSettings> store;
 
-  CheckoutEndpoints(ApiContext context, DocumentStore<CheckoutSettings> store) {
-    this.context = context;
+  CheckoutEndpoints(
+      Shard catalogue,
+      EventDirectory events,
+      TimeSource time,
+      DocumentStore<CheckoutSettings> store) {
+    this.catalogue = catalogue;
+    this.events = events;
+    this.time = time;
     this.store = store;
   }
 
   List<Route> routes() {
     return new DocumentEndpoint<>(
-            context.events(),
+            events,
             store,
             this::checked,
             (_, _, kept) -> ApiResponse.json(200, kept.record()),
-            context.time())
+            time)
         .routes("/v1/events/{event}/checkout", RouteAccess.OPEN, CheckoutSettings.class);
   }
 
   private CheckoutSettings checked(EventMetadata event, CheckoutSettings wanted) {
     // Older nodes would ignore these rules, and drop the answers when they update a buyer.
-    CommandVersionGuard.require(context.catalogue(), VersionedFeature.CHECKOUT_AND_STAFF);
+    CommandVersionGuard.require(catalogue, VersionedFeature.CHECKOUT_AND_STAFF);
     if (Boolean.TRUE.equals(wanted.ticketList()) && !hasOnlyAreas(event.venue())) {
-      throw Problems.invalidValue("/ticketList", "The ticket list needs a seating chart that has only standing areas.");
+      throw Problems.invalidValue(
+          "/ticketList", "The ticket list needs a seating chart that has only standing areas.");
     }
     Set<String> keys = new HashSet<>();
     for (CheckoutQuestion question : wanted.questionsAsked()) {
@@ -58,7 +67,9 @@ final class CheckoutEndpoints {
     Boolean before = store.of(event.workspace(), event.key()).record().shortReceiptNumbers();
     Boolean after = wanted.shortReceiptNumbers();
     if (after != null && after != Boolean.TRUE.equals(before) && hasReceipts(event)) {
-      throw Problems.invalidValue("/shortReceiptNumbers", "Receipts were already issued, and keep their numbers. Omit this field.");
+      throw Problems.invalidValue(
+          "/shortReceiptNumbers",
+          "Receipts were already issued, and keep their numbers. Omit this field.");
     }
     return after == null ? wanted.withShortReceiptNumbers(before) : wanted;
   }
@@ -76,7 +87,8 @@ final class CheckoutEndpoints {
 
   private static void check(CheckoutQuestion question, String place, Set<String> keys) {
     if (!KEY.matcher(question.key()).matches() || !keys.add(question.key())) {
-      throw Problems.invalidValue(place + "/key", "Give each question its own key of letters, digits, _ and -.");
+      throw Problems.invalidValue(
+          place + "/key", "Give each question its own key of letters, digits, _ and -.");
     }
     if (question.label().isBlank()) {
       throw Problems.invalidValue(place + "/label", "Enter the question.");
@@ -84,8 +96,9 @@ final class CheckoutEndpoints {
     List<String> options = Objects.requireNonNullElse(question.options(), List.of());
     if (question.type().equals("choice") == options.isEmpty()
         || options.stream().anyMatch(String::isBlank)) {
-      throw Problems.invalidValue(place + "/options", "A choice needs options that are not blank. Other questions have none.");
+      throw Problems.invalidValue(
+          place + "/options",
+          "A choice needs options that are not blank. Other questions have none.");
     }
   }
-
 }

@@ -1,46 +1,78 @@
 package io.seatkeeper.server.api.checkout;
 
+import io.seatkeeper.server.api.documents.DocumentStore;
+import io.seatkeeper.server.api.orders.BuyerRetentionPolicy;
+import io.seatkeeper.server.api.orders.OrderService;
+import io.seatkeeper.server.api.receipts.SellerEndpoints;
+import io.seatkeeper.server.api.salesrules.CheckoutBodies.CheckoutSettings;
+import io.seatkeeper.server.api.shows.EventDetailsStore;
+import io.seatkeeper.server.api.shows.OrganiserProfileStore;
+import io.seatkeeper.server.api.tickets.TicketHolders;
 import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.wiring.ApiFeature;
-import io.seatkeeper.server.api.orders.OrdersFeature;
-import io.seatkeeper.server.api.receipts.ReceiptsFeature;
-import io.seatkeeper.server.api.salesrules.SalesRulesFeature;
-import io.seatkeeper.server.api.shows.EventDetailsFeature;
-import io.seatkeeper.server.api.texts.CustomTextsFeature;
-import io.seatkeeper.server.api.tickets.TicketHolders;
+import io.seatkeeper.server.ticketing.page.PageTexts;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 
 /** The checkout's settings and rules, marketing consents, and the attendee export. */
 public final class CheckoutFeature extends ApiFeature {
-  public final CheckoutForm form;
-  public final CheckoutGuard guard;
-  public final MarketingConsents consents;
+  private final CheckoutForm checkoutForm;
+  private final CheckoutGuard checkoutGuard;
+  private final MarketingConsents consents;
 
   public CheckoutFeature(
       ApiContext context,
-      SalesRulesFeature terms,
-      EventDetailsFeature shows,
-      CustomTextsFeature texts,
-      OrdersFeature orders,
-      ReceiptsFeature receipts,
+      DocumentStore<CheckoutSettings> checkoutSettings,
+      EventDetailsStore eventDetails,
+      OrganiserProfileStore profiles,
+      PageTexts texts,
+      OrderService orders,
+      BuyerRetentionPolicy retention,
+      SellerEndpoints sellers,
       TicketHolders holders) {
     PersonalDataStore people = context.personalData();
-    form = new CheckoutForm(terms.checkout, receipts.sellers, context.time());
-    guard =
+    checkoutForm = new CheckoutForm(checkoutSettings, sellers, context.time());
+    checkoutGuard =
         new CheckoutGuard(
-            terms.checkout,
-            receipts.sellers,
-            people,
-            new AddressLimit(orders.orders, people, orders.times));
-    consents = new MarketingConsents(context, orders, shows.profiles, texts.texts.pages());
-    addRoutes(new CheckoutEndpoints(context, terms.checkout).routes());
+            checkoutSettings, sellers, people, new AddressLimit(orders, people, retention));
+    consents =
+        new MarketingConsents(
+            context.catalogue(),
+            context.personalData(),
+            context.time(),
+            orders,
+            retention,
+            profiles,
+            texts);
+    addRoutes(
+        new CheckoutEndpoints(
+                context.catalogue(), context.events(), context.time(), checkoutSettings)
+            .routes());
     addRoutes(new ConsentEndpoints(consents).routes());
     addRoutes(
-        new AttendeeEndpoints(context, shows.book, terms.checkout, consents, holders).routes());
+        new AttendeeEndpoints(
+                context.personalData(),
+                context.events(),
+                context.archive(),
+                eventDetails,
+                checkoutSettings,
+                consents,
+                holders)
+            .routes());
     schedule(consents::start);
     orders
-        .orders
         .hooks()
-        .onExchange((event, reference) -> guard.recount(orders.orders.find(event, reference)));
+        .onExchange((event, reference) -> checkoutGuard.recount(orders.find(event, reference)));
+  }
+
+  public CheckoutForm checkoutForm() {
+    return checkoutForm;
+  }
+
+  public CheckoutGuard checkoutGuard() {
+    return checkoutGuard;
+  }
+
+  public MarketingConsents consents() {
+    return consents;
   }
 }

@@ -1,14 +1,12 @@
 package io.seatkeeper.server.api.checkout;
 
-import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.documents.DocumentStore;
 import io.seatkeeper.server.api.orders.OrderService.Found;
 import io.seatkeeper.server.api.receipts.SellerEndpoints;
 import io.seatkeeper.server.api.salesrules.CheckoutBodies.CheckoutQuestion;
 import io.seatkeeper.server.api.salesrules.CheckoutBodies.CheckoutSettings;
-import io.seatkeeper.server.problem.Problem;
-import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.text.NormalizedText;
 import io.seatkeeper.server.ticketing.personaldata.CheckoutRecord;
 import io.seatkeeper.server.ticketing.personaldata.CheckoutRecord.CheckoutAnswer;

@@ -4,16 +4,18 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.workspace.WorkspaceView;
+import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.replication.personaldata.PersonalDataRecord;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
-import io.seatkeeper.server.api.wiring.ApiContext;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.orders.BuyerRetentionPolicy;
 import io.seatkeeper.server.api.orders.OrderOperations;
+import io.seatkeeper.server.api.orders.OrderService;
 import io.seatkeeper.server.api.orders.OrderService.Found;
-import io.seatkeeper.server.api.orders.OrdersFeature;
 import io.seatkeeper.server.api.shows.OrganiserProfileStore;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.lifecycle.PersonalDataKind;
@@ -43,9 +45,11 @@ public final class MarketingConsents {
   private static final String GIVEN = "given/";
   private static final long EVERY_MILLIS = 60_000;
 
-  private final ApiContext context;
+  private final Shard catalogue;
+  private final TimeSource time;
   private final PersonalDataStore people;
-  private final OrdersFeature orders;
+  private final OrderService orders;
+  private final BuyerRetentionPolicy retention;
   private final OrganiserProfileStore profiles;
   private final PageTexts texts;
 
@@ -63,10 +67,18 @@ public final class MarketingConsents {
       String wording) {}
 
   MarketingConsents(
-      ApiContext context, OrdersFeature orders, OrganiserProfileStore profiles, PageTexts texts) {
-    this.context = context;
-    this.people = context.personalData();
+      Shard catalogue,
+      PersonalDataStore people,
+      TimeSource time,
+      OrderService orders,
+      BuyerRetentionPolicy retention,
+      OrganiserProfileStore profiles,
+      PageTexts texts) {
     this.orders = orders;
+    this.retention = retention;
+    this.catalogue = catalogue;
+    this.time = time;
+    this.people = people;
     this.profiles = profiles;
     this.texts = texts;
   }
@@ -110,14 +122,14 @@ public final class MarketingConsents {
               event.key(),
               buyer.order(),
               buyer.language(),
-              context.time().instant().toString(),
+              time.instant().toString(),
               byBuyer ? wording(workspace, buyer.language()) : "");
       people.store(
           workspace,
           KIND,
           PENDING + buyer.order() + "/" + event.group(),
           PersonalDataChange.ANY_REVISION,
-          orders.times.endWallMillis(workspace, event.key(), false),
+          retention.endWallMillis(workspace, event.key(), false),
           consent);
     }
   }
@@ -160,7 +172,7 @@ public final class MarketingConsents {
         "marketing-consents",
         () -> {
           if (people.isLeader()) {
-            for (WorkspaceView workspace : context.catalogue().read(ShardView::workspaces)) {
+            for (WorkspaceView workspace : catalogue.read(ShardView::workspaces)) {
               confirmBought(workspace.workspace());
             }
           }
@@ -186,7 +198,7 @@ public final class MarketingConsents {
   private List<PersonalDataChange> confirming(PersonalDataRecord pending) {
     String workspace = pending.workspace();
     Consent consent = parse(pending);
-    Found found = orders.orders.findOrNull(workspace, consent.event, consent.order);
+    Found found = orders.findOrNull(workspace, consent.event, consent.order);
     Kept kept = buyerOf(workspace, consent);
     if (found == null || kept == null || !found.isBought()) {
       return List.of();

@@ -1,12 +1,12 @@
 package io.seatkeeper.server.api.context;
 
-import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.auth.HoldToken;
 import io.seatkeeper.server.auth.HoldTokenSigner;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
 import org.jspecify.annotations.Nullable;
 
 /** Rejects operations that a public key may not perform. */
@@ -48,8 +48,10 @@ public final class PublicKeyRestrictions {
   }
 
   public static RuntimeException tooLong() {
-    return Problems.invalidValue("/holdMillis", "With a public key, a hold token lasts at most an hour. Request less time and extend it"
-                + " later, or have the shop create the token.");
+    return Problems.invalidValue(
+        "/holdMillis",
+        "With a public key, a hold token lasts at most an hour. Request less time and extend it"
+            + " later, or have the shop create the token.");
   }
 
   /**
@@ -62,8 +64,10 @@ public final class PublicKeyRestrictions {
       @Nullable Credential credential, Mode mode, @Nullable String signature) {
     boolean organiser = credential != null && credential.secret();
     if (signature == null && !organiser && mode == Mode.LIVE) {
-      throw Problems.missingField("/buyerSignature", "Only buyers signed by the shop may hold seats here. Have your server put buyer and"
-                  + " buyerSignature into the page, or create the hold token itself.");
+      throw Problems.missingField(
+          "/buyerSignature",
+          "Only buyers signed by the shop may hold seats here. Have your server put buyer and"
+              + " buyerSignature into the page, or create the hold token itself.");
     }
   }
 
@@ -98,9 +102,11 @@ public final class PublicKeyRestrictions {
   /** Refuses buyers' names that stand for tokens. */
   public static void checkBuyer(String buyer) {
     if (buyer.startsWith(HoldTokenSigner.TOKEN_BUYER)) {
-      throw Problems.invalidValue("/buyer", "A buyer's pseudonym cannot begin with "
-                  + HoldTokenSigner.TOKEN_BUYER
-                  + ". Use another.");
+      throw Problems.invalidValue(
+          "/buyer",
+          "A buyer's pseudonym cannot begin with "
+              + HoldTokenSigner.TOKEN_BUYER
+              + ". Use another.");
     }
   }
 

@@ -30,7 +30,6 @@ public record RequestedObjects(List<EventObjects> selections, boolean across) {
     return new RequestedObjects(selections, true);
   }
 
-
   /** The events' keys, in the request's order. */
   public List<String> events() {
     return selections.stream().map(EventObjects::event).toList();

@@ -36,8 +36,6 @@ import io.seatkeeper.server.auth.OrderKeys;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.problem.Problem;
-import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.route.Content;
 import java.time.Instant;
@@ -163,7 +161,8 @@ public final class AuditEndpoint {
       case "oldest" -> Direction.OLDEST_FIRST;
       case "newest" -> Direction.NEWEST_FIRST;
       default ->
-          throw Problems.invalidQuery("direction", "The parameter direction must be oldest or newest.");
+          throw Problems.invalidQuery(
+              "direction", "The parameter direction must be oldest or newest.");
     };
   }
 

@@ -41,8 +41,6 @@ import io.seatkeeper.server.api.shows.ShowTimeParser;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.lifecycle.DataKinds;
 import io.seatkeeper.server.lifecycle.DocumentOwner.OnNewDate;
-import io.seatkeeper.server.problem.Problem;
-import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.rebalance.IdempotentCommandSender;
 import java.time.Instant;

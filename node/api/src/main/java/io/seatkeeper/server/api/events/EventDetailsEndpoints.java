@@ -6,20 +6,21 @@ import static io.seatkeeper.server.route.RouteScope.EVENT;
 import io.seatkeeper.core.command.WaitingListCommand;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.documents.DocumentEndpoint;
-import io.seatkeeper.server.api.documents.DocumentStore.Kept;
 import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.documents.DocumentEndpoint;
+import io.seatkeeper.server.api.documents.DocumentStore;
+import io.seatkeeper.server.api.documents.DocumentStore.Kept;
 import io.seatkeeper.server.api.events.PublicShowBodies.KeptShow;
 import io.seatkeeper.server.api.receipts.SellerEndpoints;
-import io.seatkeeper.server.api.salesrules.SalesRulesFeature;
+import io.seatkeeper.server.api.salesrules.CheckoutBodies.CheckoutSettings;
+import io.seatkeeper.server.api.salesrules.OnlineSaleGate;
 import io.seatkeeper.server.api.shows.EventCancellationBodies.CalledOff;
 import io.seatkeeper.server.api.shows.EventCancellationStore;
 import io.seatkeeper.server.api.shows.EventDetailsBodies.Copied;
 import io.seatkeeper.server.api.shows.EventDetailsBodies.Copies;
 import io.seatkeeper.server.api.shows.EventDetailsBodies.FurtherDate;
 import io.seatkeeper.server.api.shows.EventDetailsBodies.Show;
-import io.seatkeeper.server.api.shows.EventDetailsFeature;
 import io.seatkeeper.server.api.shows.EventDetailsStore;
 import io.seatkeeper.server.api.shows.EventListingCache;
 import io.seatkeeper.server.api.shows.OffsetTimeZone;
@@ -31,8 +32,6 @@ import io.seatkeeper.server.api.tickets.ResalePolicy;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.problem.Problem;
-import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.text.Letterhead;
@@ -53,27 +52,34 @@ public final class EventDetailsEndpoints {
   private final OrganiserProfileStore profiles;
   private final EventListingCache board;
   private final EventCopier copier;
-  private final SalesRulesFeature terms;
+  private final DocumentStore<CheckoutSettings> checkoutSettings;
+  private final OnlineSaleGate onlineSale;
   private final SellerEndpoints sellers;
 
   EventDetailsEndpoints(
       EventDirectory events,
-      EventDetailsFeature shows,
-      SalesRulesFeature terms,
+      EventDetailsStore book,
+      EventCancellationStore calledOff,
+      PictureStore pictures,
+      OrganiserProfileStore profiles,
+      EventListingCache board,
+      DocumentStore<CheckoutSettings> checkoutSettings,
+      OnlineSaleGate onlineSale,
       SellerEndpoints sellers,
       EventCopier copier,
       ResalePolicy resale,
       TimeSource time) {
+    this.checkoutSettings = checkoutSettings;
+    this.onlineSale = onlineSale;
     this.resale = resale;
-    this.terms = terms;
     this.sellers = sellers;
     this.time = time;
     this.events = events;
-    this.book = shows.book;
-    this.calledOff = shows.calledOff;
-    this.pictures = shows.pictures;
-    this.profiles = shows.profiles;
-    this.board = shows.board;
+    this.book = book;
+    this.calledOff = calledOff;
+    this.pictures = pictures;
+    this.profiles = profiles;
+    this.board = board;
     this.copier = copier;
   }
 
@@ -95,7 +101,8 @@ public final class EventDetailsEndpoints {
     check(typed);
     Show show = OffsetTimeZone.told(typed, zoneOfSale(metadata));
     if (show.picture() != null && !pictures.has(metadata.workspace(), show.picture())) {
-      throw Problems.invalidValue("/picture", "There is no such picture. Upload it with POST /v1/pictures first.");
+      throw Problems.invalidValue(
+          "/picture", "There is no such picture. Upload it with POST /v1/pictures first.");
     }
     return show;
   }
@@ -132,7 +139,7 @@ public final class EventDetailsEndpoints {
     Seller seller = sellers.of(metadata.workspace());
     boolean ticketList =
         Boolean.TRUE.equals(
-            terms.checkout.of(metadata.workspace(), metadata.key()).record().ticketList());
+            checkoutSettings.of(metadata.workspace(), metadata.key()).record().ticketList());
     List<FurtherDate> others = board.otherDates(metadata.key(), nameOf(metadata, name));
     return ApiResponse.json(
         200,
@@ -147,7 +154,7 @@ public final class EventDetailsEndpoints {
             others.isEmpty() ? null : others,
             seller.equals(Seller.NONE) ? null : seller,
             ticketList ? Boolean.TRUE : null,
-            terms.onlineSale.isClosed(metadata) ? Boolean.TRUE : null,
+            onlineSale.isClosed(metadata) ? Boolean.TRUE : null,
             resale.of(metadata).mode() == WaitingListCommand.Mode.CLOSED ? null : Boolean.TRUE));
   }
 

@@ -29,15 +29,14 @@ import io.seatkeeper.server.api.documents.DocumentStore;
 import io.seatkeeper.server.api.events.EventResponses.Event;
 import io.seatkeeper.server.api.events.EventResponses.EventRules;
 import io.seatkeeper.server.api.salesrules.SaleBodies;
-import io.seatkeeper.server.api.shows.EventDetailsFeature;
+import io.seatkeeper.server.api.shows.EventCancellationStore;
+import io.seatkeeper.server.api.shows.EventDetailsStore;
 import io.seatkeeper.server.api.shows.ShowTimeParser;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.metrics.DoubleSaleDetector;
-import io.seatkeeper.server.problem.Problem;
-import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.AskedOfBuyers;
 import io.vertx.core.http.HttpMethod;
@@ -63,7 +62,8 @@ public final class EventEndpoints {
   private final DoubleSaleDetector detector;
   private final DeletedEventDocuments documents;
   private final DocumentStore<AskedOfBuyers> asked;
-  private final EventDetailsFeature shows;
+  private final EventDetailsStore eventDetails;
+  private final EventCancellationStore cancellations;
 
   public EventEndpoints(
       ShardRouter shards,
@@ -73,8 +73,10 @@ public final class EventEndpoints {
       DoubleSaleDetector detector,
       DeletedEventDocuments documents,
       DocumentStore<AskedOfBuyers> asked,
-      EventDetailsFeature shows) {
-    this.shows = shows;
+      EventDetailsStore eventDetails,
+      EventCancellationStore cancellations) {
+    this.eventDetails = eventDetails;
+    this.cancellations = cancellations;
     this.documents = documents;
     this.asked = asked;
     this.shards = shards;
@@ -106,8 +108,10 @@ public final class EventEndpoints {
   private ApiResponse create(Exchange exchange) throws InterruptedException {
     EventRequests.NewEvent body = exchange.body(EventRequests.NewEvent.class);
     if (!KEY.matcher(body.key()).matches()) {
-      throw Problems.invalidValue("/key", "An event key must be name or group.name. Each part has up to 64 lower-case letters,"
-                  + " digits, _ and -, and begins with a letter or digit.");
+      throw Problems.invalidValue(
+          "/key",
+          "An event key must be name or group.name. Each part has up to 64 lower-case letters,"
+              + " digits, _ and -, and begins with a letter or digit.");
     }
     EventSettings settings =
         EventRequests.Settings.change(body.settings()).appliedTo(EventSettings.DEFAULT);
@@ -170,11 +174,14 @@ public final class EventEndpoints {
     EventRequests.EventPatch body = exchange.body(EventRequests.EventPatch.class);
     boolean describes = body.name() != null || body.settings() != null;
     if (!describes && body.chartVersion() == null) {
-      throw Problems.missingField("/name", "The request changes nothing. Provide name, settings or chartVersion.");
+      throw Problems.missingField(
+          "/name", "The request changes nothing. Provide name, settings or chartVersion.");
     }
     if (describes && body.chartVersion() != null) {
-      throw Problems.invalidValue("/chartVersion", "The chart must be changed in a separate request. Send name and settings in another"
-                  + " one.");
+      throw Problems.invalidValue(
+          "/chartVersion",
+          "The chart must be changed in a separate request. Send name and settings in another"
+              + " one.");
     }
     return dispatcher.whileMoving(() -> update(exchange, body));
   }
@@ -212,8 +219,8 @@ public final class EventEndpoints {
         mode,
         detector,
         asked.of(workspace, seen.key()).record(),
-        ShowTimeParser.of(shows.book.of(workspace, seen.key()).record()),
-        shows.calledOff.of(workspace, seen.key()) != null);
+        ShowTimeParser.of(eventDetails.of(workspace, seen.key()).record()),
+        cancellations.of(workspace, seen.key()) != null);
   }
 
   private static Seen seen(Shard shard, int number, String key) {

@@ -5,12 +5,12 @@ import io.seatkeeper.core.log.ChangeJournal.Cursor;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
-import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.index.DocumentMirror;
 import io.seatkeeper.server.api.index.DocumentProjection;
 import io.seatkeeper.server.api.shows.EventDetailsStore;
 import io.seatkeeper.server.readmodel.Database;
 import io.seatkeeper.server.readmodel.Mirror;
+import io.seatkeeper.server.readmodel.ReadModel;
 import io.seatkeeper.server.readmodel.Sql;
 import io.seatkeeper.server.text.SearchText;
 import java.sql.SQLException;
@@ -84,10 +84,10 @@ final class EventIndex implements Mirror {
     }
   }
 
-  EventIndex(ApiContext context, EventDetailsStore shows) {
-    this.shards = context.shards();
-    this.database = context.readModel().database("events");
-    DocumentMirror documents = new DocumentMirror(context.catalogue());
+  EventIndex(ShardRouter shards, ReadModel readModel, EventDetailsStore shows) {
+    this.shards = shards;
+    this.database = readModel.database("events");
+    DocumentMirror documents = new DocumentMirror(shards.catalogue());
     documents.add(
         new DocumentProjection(
             EventDetailsStore.KIND.prefix(),

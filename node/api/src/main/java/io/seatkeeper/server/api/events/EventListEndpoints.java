@@ -1,6 +1,5 @@
 package io.seatkeeper.server.api.events;
 
-import io.seatkeeper.server.problem.Problems;
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.DOOR;
 import static io.seatkeeper.core.command.KeyRole.READER;
@@ -15,8 +14,7 @@ import io.seatkeeper.server.api.events.EventResponses.Events;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.problem.Problem;
-import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Objects;
@@ -76,7 +74,8 @@ final class EventListEndpoints {
     int limit = limit(exchange);
     String text = Objects.requireNonNullElse(exchange.query("search"), "");
     if (text.length() > MAX_TEXT) {
-      throw Problems.invalidQuery("search", "The search text must have at most " + MAX_TEXT + " characters.");
+      throw Problems.invalidQuery(
+          "search", "The search text must have at most " + MAX_TEXT + " characters.");
     }
     Search search =
         new Search(
@@ -99,11 +98,11 @@ final class EventListEndpoints {
     }
     Matcher parts = CURSOR.matcher(cursor);
     if (!parts.matches() || new BigInteger(parts.group(1)).bitLength() >= Long.SIZE) {
-      throw Problems.invalidQuery(Route.AFTER, "Invalid cursor. Send the value of next from the previous page.");
+      throw Problems.invalidQuery(
+          Route.AFTER, "Invalid cursor. Send the value of next from the previous page.");
     }
     return new Position(Long.parseLong(parts.group(1)), parts.group(2));
   }
-
 
   private ApiResponse page(Exchange exchange, Stream<String> keys, @Nullable String next) {
     List<Event> items =

@@ -1,30 +1,51 @@
 package io.seatkeeper.server.api.events;
 
 import io.seatkeeper.replication.ShardRouter;
-import io.seatkeeper.server.api.wiring.ApiContext;
-import io.seatkeeper.server.api.wiring.ApiFeature;
 import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.SetupListener;
-import io.seatkeeper.server.api.orders.OrdersFeature;
+import io.seatkeeper.server.api.documents.DocumentStore;
+import io.seatkeeper.server.api.orders.OrderService;
 import io.seatkeeper.server.api.payments.TillStore;
-import io.seatkeeper.server.api.receipts.ReceiptsFeature;
-import io.seatkeeper.server.api.salesrules.SalesRulesFeature;
-import io.seatkeeper.server.api.shows.EventDetailsFeature;
+import io.seatkeeper.server.api.receipts.ReceiptWordingArchive;
+import io.seatkeeper.server.api.receipts.SellerEndpoints;
+import io.seatkeeper.server.api.receipts.TaxStore;
+import io.seatkeeper.server.api.salesrules.CheckoutBodies.CheckoutSettings;
+import io.seatkeeper.server.api.salesrules.OnlineSaleGate;
+import io.seatkeeper.server.api.salesrules.PromoCodeStore;
+import io.seatkeeper.server.api.salesrules.SaleBodies;
+import io.seatkeeper.server.api.shows.EventCancellationStore;
+import io.seatkeeper.server.api.shows.EventDetailsStore;
+import io.seatkeeper.server.api.shows.EventListingCache;
+import io.seatkeeper.server.api.shows.OrganiserProfileStore;
+import io.seatkeeper.server.api.shows.PictureStore;
 import io.seatkeeper.server.api.tickets.ResalePolicy;
+import io.seatkeeper.server.api.wiring.ApiContext;
+import io.seatkeeper.server.api.wiring.ApiFeature;
 import io.seatkeeper.server.lifecycle.DataKinds;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.AskedOfBuyers;
 
 /** The routes for events as a whole, including the data that other features attach to them. */
 public final class EventsFeature extends ApiFeature {
-  public final EventCopier copier;
-  public final DeletedEventDocuments deleted;
+  private final EventCopier copier;
+  private final DeletedEventDocuments deletedDocuments;
 
   public EventsFeature(
       ApiContext context,
-      SalesRulesFeature terms,
-      EventDetailsFeature shows,
-      OrdersFeature feature,
-      ReceiptsFeature receipts,
+      SaleBodies saleBodies,
+      PromoCodeStore promoCodes,
+      DocumentStore<CheckoutSettings> checkoutSettings,
+      OnlineSaleGate onlineSale,
+      EventDetailsStore eventDetails,
+      EventCancellationStore cancellations,
+      PictureStore pictures,
+      OrganiserProfileStore profiles,
+      EventListingCache listings,
+      OrderService orders,
+      DocumentStore<AskedOfBuyers> requiredDetails,
+      TaxStore taxes,
+      SellerEndpoints sellers,
+      ReceiptWordingArchive wordingArchive,
       ResalePolicy resale,
       TillStore tills,
       DataKinds kinds) {
@@ -32,8 +53,8 @@ public final class EventsFeature extends ApiFeature {
     EventDirectory events = context.events();
     CommandDispatcher dispatcher = context.dispatcher();
     SetupListener setups = context.setups();
-    deleted = new DeletedEventDocuments(shards, events, dispatcher, tills, kinds);
-    schedule(deleted::start);
+    deletedDocuments = new DeletedEventDocuments(shards, events, dispatcher, tills, kinds);
+    schedule(deletedDocuments::start);
     dispatcher.listen(new DocumentQuota(kinds));
     EventEndpoints endpoints =
         new EventEndpoints(
@@ -42,36 +63,61 @@ public final class EventsFeature extends ApiFeature {
             dispatcher,
             setups,
             context.metrics().witness(),
-            deleted,
-            feature.asked,
-            shows);
+            deletedDocuments,
+            requiredDetails,
+            eventDetails,
+            cancellations);
     addRoutes(endpoints.routes());
     addRoutes(
-        new EventListEndpoints(new EventIndex(context, shows.book), endpoints, context.time())
+        new EventListEndpoints(
+                new EventIndex(context.shards(), context.readModel(), eventDetails),
+                endpoints,
+                context.time())
             .routes());
     addRoutes(
-        new DeletionEndpoints(shards, events, dispatcher, shows.book, deleted, context.time())
+        new DeletionEndpoints(
+                shards, events, dispatcher, eventDetails, deletedDocuments, context.time())
             .routes());
-    addRoutes(new SaleEndpoints(events, dispatcher, terms.sales).routes());
+    addRoutes(new SaleEndpoints(events, dispatcher, saleBodies).routes());
     copier =
         new EventCopier(
             new EventShardAssigner(shards, events, dispatcher, setups),
             dispatcher,
             setups,
-            shows.book,
-            terms.codes,
-            receipts.taxes,
+            eventDetails,
+            promoCodes,
+            taxes,
             context.stores(),
             kinds);
     addRoutes(
         new EventDetailsEndpoints(
-                events, shows, terms, receipts.sellers, copier, resale, context.time())
+                events,
+                eventDetails,
+                cancellations,
+                pictures,
+                profiles,
+                listings,
+                checkoutSettings,
+                onlineSale,
+                sellers,
+                copier,
+                resale,
+                context.time())
             .routes());
     addRoutes(
-        new RebookingOptions(shards, feature.orders, shows.book, shows.calledOff, context.time())
+        new RebookingOptions(shards, orders, eventDetails, cancellations, context.time()).route());
+    addRoutes(
+        new UnusedChartVersionsEndpoint(context.shards(), context.dispatcher(), wordingArchive)
             .route());
-    addRoutes(new UnusedChartVersionsEndpoint(context, receipts).route());
     addRoutes(new ReportEndpoint(context.archive()).routes());
     addRoutes(new AuditEndpoint(events, shards).routes());
+  }
+
+  public EventCopier copier() {
+    return copier;
+  }
+
+  public DeletedEventDocuments deletedDocuments() {
+    return deletedDocuments;
   }
 }

@@ -13,8 +13,7 @@ import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.context.CommandDispatcher;
-import io.seatkeeper.server.api.receipts.ReceiptsFeature;
-import io.seatkeeper.server.api.wiring.ApiContext;
+import io.seatkeeper.server.api.receipts.ReceiptWordingArchive;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
@@ -31,12 +30,13 @@ final class UnusedChartVersionsEndpoint {
 
   private final ShardRouter shards;
   private final CommandDispatcher dispatcher;
-  private final ReceiptsFeature receipts;
+  private final ReceiptWordingArchive wordingArchive;
 
-  UnusedChartVersionsEndpoint(ApiContext context, ReceiptsFeature receipts) {
-    this.shards = context.shards();
-    this.dispatcher = context.dispatcher();
-    this.receipts = receipts;
+  UnusedChartVersionsEndpoint(
+      ShardRouter shards, CommandDispatcher dispatcher, ReceiptWordingArchive wordingArchive) {
+    this.wordingArchive = wordingArchive;
+    this.shards = shards;
+    this.dispatcher = dispatcher;
   }
 
   Route route() {
@@ -79,7 +79,7 @@ final class UnusedChartVersionsEndpoint {
                       .toList()));
     }
     CommandDispatcher.catchUp(List.of(shards.catalogue()), CATCH_UP);
-    used.addAll(receipts.chartVersions(workspace, chart));
+    used.addAll(wordingArchive.chartVersions(workspace, chart));
     return used;
   }
 

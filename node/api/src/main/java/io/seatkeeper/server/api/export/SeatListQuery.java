@@ -1,12 +1,10 @@
 package io.seatkeeper.server.api.export;
 
-import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.charts.SeatListImportOptions;
 import io.seatkeeper.server.charts.SeatListImporter;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.RouteBuilder;
-import io.seatkeeper.server.problem.Problem;
-import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -50,7 +48,8 @@ public final class SeatListQuery {
   public static String encoding(Exchange exchange) {
     String encoding = given(exchange, ENCODING);
     if (!encoding.isEmpty() && !SeatListImporter.isEncoding(encoding)) {
-      throw Problems.invalidQuery(ENCODING, "Specify an encoding such as windows-1252, shift_jis or utf-8.");
+      throw Problems.invalidQuery(
+          ENCODING, "Specify an encoding such as windows-1252, shift_jis or utf-8.");
     }
     return encoding;
   }
@@ -71,7 +70,10 @@ public final class SeatListQuery {
         : Stream.of(SeatListImportOptions.Order.values())
             .filter(order -> order.word().equalsIgnoreCase(given))
             .findFirst()
-            .orElseThrow(() -> Problems.invalidQuery(ORDER, "Use order=listed, order=counted or order=sides."));
+            .orElseThrow(
+                () ->
+                    Problems.invalidQuery(
+                        ORDER, "Use order=listed, order=counted or order=sides."));
   }
 
   private static List<String> columns(Exchange exchange) {
@@ -86,7 +88,9 @@ public final class SeatListQuery {
     for (String column : columns) {
       boolean isKnown = column.isEmpty() || SeatListImportOptions.COLUMNS.contains(column);
       if (!isKnown || !(column.isEmpty() || column.equals("section") || once.add(column))) {
-        throw Problems.invalidQuery(COLUMNS, "List the columns from left to right, as in columns=section,row,seat. Leave unused"
+        throw Problems.invalidQuery(
+            COLUMNS,
+            "List the columns from left to right, as in columns=section,row,seat. Leave unused"
                 + " columns empty. Only section may be repeated. Valid names are "
                 + String.join(", ", SeatListImportOptions.COLUMNS)
                 + ".");
@@ -100,5 +104,4 @@ public final class SeatListQuery {
     String value = exchange.query(name);
     return value == null ? "" : value.strip();
   }
-
 }

@@ -10,13 +10,15 @@ import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardException;
+import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.index.DocumentMirror;
-import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.auth.RequestFingerprint;
 import io.seatkeeper.server.exchange.ApiResponse;
@@ -77,12 +79,19 @@ public final class IdempotencyCache {
 
   record Bounds(int responses, long bytes) {}
 
-  private final ApiContext apiContext;
+  private final ShardRouter shards;
+  private final EventDirectory events;
+  private final CommandDispatcher dispatcher;
+  private final TimeSource time;
   private final Shard catalogue;
 
-  public IdempotencyCache(ApiContext apiContext) {
-    this.apiContext = apiContext;
-    this.catalogue = apiContext.catalogue();
+  public IdempotencyCache(
+      ShardRouter shards, EventDirectory events, CommandDispatcher dispatcher, TimeSource time) {
+    this.shards = shards;
+    this.events = events;
+    this.dispatcher = dispatcher;
+    this.time = time;
+    this.catalogue = shards.catalogue();
   }
 
   /**
@@ -168,7 +177,7 @@ public final class IdempotencyCache {
   private Shard shardFor(Exchange exchange, Route route) {
     EventMetadata event =
         route.replay() == Replay.CURRENT_STATE
-            ? apiContext.events().findOrNull(WorkspaceScope.of(exchange), exchange.param("event"))
+            ? events.findOrNull(WorkspaceScope.of(exchange), exchange.param("event"))
             : null;
     return event == null ? catalogue : event.shard();
   }
@@ -188,7 +197,7 @@ public final class IdempotencyCache {
             Bytes.copyOf(keys.derive(context + " secret")));
     // A response stays where it is when its event moves.
     StoredDocument stored =
-        apiContext.shards().shards().stream()
+        shards.shards().stream()
             .flatMap(
                 each -> each.read(view -> Stream.ofNullable(view.paper(slot.workspace, slot.name))))
             .max(Comparator.comparingLong(StoredDocument::storedWallMillis))
@@ -213,7 +222,7 @@ public final class IdempotencyCache {
   }
 
   private long oldestWallMillis() {
-    return apiContext.time().millis() - catalogue.read(ShardView::requestWindowMillis);
+    return time.millis() - catalogue.read(ShardView::requestWindowMillis);
   }
 
   /** The request has had its effect, so its caller gets the answer whatever becomes of this. */
@@ -223,12 +232,10 @@ public final class IdempotencyCache {
         route.replay() == Replay.CACHED ? response : ApiResponse.empty(response.status());
     Bytes sealed = Bytes.copyOf(EncryptedResponse.seal(kept, slot.secret.toArray()));
     try {
-      apiContext
-          .dispatcher()
-          .submit(
-              slot.shard,
-              Request.unkeyed(
-                  new StorePaper(slot.workspace, slot.name, PaperCommand.ANY_REVISION, sealed)));
+      dispatcher.submit(
+          slot.shard,
+          Request.unkeyed(
+              new StorePaper(slot.workspace, slot.name, PaperCommand.ANY_REVISION, sealed)));
     } catch (ProblemException | ShardException e) {
       LOG.warn("The response of {} was not cached: {}", route.template(), e.getMessage());
     }
@@ -247,7 +254,7 @@ public final class IdempotencyCache {
   }
 
   private void evict() {
-    apiContext.shards().shards().stream().filter(Shard::isLedHere).forEach(this::evictFrom);
+    shards.shards().stream().filter(Shard::isLedHere).forEach(this::evictFrom);
   }
 
   private void evictFrom(Shard shard) {

@@ -28,8 +28,6 @@ import io.seatkeeper.server.api.orders.BuyerRetentionPolicy;
 import io.seatkeeper.server.api.orders.ExternallyPaidOrders;
 import io.seatkeeper.server.api.orders.OrderOperations;
 import io.seatkeeper.server.api.orders.OrderService;
-import io.seatkeeper.server.api.orders.OrdersFeature;
-import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.auth.OrderKeys;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.problem.Problem;
@@ -64,13 +62,20 @@ final class GuestBooker {
   private final NotificationService service;
   private final SecureRandom random = new SecureRandom();
 
-  GuestBooker(ApiContext context, OrdersFeature feature, NotificationService service) {
-    this.time = context.time();
-    this.dispatcher = context.dispatcher();
-    this.people = context.personalData();
-    this.orders = feature.orders;
-    this.operations = feature.operations;
-    this.times = feature.times;
+  GuestBooker(
+      PersonalDataStore people,
+      CommandDispatcher dispatcher,
+      TimeSource time,
+      OrderService orders,
+      OrderOperations operations,
+      BuyerRetentionPolicy times,
+      NotificationService service) {
+    this.time = time;
+    this.dispatcher = dispatcher;
+    this.people = people;
+    this.orders = orders;
+    this.operations = operations;
+    this.times = times;
     this.service = service;
   }
 

@@ -1,6 +1,5 @@
 package io.seatkeeper.server.api.imports;
 
-import io.seatkeeper.server.text.Languages;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.EVENT;
 
@@ -8,10 +7,12 @@ import io.seatkeeper.core.command.EventSettings;
 import io.seatkeeper.core.engine.Limits;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.version.VersionedFeature;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.charts.ImportLimiter;
-import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.context.CommandVersionGuard;
+import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.export.SeatListQuery;
 import io.seatkeeper.server.api.imports.GuestBooker.Listed;
@@ -19,7 +20,9 @@ import io.seatkeeper.server.api.imports.ImportedOrders.Imported;
 import io.seatkeeper.server.api.imports.ListImportBodies.BroughtGuests;
 import io.seatkeeper.server.api.imports.ListImportBodies.ImportPreview;
 import io.seatkeeper.server.api.mails.NotificationService;
-import io.seatkeeper.server.api.orders.OrdersFeature;
+import io.seatkeeper.server.api.orders.BuyerRetentionPolicy;
+import io.seatkeeper.server.api.orders.OrderOperations;
+import io.seatkeeper.server.api.orders.OrderService;
 import io.seatkeeper.server.api.tickets.ImportedBarcodeStore;
 import io.seatkeeper.server.auth.CurrentApiKey;
 import io.seatkeeper.server.cells.ExampleCollector;
@@ -28,11 +31,12 @@ import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.problem.Problem;
-import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.route.Content;
 import io.seatkeeper.server.sheets.TableFile;
+import io.seatkeeper.server.text.Languages;
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -66,21 +70,32 @@ final class GuestListImportEndpoint {
 
   private static final Duration CATCH_UP = Duration.ofSeconds(2);
 
-  private final ApiContext context;
+  private final Shard catalogue;
+  private final PersonalDataStore personalData;
+  private final EventDirectory events;
   private final ImportedBarcodeStore barcodes;
   private final GuestBooker booker;
   private final NotificationService service;
   private final ImportLimiter importLimiter;
 
   GuestListImportEndpoint(
-      ApiContext context,
-      OrdersFeature orders,
+      Shard catalogue,
+      PersonalDataStore personalData,
+      EventDirectory events,
+      CommandDispatcher dispatcher,
+      TimeSource time,
+      OrderService orders,
+      OrderOperations operations,
+      BuyerRetentionPolicy retention,
       NotificationService service,
       ImportedBarcodeStore barcodes,
       ImportLimiter importLimiter) {
-    this.context = context;
+    this.catalogue = catalogue;
+    this.personalData = personalData;
+    this.events = events;
     this.barcodes = barcodes;
-    this.booker = new GuestBooker(context, orders, service);
+    this.booker =
+        new GuestBooker(personalData, dispatcher, time, orders, operations, retention, service);
     this.service = service;
     this.importLimiter = importLimiter;
   }
@@ -103,14 +118,14 @@ final class GuestListImportEndpoint {
       GuestListDifference difference, Set<String> endedBarcodes, ImportPreview preview) {}
 
   private ApiResponse take(Exchange exchange) throws InterruptedException, ExecutionException {
-    EventMetadata event = context.events().find(exchange);
+    EventMetadata event = events.find(exchange);
     boolean checks = SeatListQuery.flag(exchange, UploadedSpreadsheetRows.CHECK, false);
     boolean mails = SeatListQuery.flag(exchange, MAILS, false);
     if (mails) {
       service.requireServer();
     }
-    CommandDispatcher.catchUp(List.of(event.shard(), context.catalogue()), CATCH_UP);
-    context.personalData().catchUp(event.workspace());
+    CommandDispatcher.catchUp(List.of(event.shard(), catalogue), CATCH_UP);
+    personalData.catchUp(event.workspace());
     ListImportReport report = new ListImportReport();
     EventSettings settings = read(event, EventView::settings);
     Checked checked =
@@ -196,7 +211,7 @@ final class GuestListImportEndpoint {
       Exchange exchange, EventMetadata event, EventSettings settings, ListImportReport report) {
     boolean keepsBarcodes = SeatListQuery.flag(exchange, BARCODES, false);
     if (keepsBarcodes) {
-      CommandVersionGuard.require(context.catalogue(), VersionedFeature.IMPORTED_BARCODES);
+      CommandVersionGuard.require(catalogue, VersionedFeature.IMPORTED_BARCODES);
     }
     UploadedSpreadsheetRows list =
         UploadedSpreadsheetRows.of(exchange, GuestListReader.FORM, report);
@@ -216,7 +231,7 @@ final class GuestListImportEndpoint {
         new GuestListDifference(
             event,
             booker,
-            new ImportedOrders(event, context.personalData()),
+            new ImportedOrders(event, personalData),
             new GuestListDifference.Options(
                 SeatListQuery.flag(exchange, UPDATE, false),
                 choice(exchange, GuestListDifference.SIMILAR, "same", "new"),
@@ -247,7 +262,8 @@ final class GuestListImportEndpoint {
   private static String choice(Exchange exchange, String option, String one, String other) {
     String given = SeatListQuery.given(exchange, option);
     if (!List.of("", one, other).contains(given)) {
-      throw Problems.invalidQuery(option, "Use %s=%s or %s=%s.".formatted(option, one, option, other));
+      throw Problems.invalidQuery(
+          option, "Use %s=%s or %s=%s.".formatted(option, one, option, other));
     }
     return given;
   }
@@ -256,7 +272,8 @@ final class GuestListImportEndpoint {
     String said = SeatListQuery.given(exchange, LANGUAGE);
     String language = GuestListReader.languageIn(said);
     if (language.isEmpty() && !said.isEmpty()) {
-      throw Problems.invalidQuery(LANGUAGE, "The language must be one of " + String.join(", ", Languages.SUPPORTED) + ".");
+      throw Problems.invalidQuery(
+          LANGUAGE, "The language must be one of " + String.join(", ", Languages.SUPPORTED) + ".");
     }
     return language;
   }

@@ -1,6 +1,5 @@
 package io.seatkeeper.server.api.imports;
 
-import io.seatkeeper.server.text.Languages;
 import static io.seatkeeper.server.api.imports.ImportColumnKind.ACTIVE;
 import static io.seatkeeper.server.api.imports.ImportColumnKind.BARCODE;
 import static io.seatkeeper.server.api.imports.ImportColumnKind.CANCELLED;
@@ -31,6 +30,7 @@ import io.seatkeeper.server.cells.SeatRangeCell;
 import io.seatkeeper.server.cells.SheetRow;
 import io.seatkeeper.server.charts.ImportError;
 import io.seatkeeper.server.question.SeatListImportQuestion;
+import io.seatkeeper.server.text.Languages;
 import io.seatkeeper.server.ticketing.personaldata.MailAddress;
 import java.util.ArrayList;
 import java.util.HashSet;

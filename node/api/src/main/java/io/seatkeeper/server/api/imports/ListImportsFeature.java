@@ -1,29 +1,51 @@
 package io.seatkeeper.server.api.imports;
 
-import io.seatkeeper.server.api.charts.ChartsFeature;
+import io.seatkeeper.server.api.charts.ImportLimiter;
+import io.seatkeeper.server.api.mails.NotificationService;
+import io.seatkeeper.server.api.orders.BuyerRetentionPolicy;
+import io.seatkeeper.server.api.orders.OrderOperations;
+import io.seatkeeper.server.api.orders.OrderService;
+import io.seatkeeper.server.api.salesrules.PromoCodeStore;
+import io.seatkeeper.server.api.shows.EventDetailsStore;
+import io.seatkeeper.server.api.tickets.ImportedBarcodeStore;
 import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.wiring.ApiFeature;
-import io.seatkeeper.server.api.mails.MailsFeature;
-import io.seatkeeper.server.api.orders.OrdersFeature;
-import io.seatkeeper.server.api.salesrules.SalesRulesFeature;
-import io.seatkeeper.server.api.shows.EventDetailsFeature;
-import io.seatkeeper.server.api.tickets.TicketsFeature;
 import java.util.List;
 
 /** Imports of guest lists and members' codes. */
 public final class ListImportsFeature extends ApiFeature {
   public ListImportsFeature(
       ApiContext context,
-      SalesRulesFeature terms,
-      ChartsFeature houses,
-      EventDetailsFeature shows,
-      OrdersFeature orders,
-      TicketsFeature tickets,
-      MailsFeature mails) {
+      PromoCodeStore promoCodes,
+      ImportLimiter importLimiter,
+      EventDetailsStore eventDetails,
+      OrderService orders,
+      OrderOperations operations,
+      BuyerRetentionPolicy retention,
+      ImportedBarcodeStore barcodes,
+      NotificationService notifications) {
     PromoCodeImportEndpoint codes =
-        new PromoCodeImportEndpoint(context, terms.codes, shows.book, orders.times, houses.imports);
+        new PromoCodeImportEndpoint(
+            context.personalData(),
+            context.events(),
+            context.time(),
+            promoCodes,
+            eventDetails,
+            retention,
+            importLimiter);
     GuestListImportEndpoint guests =
-        new GuestListImportEndpoint(context, orders, mails.desk, tickets.barcodes, houses.imports);
+        new GuestListImportEndpoint(
+            context.catalogue(),
+            context.personalData(),
+            context.events(),
+            context.dispatcher(),
+            context.time(),
+            orders,
+            operations,
+            retention,
+            notifications,
+            barcodes,
+            importLimiter);
     // Each has two paths: more parameters on the older one would change the signatures of generated
     // clients.
     addRoutes(

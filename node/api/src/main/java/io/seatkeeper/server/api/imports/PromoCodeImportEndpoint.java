@@ -7,7 +7,6 @@ import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.charts.ImportLimiter;
-import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.EventMetadata;
@@ -30,6 +29,7 @@ import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.route.Content;
 import io.seatkeeper.server.sheets.TableFile;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import io.seatkeeper.server.ticketing.personaldata.PromoCodeHolderStore;
 import java.time.ZoneId;
 import java.util.HashMap;
@@ -51,14 +51,16 @@ final class PromoCodeImportEndpoint {
   private final ImportLimiter importLimiter;
 
   PromoCodeImportEndpoint(
-      ApiContext context,
+      PersonalDataStore personalData,
+      EventDirectory events,
+      TimeSource time,
       PromoCodeStore store,
       EventDetailsStore shows,
       BuyerRetentionPolicy policy,
       ImportLimiter importLimiter) {
-    this.time = context.time();
-    this.events = context.events();
-    this.codeHolderStore = new PromoCodeHolderStore(context.personalData());
+    this.time = time;
+    this.events = events;
+    this.codeHolderStore = new PromoCodeHolderStore(personalData);
     this.store = store;
     this.shows = shows;
     this.policy = policy;

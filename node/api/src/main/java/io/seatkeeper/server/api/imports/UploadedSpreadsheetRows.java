@@ -1,6 +1,5 @@
 package io.seatkeeper.server.api.imports;
 
-import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.api.export.SeatListQuery;
 import io.seatkeeper.server.api.imports.ListImportBodies.ImportPreview;
 import io.seatkeeper.server.cells.DateCorruptedRange;
@@ -13,6 +12,7 @@ import io.seatkeeper.server.charts.SeatListSampler;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.question.ListSample;
 import io.seatkeeper.server.question.SeatListImportQuestion;
 import io.seatkeeper.server.sheets.NamedSheet;
@@ -114,9 +114,11 @@ final class UploadedSpreadsheetRows {
     for (int column = 0; column < each.length; column++) {
       int kind = choices().indexOf(each[column].strip());
       if (kind < 0 && !each[column].isBlank()) {
-        throw Problems.invalidQuery(COLUMNS, "List the columns from left to right, and leave unused ones empty. Valid names are "
-                    + String.join(", ", choices())
-                    + ".");
+        throw Problems.invalidQuery(
+            COLUMNS,
+            "List the columns from left to right, and leave unused ones empty. Valid names are "
+                + String.join(", ", choices())
+                + ".");
       }
       chosen.set(column, kind < 0 ? null : form.read().get(kind));
     }

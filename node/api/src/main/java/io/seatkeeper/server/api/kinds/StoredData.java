@@ -1,7 +1,6 @@
 package io.seatkeeper.server.api.kinds;
 
 import io.seatkeeper.core.command.Bytes;
-import io.seatkeeper.server.api.idempotency.IdempotencyCache;
 import io.seatkeeper.server.api.access.KeyEndpoints;
 import io.seatkeeper.server.api.changes.WebhookStore;
 import io.seatkeeper.server.api.charts.ChartDetailsStore;
@@ -9,6 +8,7 @@ import io.seatkeeper.server.api.charts.DraftDrawingStore;
 import io.seatkeeper.server.api.checkout.AddressLimit;
 import io.seatkeeper.server.api.checkout.MarketingConsents;
 import io.seatkeeper.server.api.documents.DocumentStore;
+import io.seatkeeper.server.api.idempotency.IdempotencyCache;
 import io.seatkeeper.server.api.mails.EventMessages;
 import io.seatkeeper.server.api.mails.EventReminders;
 import io.seatkeeper.server.api.payments.DisputeStore;
@@ -22,7 +22,7 @@ import io.seatkeeper.server.api.receipts.TaxStore;
 import io.seatkeeper.server.api.resale.WaitingContacts;
 import io.seatkeeper.server.api.salesrules.CheckoutBodies;
 import io.seatkeeper.server.api.salesrules.PromoCodeStore;
-import io.seatkeeper.server.api.seatsio.SeatsioConfigFeature;
+import io.seatkeeper.server.api.seatsio.SeatsioConfigStore;
 import io.seatkeeper.server.api.seatsio.SeatsioEvents;
 import io.seatkeeper.server.api.setup.GoLiveEndpoint;
 import io.seatkeeper.server.api.setup.IntegrationSettingsStore;
@@ -87,7 +87,7 @@ public final class StoredData {
               PaymentMethods.KIND,
               EventReminders.OVERRIDES,
               EventMessages.MESSAGES,
-              SeatsioConfigFeature.KIND,
+              SeatsioConfigStore.KIND,
               SeatsioEvents.KIND,
               ScannerKeys.SERIES,
               TaxStore.KIND,

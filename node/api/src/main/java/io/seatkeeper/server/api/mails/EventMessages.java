@@ -4,9 +4,9 @@ import io.avaje.jsonb.Json;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.server.api.wiring.ApiContext;
-import io.seatkeeper.server.api.documents.DocumentStore;
 import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.documents.DocumentStore;
+import io.seatkeeper.server.api.documents.DocumentStores;
 import io.seatkeeper.server.api.orders.OrderService.Found;
 import io.seatkeeper.server.api.tickets.OrderEventDetails;
 import io.seatkeeper.server.lifecycle.DocumentKind;
@@ -82,8 +82,8 @@ public final class EventMessages {
   @Json
   public record Delivery(int recipients, int sent, int failed) {}
 
-  EventMessages(ApiContext context, EmailBranding branding, PageTexts texts) {
-    this.store = context.stores().of(MESSAGES);
+  EventMessages(DocumentStores stores, EmailBranding branding, PageTexts texts) {
+    this.store = stores.of(MESSAGES);
     this.branding = branding;
     this.texts = texts;
   }

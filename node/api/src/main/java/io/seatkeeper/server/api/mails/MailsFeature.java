@@ -1,20 +1,26 @@
 package io.seatkeeper.server.api.mails;
 
-import io.seatkeeper.server.api.wiring.ApiContext;
-import io.seatkeeper.server.api.wiring.ApiFeature;
 import io.seatkeeper.server.api.documents.DocumentStore;
 import io.seatkeeper.server.api.mailguard.MailGuard;
+import io.seatkeeper.server.api.orders.BuyerRetentionPolicy;
+import io.seatkeeper.server.api.orders.OrderSearch;
 import io.seatkeeper.server.api.orders.OrderService;
-import io.seatkeeper.server.api.orders.OrdersFeature;
-import io.seatkeeper.server.api.payments.PaymentsFeature;
-import io.seatkeeper.server.api.receipts.ReceiptsFeature;
-import io.seatkeeper.server.api.shows.EventDetailsFeature;
-import io.seatkeeper.server.api.texts.CustomTextsFeature;
+import io.seatkeeper.server.api.orders.UnpaidOrderSearch;
+import io.seatkeeper.server.api.payments.PaymentMethods;
+import io.seatkeeper.server.api.receipts.SellerEndpoints;
+import io.seatkeeper.server.api.shows.EventCancellationStore;
+import io.seatkeeper.server.api.shows.EventDetailsStore;
+import io.seatkeeper.server.api.shows.EventSchedule;
+import io.seatkeeper.server.api.shows.OrganiserProfileStore;
 import io.seatkeeper.server.api.tickets.OrderEventDetails;
-import io.seatkeeper.server.api.tickets.TicketsFeature;
+import io.seatkeeper.server.api.tickets.TicketPlaceLookup;
+import io.seatkeeper.server.api.tickets.TicketService;
+import io.seatkeeper.server.api.wiring.ApiContext;
+import io.seatkeeper.server.api.wiring.ApiFeature;
 import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.scheduling.BackgroundBudget;
 import io.seatkeeper.server.ticketing.mailworker.MailWorker;
+import io.seatkeeper.server.ticketing.page.PageTexts;
 import io.seatkeeper.server.ticketing.personaldata.MailOutbox;
 import io.seatkeeper.server.ticketing.personaldata.MailRequests.Reminder;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
@@ -23,12 +29,12 @@ import java.util.Objects;
 
 /** The routes and tasks for emails to buyers. */
 public final class MailsFeature extends ApiFeature {
-  public final NotificationService desk;
-  public final MailGuard guard;
-  public final AbandonedMails abandoned;
-  public final OrderLinkRecovery lost;
-  public final EventMessages messages;
-  public final ContactMails contacts = new ContactMails();
+  private final NotificationService notifications;
+  private final MailGuard mailGuard;
+  private final AbandonedMails abandonedMails;
+  private final OrderLinkRecovery linkRecovery;
+  private final EventMessages messages;
+  private final ContactMails contactMails = new ContactMails();
 
   /**
    * The part that sends mails.
@@ -37,55 +43,61 @@ public final class MailsFeature extends ApiFeature {
    */
   public MailsFeature(
       ApiContext context,
-      EventDetailsFeature shows,
-      CustomTextsFeature texts,
-      OrdersFeature feature,
-      ReceiptsFeature receipts,
-      PaymentsFeature money,
-      TicketsFeature tickets,
+      EventDetailsStore eventDetails,
+      EventSchedule eventSchedule,
+      EventCancellationStore cancellations,
+      OrganiserProfileStore profiles,
+      PageTexts texts,
+      OrderService orders,
+      OrderSearch orderSearch,
+      UnpaidOrderSearch unpaidSearch,
+      BuyerRetentionPolicy retention,
+      SellerEndpoints sellers,
+      PaymentMethods paymentMethods,
+      TicketPlaceLookup places,
+      TicketService tickets,
       ApiKeyCache keys,
       Duration handover) {
-    guard = new MailGuard(context.proxies(), keys, context.time());
-    OrderService orders = feature.orders;
+    mailGuard = new MailGuard(context.proxies(), keys, context.time());
     PersonalDataStore people = context.personalData();
     MailOutbox book = new MailOutbox(people, context.time());
-    abandoned = new AbandonedMails(context.restores(), people, book);
-    desk =
+    abandonedMails = new AbandonedMails(context.restores(), people, book);
+    notifications =
         new NotificationService(
-            orders,
-            people,
-            book,
-            feature.times,
-            context.mail(),
-            abandoned,
-            contacts,
-            tickets.places);
+            orders, people, book, retention, context.mail(), abandonedMails, contactMails, places);
     DocumentStore<Reminder> hours = context.stores().of(EventReminders.OVERRIDES);
     EventReminders reminders =
         new EventReminders(
-            context.events(), shows.schedule, shows.calledOff, people, desk, hours, context.time());
-    addRoutes(new MailEndpoints(orders, shows.book, desk, reminders).routes());
-    addRoutes(new FailedMailEndpoints(people, book, desk).routes());
-    lost = new OrderLinkRecovery(context.shards(), orders, people, book, contacts, context.time());
-    EmailBranding branding = new EmailBranding(shows.profiles, receipts.sellers);
-    messages = new EventMessages(context, branding, texts.texts.pages());
+            context.events(),
+            eventSchedule,
+            cancellations,
+            people,
+            notifications,
+            hours,
+            context.time());
+    addRoutes(new MailEndpoints(orders, eventDetails, notifications, reminders).routes());
+    addRoutes(new FailedMailEndpoints(people, book, notifications).routes());
+    linkRecovery =
+        new OrderLinkRecovery(context.shards(), orders, people, book, contactMails, context.time());
+    EmailBranding branding = new EmailBranding(profiles, sellers);
+    messages = new EventMessages(context.stores(), branding, texts);
     MailTransport transport =
         new MailTransport(
             context.mail(),
             settings ->
                 new OrderEmailComposer(
                     orders,
-                    tickets.tickets,
-                    money.ways,
-                    new OrderEventDetails(context.archive(), shows.book, shows.calledOff),
+                    tickets,
+                    paymentMethods,
+                    new OrderEventDetails(context.archive(), eventDetails, cancellations),
                     people,
-                    texts.texts.pages(),
+                    texts,
                     settings,
-                    new OrderLinksEmail(lost, shows.book, texts.texts.pages(), settings),
+                    new OrderLinksEmail(linkRecovery, eventDetails, texts, settings),
                     branding,
                     messages,
-                    contacts,
-                    guard,
+                    contactMails,
+                    mailGuard,
                     context.restores()));
     BackgroundBudget.Share budget = context.background().share("mail");
     MailWorker worker =
@@ -99,13 +111,53 @@ public final class MailsFeature extends ApiFeature {
     context.workers().handle(MailWorker.KIND, worker);
     OutboxSender outboxSender =
         new OutboxSender(
-            book, abandoned, transport, context.workers(), handover, budget, context.time());
+            book, abandonedMails, transport, context.workers(), handover, budget, context.time());
     OrderNotificationTask task =
-        new OrderNotificationTask(context, feature, desk, reminders, outboxSender);
+        new OrderNotificationTask(
+            context.shards(),
+            context.personalData(),
+            context.time(),
+            orders,
+            orderSearch,
+            notifications,
+            reminders,
+            outboxSender);
     onClose(task::close);
     schedule(task::start);
-    schedule(lost::start);
-    schedule(new PaymentReminders(context, feature, desk)::start);
+    schedule(linkRecovery::start);
+    schedule(
+        new PaymentReminders(
+                context.catalogue(),
+                context.personalData(),
+                context.events(),
+                context.time(),
+                unpaidSearch,
+                notifications)
+            ::start);
     MailMetrics.watch(context.metrics(), outboxSender);
+  }
+
+  public NotificationService notifications() {
+    return notifications;
+  }
+
+  public MailGuard mailGuard() {
+    return mailGuard;
+  }
+
+  public AbandonedMails abandonedMails() {
+    return abandonedMails;
+  }
+
+  public OrderLinkRecovery linkRecovery() {
+    return linkRecovery;
+  }
+
+  public EventMessages messages() {
+    return messages;
+  }
+
+  public ContactMails contactMails() {
+    return contactMails;
   }
 }

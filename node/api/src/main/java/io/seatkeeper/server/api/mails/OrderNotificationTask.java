@@ -11,11 +11,9 @@ import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.orders.OrderSearch;
 import io.seatkeeper.server.api.orders.OrderService;
 import io.seatkeeper.server.api.orders.OrderService.Found;
-import io.seatkeeper.server.api.orders.OrdersFeature;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import io.seatkeeper.server.ticketing.personaldata.MailOutbox.Waiting;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
@@ -62,16 +60,19 @@ public final class OrderNotificationTask implements AutoCloseable {
   private long remindedNanos;
 
   OrderNotificationTask(
-      ApiContext context,
-      OrdersFeature feature,
+      ShardRouter shards,
+      PersonalDataStore people,
+      TimeSource time,
+      OrderService orders,
+      OrderSearch search,
       NotificationService service,
       EventReminders reminders,
       OutboxSender outboxSender) {
-    this.time = context.time();
-    this.shards = context.shards();
-    this.orders = feature.orders;
-    this.search = feature.search;
-    this.people = context.personalData();
+    this.time = time;
+    this.shards = shards;
+    this.orders = orders;
+    this.search = search;
+    this.people = people;
     this.service = service;
     this.reminders = reminders;
     this.outboxSender = outboxSender;

@@ -3,15 +3,18 @@ package io.seatkeeper.server.api.mails;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.ShardView.OrderKey;
 import io.seatkeeper.core.workspace.WorkspaceView;
+import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
-import io.seatkeeper.server.api.wiring.ApiContext;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.WorkspaceScope;
-import io.seatkeeper.server.api.orders.OrdersFeature;
+import io.seatkeeper.server.api.orders.UnpaidOrderSearch;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
 import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.Kept;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,13 +24,25 @@ final class PaymentReminders {
   private static final long EVERY_MILLIS = Duration.ofMinutes(15).toMillis();
   private static final long DAY_MILLIS = Duration.ofDays(1).toMillis();
 
-  private final ApiContext context;
-  private final OrdersFeature orders;
+  private final Shard catalogue;
+  private final PersonalDataStore personalData;
+  private final EventDirectory events;
+  private final TimeSource time;
+  private final UnpaidOrderSearch unpaidSearch;
   private final NotificationService service;
 
-  PaymentReminders(ApiContext context, OrdersFeature orders, NotificationService service) {
-    this.context = context;
-    this.orders = orders;
+  PaymentReminders(
+      Shard catalogue,
+      PersonalDataStore personalData,
+      EventDirectory events,
+      TimeSource time,
+      UnpaidOrderSearch unpaidSearch,
+      NotificationService service) {
+    this.unpaidSearch = unpaidSearch;
+    this.catalogue = catalogue;
+    this.personalData = personalData;
+    this.events = events;
+    this.time = time;
     this.service = service;
   }
 
@@ -36,20 +51,17 @@ final class PaymentReminders {
   }
 
   private void round() throws InterruptedException {
-    if (!context.personalData().isLeader() || !service.sends()) {
+    if (!personalData.isLeader() || !service.sends()) {
       return;
     }
-    long now = context.time().millis();
-    for (WorkspaceView each : context.catalogue().read(ShardView::workspaces)) {
-      for (OrderKey order : orders.unpaid.dueBetween(each.workspace(), now, now + DAY_MILLIS)) {
-        Kept kept =
-            context.personalData().buyer(each.workspace(), order.group(), order.reference());
+    long now = time.millis();
+    for (WorkspaceView each : catalogue.read(ShardView::workspaces)) {
+      for (OrderKey order : unpaidSearch.dueBetween(each.workspace(), now, now + DAY_MILLIS)) {
+        Kept kept = personalData.buyer(each.workspace(), order.group(), order.reference());
         EventMetadata event =
             kept == null
                 ? null
-                : context
-                    .events()
-                    .findOrNull(WorkspaceScope.of(each.workspace()), kept.buyer().event());
+                : events.findOrNull(WorkspaceScope.of(each.workspace()), kept.buyer().event());
         if (kept != null && event != null && needsReminder(kept.buyer(), now)) {
           service.queueNext(event.workspace(), kept, NotificationService.PAYMENT_REMINDER);
         }

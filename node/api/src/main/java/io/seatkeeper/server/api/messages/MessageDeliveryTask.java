@@ -2,10 +2,11 @@ package io.seatkeeper.server.api.messages;
 
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
-import io.seatkeeper.server.api.wiring.ApiContext;
-import io.seatkeeper.server.api.documents.DocumentStore;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.WorkspaceScope;
+import io.seatkeeper.server.api.documents.DocumentStore;
 import io.seatkeeper.server.api.mails.ContactMails;
 import io.seatkeeper.server.api.mails.EventMessages.Delivery;
 import io.seatkeeper.server.api.mails.EventMessages.Message;
@@ -14,6 +15,7 @@ import io.seatkeeper.server.api.mails.NotificationService;
 import io.seatkeeper.server.api.shows.EventCancellationStore;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.Kept;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,7 +34,9 @@ final class MessageDeliveryTask {
   /** A round reads every buyer of the event, so a larger audience is read less often. */
   private static final long PAUSE_NANOS_PER_RECIPIENT = Duration.ofMillis(1).toNanos() / 2;
 
-  private final ApiContext context;
+  private final PersonalDataStore personalData;
+  private final EventDirectory events;
+  private final TimeSource time;
   private final DocumentStore<Stored> store;
   private final NotificationService service;
   private final ContactMails contacts;
@@ -40,17 +44,21 @@ final class MessageDeliveryTask {
   private long pausedUntilNanos;
 
   MessageDeliveryTask(
-      ApiContext context,
+      PersonalDataStore personalData,
+      EventDirectory events,
+      TimeSource time,
       DocumentStore<Stored> store,
       NotificationService service,
       ContactMails contacts,
       EventCancellationStore cancellations) {
+    this.personalData = personalData;
+    this.events = events;
+    this.time = time;
     this.contacts = contacts;
     this.cancellations = cancellations;
-    this.context = context;
     this.store = store;
     this.service = service;
-    this.pausedUntilNanos = context.time().nanos();
+    this.pausedUntilNanos = time.nanos();
   }
 
   ScheduledTask start(Scheduler scheduler) {
@@ -97,9 +105,7 @@ final class MessageDeliveryTask {
   }
 
   private void round() throws InterruptedException {
-    if (!context.personalData().isLeader()
-        || !service.sends()
-        || context.time().nanos() - pausedUntilNanos < 0) {
+    if (!personalData.isLeader() || !service.sends() || time.nanos() - pausedUntilNanos < 0) {
       return;
     }
     long recipients = 0;
@@ -107,12 +113,12 @@ final class MessageDeliveryTask {
       for (Message message : stored.record().messages()) {
         EventMetadata event =
             message.result() == null
-                ? context.events().findOrNull(WorkspaceScope.of(stored.workspace()), stored.name())
+                ? events.findOrNull(WorkspaceScope.of(stored.workspace()), stored.name())
                 : null;
         recipients += event == null ? 0 : deliver(event, message);
       }
     }
-    pausedUntilNanos = context.time().nanos() + recipients * PAUSE_NANOS_PER_RECIPIENT;
+    pausedUntilNanos = time.nanos() + recipients * PAUSE_NANOS_PER_RECIPIENT;
   }
 
   private int deliver(EventMetadata event, Message message) throws InterruptedException {
@@ -129,7 +135,7 @@ final class MessageDeliveryTask {
             .filter(holder -> holder.last() == null)
             .limit(allowance - buyers.size())
             .toList(),
-        context.time().millis());
+        time.millis());
     Delivery delivery = count(audience, message);
     if (delivery.sent() + delivery.failed() == delivery.recipients()) {
       store.change(
@@ -152,7 +158,7 @@ final class MessageDeliveryTask {
     if (message.perHour() == 0) {
       return Long.MAX_VALUE;
     }
-    long hourAgo = context.time().millis() - HOUR_MILLIS;
+    long hourAgo = time.millis() - HOUR_MILLIS;
     long recent =
         audience
             .mails(message.kind())

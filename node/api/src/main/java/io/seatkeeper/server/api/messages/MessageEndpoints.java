@@ -1,6 +1,5 @@
 package io.seatkeeper.server.api.messages;
 
-import io.seatkeeper.server.problem.Problems;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.EVENT;
 
@@ -8,8 +7,11 @@ import io.seatkeeper.core.command.KeyRole;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.context.CommandVersionGuard;
+import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.mails.EventMessages;
 import io.seatkeeper.server.api.mails.EventMessages.Delivery;
@@ -21,16 +23,17 @@ import io.seatkeeper.server.api.messages.MessageBodies.MessagePreview;
 import io.seatkeeper.server.api.messages.MessageBodies.NewMessage;
 import io.seatkeeper.server.api.messages.MessageBodies.SentMessage;
 import io.seatkeeper.server.api.messages.MessageBodies.SentMessages;
-import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.mail.ActiveMailServer;
 import io.seatkeeper.server.mail.DirectMail;
 import io.seatkeeper.server.mail.EmailBody;
 import io.seatkeeper.server.mail.MailSettings;
 import io.seatkeeper.server.mail.SmtpClient;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.text.NormalizedText;
 import io.seatkeeper.server.ticketing.personaldata.MailAddress;
 import java.time.Instant;
@@ -46,17 +49,26 @@ final class MessageEndpoints {
   /** Every buyer's record notes each message. */
   private static final int MAX_PER_EVENT = 30;
 
-  private final ApiContext context;
+  private final Shard catalogue;
+  private final ActiveMailServer mailServer;
+  private final EventDirectory events;
+  private final TimeSource time;
   private final EventMessages messages;
   private final NotificationService service;
   private final MessageDeliveryTask delivery;
 
   MessageEndpoints(
-      ApiContext context,
+      Shard catalogue,
+      ActiveMailServer mailServer,
+      EventDirectory events,
+      TimeSource time,
       EventMessages messages,
       NotificationService service,
       MessageDeliveryTask delivery) {
-    this.context = context;
+    this.catalogue = catalogue;
+    this.mailServer = mailServer;
+    this.events = events;
+    this.time = time;
     this.messages = messages;
     this.service = service;
     this.delivery = delivery;
@@ -79,7 +91,7 @@ final class MessageEndpoints {
   }
 
   private ApiResponse list(Exchange exchange) {
-    EventMetadata event = context.events().find(exchange);
+    EventMetadata event = events.find(exchange);
     List<SentMessage> items =
         messages.store().of(event.workspace(), event.key()).record().messages().reversed().stream()
             .map(message -> describe(event, message))
@@ -103,12 +115,12 @@ final class MessageEndpoints {
   private ApiResponse send(Exchange exchange) throws InterruptedException {
     NewMessage body = exchange.body(NewMessage.class);
     String subject = checkedSubject(body.subject(), body.text());
-    EventMetadata event = context.events().find(exchange);
-    CommandVersionGuard.require(context.catalogue(), VersionedFeature.CHECKOUT_AND_STAFF);
+    EventMetadata event = events.find(exchange);
+    CommandVersionGuard.require(catalogue, VersionedFeature.CHECKOUT_AND_STAFF);
     var _ = server(event);
     // A retry has the same id. Orders are stamped by the log's clock, which may be ahead.
     String id = HexFormat.of().toHexDigits(exchange.keys().commandKey("message").identityHigh());
-    long now = Math.max(context.time().millis(), event.shard().read(ShardView::wallMillis));
+    long now = Math.max(time.millis(), event.shard().read(ShardView::wallMillis));
     Message message =
         new Message(
             id,
@@ -148,7 +160,7 @@ final class MessageEndpoints {
   private ApiResponse preview(Exchange exchange) throws InterruptedException {
     MessageDraft draft = exchange.body(MessageDraft.class);
     String subject = checkedSubject(draft.subject(), draft.text());
-    EventMetadata event = context.events().find(exchange);
+    EventMetadata event = events.find(exchange);
     String language = Objects.requireNonNullElse(draft.language(), "en");
     EmailBody body = messages.preview(event, draft.text(), language, exchange.buyersOrigin());
     if (draft.testTo() != null) {
@@ -173,8 +185,8 @@ final class MessageEndpoints {
 
   private MailSettings server(EventMetadata event) {
     service.requireServer();
-    MailSettings settings = context.mail().settings();
-    if (settings == null || !context.mail().serves(event.workspace())) {
+    MailSettings settings = mailServer.settings();
+    if (settings == null || !mailServer.serves(event.workspace())) {
       throw Problem.of(
               ProblemCode.MAIL_NOT_POSSIBLE,
               "The test workspace sends no email after going live. Use a key of the live"

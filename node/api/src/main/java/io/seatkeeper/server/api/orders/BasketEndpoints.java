@@ -24,7 +24,6 @@ import io.seatkeeper.server.api.orders.BasketBodies.NewBasket;
 import io.seatkeeper.server.api.orders.OrderBodies.Order;
 import io.seatkeeper.server.api.orders.OrderBodies.Ticket;
 import io.seatkeeper.server.api.orders.OrderService.Found;
-import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.auth.HoldToken;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
@@ -50,10 +49,14 @@ final class BasketEndpoints {
   private final OrderOpener opener;
 
   BasketEndpoints(
-      ApiContext context, BasketService baskets, BasketOperations operations, OrderOpener opener) {
+      ShardRouter shards,
+      EventDirectory events,
+      BasketService baskets,
+      BasketOperations operations,
+      OrderOpener opener) {
     this.operations = operations;
-    this.shards = context.shards();
-    this.events = context.events();
+    this.shards = shards;
+    this.events = events;
     this.baskets = baskets;
     this.opener = opener;
   }

@@ -1,6 +1,5 @@
 package io.seatkeeper.server.api.orders;
 
-import io.seatkeeper.server.problem.Problems;
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
@@ -11,7 +10,6 @@ import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
-import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.context.EventArchive;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.WorkspaceScope;
@@ -28,8 +26,7 @@ import io.seatkeeper.server.auth.Secret;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.problem.Problem;
-import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.route.Content;
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
@@ -64,11 +61,16 @@ public final class OrderLists {
   private final EventDetailsStore shows;
   private final DownloadSlots downloads = new DownloadSlots();
 
-  public OrderLists(OrderService orderService, ApiContext context, EventDetailsStore shows) {
+  public OrderLists(
+      OrderService orderService,
+      ShardRouter shards,
+      PersonalDataStore people,
+      EventArchive archive,
+      EventDetailsStore shows) {
     this.orderService = orderService;
-    this.archive = context.archive();
-    this.shards = context.shards();
-    this.people = context.personalData();
+    this.archive = archive;
+    this.shards = shards;
+    this.people = people;
     this.shows = shows;
   }
 
@@ -134,7 +136,8 @@ public final class OrderLists {
 
   private static boolean isNewestFirst(@Nullable String direction) {
     if (direction != null && !direction.equals("newest")) {
-      throw Problems.invalidQuery("direction", "The parameter direction must be newest, or omitted.");
+      throw Problems.invalidQuery(
+          "direction", "The parameter direction must be newest, or omitted.");
     }
     return direction != null;
   }
@@ -204,11 +207,13 @@ public final class OrderLists {
         return state;
       }
     }
-    throw Problems.invalidQuery("state", "The parameter state must be one of "
-                + Stream.of(OrderState.values())
-                    .map(OrderMapper::state)
-                    .collect(Collectors.joining(", "))
-                + ".");
+    throw Problems.invalidQuery(
+        "state",
+        "The parameter state must be one of "
+            + Stream.of(OrderState.values())
+                .map(OrderMapper::state)
+                .collect(Collectors.joining(", "))
+            + ".");
   }
 
   /**

@@ -1,6 +1,5 @@
 package io.seatkeeper.server.api.orders;
 
-import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.core.command.OrderCommand;
 import io.seatkeeper.core.command.OrderCommand.CancelOrder;
 import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
@@ -30,8 +29,8 @@ import io.seatkeeper.server.payment.OrderName;
 import io.seatkeeper.server.payment.PaymentOrderAccess;
 import io.seatkeeper.server.payment.PaymentProcessor;
 import io.seatkeeper.server.problem.Problem;
-import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.ticketing.ticket.TicketPlace;
 import java.time.Duration;
 import java.util.List;
@@ -116,9 +115,11 @@ public final class OrderOperations {
     long deadline = payment.deadlineMillis(order.order());
     if (untilMillis < deadline
         || untilMillis > order.order().openedWallMillis() + MAX_RESERVATION.toMillis()) {
-      throw Problems.invalidValue("/until", "Enter a time after the current deadline, "
-                  + OrderMapper.time(deadline)
-                  + ", and at most two years after the order.");
+      throw Problems.invalidValue(
+          "/until",
+          "Enter a time after the current deadline, "
+              + OrderMapper.time(deadline)
+              + ", and at most two years after the order.");
     }
     return take(
         order,

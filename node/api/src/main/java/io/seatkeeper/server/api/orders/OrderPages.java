@@ -2,7 +2,8 @@ package io.seatkeeper.server.api.orders;
 
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView.OrderKey;
-import io.seatkeeper.server.api.wiring.ApiContext;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.api.context.EventArchive;
 import io.seatkeeper.server.api.index.OrderIndex;
 import io.seatkeeper.server.api.index.OrderIndex.Located;
 import io.seatkeeper.server.api.orders.OrderBodies.BuyerName;
@@ -24,7 +25,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Answers with a page of the orders that a query of the read model selects. */
 final class OrderPages {
-  private final ApiContext context;
+  private final Shard catalogue;
+  private final OrderIndex orderIndex;
+  private final PersonalDataStore personalData;
+  private final EventArchive archive;
   private final OrderService orderService;
 
   /**
@@ -38,8 +42,16 @@ final class OrderPages {
     }
   }
 
-  OrderPages(ApiContext context, OrderService orderService) {
-    this.context = context;
+  OrderPages(
+      Shard catalogue,
+      OrderIndex orderIndex,
+      PersonalDataStore personalData,
+      EventArchive archive,
+      OrderService orderService) {
+    this.catalogue = catalogue;
+    this.orderIndex = orderIndex;
+    this.personalData = personalData;
+    this.archive = archive;
     this.orderService = orderService;
   }
 
@@ -56,15 +68,14 @@ final class OrderPages {
       Function<OrderView, @Nullable String> position) {
     String next = rows.size() > limit ? rows.get(limit - 1).position : null;
     SortedMap<String, Located> page = new TreeMap<>();
-    for (Located each :
-        context.orderIndex().read(rows.stream().limit(limit).map(Row::key).toList())) {
+    for (Located each : orderIndex.read(rows.stream().limit(limit).map(Row::key).toList())) {
       String its = position.apply(each.order());
       if (its != null && (next == null || its.compareTo(next) <= 0)) {
         page.put(its, each);
       }
     }
-    OrderKeys keys = orderService.keysOf(context.catalogue(), exchange.credential().workspace());
-    OrderMapper mapper = new OrderMapper(context.archive(), null);
+    OrderKeys keys = orderService.keysOf(catalogue, exchange.credential().workspace());
+    OrderMapper mapper = new OrderMapper(archive, null);
     List<Order> items =
         page.values().stream()
             .map(
@@ -79,9 +90,7 @@ final class OrderPages {
     return ApiResponse.json(
         200,
         new OrderPage(
-            items,
-            next,
-            names(context.personalData(), page.values().stream().map(Located::order).toList())));
+            items, next, names(personalData, page.values().stream().map(Located::order).toList())));
   }
 
   /**

@@ -1,6 +1,5 @@
 package io.seatkeeper.server.api.orders;
 
-import io.seatkeeper.server.problem.Problems;
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
@@ -11,7 +10,6 @@ import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView.OrderKey;
-import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.WorkspaceScope;
@@ -24,7 +22,7 @@ import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.problem.Problem;
-import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.readmodel.Sql;
 import java.sql.SQLException;
 import java.time.DateTimeException;
@@ -67,9 +65,9 @@ public final class OrderSearch implements OrderProjection {
   private final EventDirectory events;
   private final OrderPages pages;
 
-  OrderSearch(ApiContext context, OrderPages pages) {
-    this.index = context.orderIndex();
-    this.events = context.events();
+  OrderSearch(OrderIndex index, EventDirectory events, OrderPages pages) {
+    this.index = index;
+    this.events = events;
     this.pages = pages;
   }
 
@@ -266,6 +264,7 @@ public final class OrderSearch implements OrderProjection {
   }
 
   private static RuntimeException invalid(String parameter, String form) {
-    return Problems.invalidQuery(parameter, "The parameter " + parameter + " must be " + form + ".");
+    return Problems.invalidQuery(
+        parameter, "The parameter " + parameter + " must be " + form + ".");
   }
 }

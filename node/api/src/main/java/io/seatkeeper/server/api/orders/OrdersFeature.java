@@ -1,10 +1,10 @@
 package io.seatkeeper.server.api.orders;
 
+import io.seatkeeper.server.api.documents.DocumentStore;
+import io.seatkeeper.server.api.salesrules.PromoCodeValidator;
+import io.seatkeeper.server.api.shows.EventDetailsStore;
 import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.wiring.ApiFeature;
-import io.seatkeeper.server.api.documents.DocumentStore;
-import io.seatkeeper.server.api.salesrules.SalesRulesFeature;
-import io.seatkeeper.server.api.shows.EventDetailsFeature;
 import io.seatkeeper.server.payment.PaymentProcessor;
 import io.seatkeeper.server.payment.ProviderPollTrigger;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests;
@@ -12,15 +12,16 @@ import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.AskedOfB
 
 /** The routes for orders and their payment steps. */
 public final class OrdersFeature extends ApiFeature {
-  public final OrderService orders;
-  public final OrderSearch search;
-  public final UnpaidOrderSearch unpaid;
-  public final PaymentProcessor payments;
-  public final OrderOperations operations;
-  public final BuyerRetentionPolicy times;
-  public final DocumentStore<AskedOfBuyers> asked;
+  private final OrderService orders;
+  private final OrderSearch orderSearch;
+  private final UnpaidOrderSearch unpaidSearch;
+  private final PaymentProcessor paymentProcessor;
+  private final OrderOperations operations;
+  private final BuyerRetentionPolicy retention;
+  private final DocumentStore<AskedOfBuyers> requiredDetails;
 
-  public OrdersFeature(ApiContext context, SalesRulesFeature terms, EventDetailsFeature shows) {
+  public OrdersFeature(
+      ApiContext context, PromoCodeValidator codeValidator, EventDetailsStore eventDetails) {
     orders =
         new OrderService(
             context.shards(),
@@ -35,30 +36,69 @@ public final class OrdersFeature extends ApiFeature {
             context.time());
     onClose(trigger::close);
     context.payments().providers().follow(trigger);
-    payments = new PaymentProcessor(orders, context.payments(), context.time());
-    onClose(payments::close);
-    operations = new OrderOperations(orders, payments);
-    times = new BuyerRetentionPolicy(context.personalData(), shows.book, context.time());
-    asked = context.stores().of(PersonalDataRequests.REQUIRED_DETAILS);
-    OrderOpener opener = new OrderOpener(orders, terms.codeDesk);
+    paymentProcessor = new PaymentProcessor(orders, context.payments(), context.time());
+    onClose(paymentProcessor::close);
+    operations = new OrderOperations(orders, paymentProcessor);
+    retention = new BuyerRetentionPolicy(context.personalData(), eventDetails, context.time());
+    requiredDetails = context.stores().of(PersonalDataRequests.REQUIRED_DETAILS);
+    OrderOpener opener = new OrderOpener(orders, codeValidator);
     addRoutes(
-        new OrderEndpoints(orders, opener, operations, new PaymentQueueStatus(payments)).routes());
+        new OrderEndpoints(orders, opener, operations, new PaymentQueueStatus(paymentProcessor))
+            .routes());
     addRoutes(
         new BasketEndpoints(
-                context,
+                context.shards(),
+                context.events(),
                 new BasketService(context.shards(), orders),
                 new BasketOperations(orders, operations),
                 opener)
             .routes());
-    OrderPages pages = new OrderPages(context, orders);
-    search = new OrderSearch(context, pages);
-    context.orderIndex().add(search);
-    addRoutes(search.routes());
-    addRoutes(new OrderLists(orders, context, shows.book).routes());
-    addRoutes(new CorrectionEndpoints(orders, operations, times).route());
+    OrderPages pages =
+        new OrderPages(
+            context.catalogue(),
+            context.orderIndex(),
+            context.personalData(),
+            context.archive(),
+            orders);
+    orderSearch = new OrderSearch(context.orderIndex(), context.events(), pages);
+    context.orderIndex().add(orderSearch);
+    addRoutes(orderSearch.routes());
+    addRoutes(
+        new OrderLists(
+                orders, context.shards(), context.personalData(), context.archive(), eventDetails)
+            .routes());
+    addRoutes(new CorrectionEndpoints(orders, operations, retention).route());
     addRoutes(new OrderStepEndpoints(orders, operations).routes());
-    unpaid = new UnpaidOrderSearch(context.orderIndex(), pages);
-    context.orderIndex().add(unpaid);
-    addRoutes(unpaid.route());
+    unpaidSearch = new UnpaidOrderSearch(context.orderIndex(), pages);
+    context.orderIndex().add(unpaidSearch);
+    addRoutes(unpaidSearch.route());
+  }
+
+  public OrderService orders() {
+    return orders;
+  }
+
+  public OrderSearch orderSearch() {
+    return orderSearch;
+  }
+
+  public UnpaidOrderSearch unpaidSearch() {
+    return unpaidSearch;
+  }
+
+  public PaymentProcessor paymentProcessor() {
+    return paymentProcessor;
+  }
+
+  public OrderOperations operations() {
+    return operations;
+  }
+
+  public BuyerRetentionPolicy retention() {
+    return retention;
+  }
+
+  public DocumentStore<AskedOfBuyers> requiredDetails() {
+    return requiredDetails;
   }
 }

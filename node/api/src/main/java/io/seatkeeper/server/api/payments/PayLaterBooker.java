@@ -1,6 +1,5 @@
 package io.seatkeeper.server.api.payments;
 
-import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Rejection;
@@ -16,7 +15,7 @@ import io.seatkeeper.server.payment.OfflinePayment.Way;
 import io.seatkeeper.server.payment.OrderName;
 import io.seatkeeper.server.payment.PaymentProcessor;
 import io.seatkeeper.server.problem.Problem;
-import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -59,8 +58,10 @@ final class PayLaterBooker {
     }
     Instant until = methods.until(metadata, way, Instant.ofEpochMilli(order.openedWallMillis()));
     if (until == null) {
-      throw Problems.invalidValue("/way", "This payment method is not currently available for this event. Read its payment-ways"
-                  + " for the available methods.");
+      throw Problems.invalidValue(
+          "/way",
+          "This payment method is not currently available for this event. Read its payment-ways"
+              + " for the available methods.");
     }
     for (String event : metadata.shard().read(view -> eventsWithReturns(view, order))) {
       until = Collections.min(List.of(until, resale.of(order.workspace(), event).closes()));

@@ -142,8 +142,10 @@ public final class PaymentEndpoints {
     if (!found.order().isFree()) {
       check(event, card);
       if (!exchange.credential().secret() && !methods.of(event).hasCard()) {
-        throw Problems.invalidValue("/card", "This event does not accept cards. Read its payment-ways for the available"
-                    + " methods.");
+        throw Problems.invalidValue(
+            "/card",
+            "This event does not accept cards. Read its payment-ways for the available"
+                + " methods.");
       }
     }
     OrderName name = new OrderName(event.key(), reference);

@@ -1,6 +1,5 @@
 package io.seatkeeper.server.api.payments;
 
-import io.seatkeeper.server.problem.Problems;
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
 import static io.seatkeeper.server.route.RouteAccess.OPTIONAL;
@@ -11,9 +10,9 @@ import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.documents.DocumentEndpoint;
 import io.seatkeeper.server.api.documents.DocumentStore.Kept;
-import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.orders.OrderEndpoints;
 import io.seatkeeper.server.api.orders.OrderService;
 import io.seatkeeper.server.api.payments.PaymentMethodRequests.BankTransfer;
@@ -27,7 +26,7 @@ import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.payment.OfflinePayment;
 import io.seatkeeper.server.problem.Problem;
-import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.route.RouteAccess;
 import java.util.ArrayList;
 import java.util.List;
@@ -101,7 +100,8 @@ public final class PaymentMethodEndpoints {
     if (wanted.counter() != null
         && wanted.counter().hoursBefore() == null
         && wanted.counter().days() == null) {
-      throw Problems.invalidValue("/counter", "Specify for how many days, or until when, the places are reserved.");
+      throw Problems.invalidValue(
+          "/counter", "Specify for how many days, or until when, the places are reserved.");
     }
     if (!wanted.hasCard() && wanted.transfer() == null && wanted.counter() == null) {
       throw Problems.invalidValue("/card", "At least one payment method must be enabled.");
@@ -117,10 +117,12 @@ public final class PaymentMethodEndpoints {
       throw Problems.invalidValue("/transfer/holder", "Enter the account holder.");
     }
     if (iban.isEmpty() && !other) {
-      throw Problems.invalidValue("/transfer/iban", "Enter the account's IBAN, or other account details.");
+      throw Problems.invalidValue(
+          "/transfer/iban", "Enter the account's IBAN, or other account details.");
     }
     if (!iban.isEmpty() && !Iban.isRight(iban)) {
-      throw Problems.invalidValue("/transfer/iban", "Invalid IBAN. Check for a wrong, missing or extra character.");
+      throw Problems.invalidValue(
+          "/transfer/iban", "Invalid IBAN. Check for a wrong, missing or extra character.");
     }
     return new BankTransfer(
         transfer.days(),
@@ -130,7 +132,6 @@ public final class PaymentMethodEndpoints {
         transfer.account(),
         transfer.text());
   }
-
 
   private ApiResponse instructions(Exchange exchange) {
     String reference = OrderEndpoints.reference(exchange);

@@ -1,54 +1,62 @@
 package io.seatkeeper.server.api.payments;
 
-import io.seatkeeper.server.api.checkout.CheckoutFeature;
+import io.seatkeeper.server.api.checkout.CheckoutGuard;
+import io.seatkeeper.server.api.documents.DocumentStore;
+import io.seatkeeper.server.api.orders.OrderOperations;
+import io.seatkeeper.server.api.orders.OrderService;
+import io.seatkeeper.server.api.receipts.SellerEndpoints;
+import io.seatkeeper.server.api.salesrules.CheckoutBodies.CheckoutSettings;
+import io.seatkeeper.server.api.salesrules.OnlineSaleGate;
+import io.seatkeeper.server.api.shows.EventCancellationStore;
+import io.seatkeeper.server.api.shows.EventDetailsStore;
+import io.seatkeeper.server.api.tickets.ResalePolicy;
 import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.wiring.ApiFeature;
-import io.seatkeeper.server.api.orders.OrderService;
-import io.seatkeeper.server.api.orders.OrdersFeature;
-import io.seatkeeper.server.api.receipts.ReceiptsFeature;
-import io.seatkeeper.server.api.salesrules.SalesRulesFeature;
-import io.seatkeeper.server.api.shows.EventDetailsFeature;
-import io.seatkeeper.server.api.tickets.ResalePolicy;
 import io.seatkeeper.server.payment.PaymentProcessor;
 import io.seatkeeper.server.payment.PaymentReconciler;
 import io.seatkeeper.server.payment.PaymentSettings;
 import io.seatkeeper.server.payment.ProviderEventHandler;
 import io.seatkeeper.server.payment.UnpaidOrderExpiry;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.AskedOfBuyers;
 import java.time.Duration;
 
 /** Payments, refunds, disputes and tills. */
 public final class PaymentsFeature extends ApiFeature {
-  public final PaymentMethods ways;
-  public final TillStore tills;
-  public final DisputeStore disputes;
+  private final PaymentMethods paymentMethods;
+  private final TillStore tills;
+  private final DisputeStore disputes;
 
   public PaymentsFeature(
       ApiContext context,
-      SalesRulesFeature terms,
-      EventDetailsFeature shows,
-      OrdersFeature feature,
-      ReceiptsFeature receipts,
-      CheckoutFeature checkout,
+      DocumentStore<CheckoutSettings> checkoutSettings,
+      OnlineSaleGate onlineSale,
+      EventDetailsStore eventDetails,
+      EventCancellationStore cancellations,
+      OrderService orders,
+      PaymentProcessor payments,
+      OrderOperations operations,
+      DocumentStore<AskedOfBuyers> requiredDetails,
+      SellerEndpoints sellers,
+      CheckoutGuard checkoutGuard,
       ResalePolicy resale) {
-    OrderService orders = feature.orders;
-    PaymentProcessor payments = feature.payments;
     PaymentSettings money = context.payments();
-    ways =
+    paymentMethods =
         new PaymentMethods(
-            context.stores().of(PaymentMethods.KIND), shows.book, context.pageSale());
-    OnlineBookingRule online = new OnlineBookingRule(terms.checkout, shows.book, ways);
-    terms.onlineSale.follow(online::at, online::changes);
-    tills = new TillStore(context);
+            context.stores().of(PaymentMethods.KIND), eventDetails, context.pageSale());
+    OnlineBookingRule online =
+        new OnlineBookingRule(checkoutSettings, eventDetails, paymentMethods);
+    onlineSale.follow(online::at, online::changes);
+    tills = new TillStore(context.shards(), context.orderIndex(), context.stores(), context.time());
     addRoutes(
-        new EventCancellationEndpoints(context.events(), shows.calledOff, context.time()).routes());
+        new EventCancellationEndpoints(context.events(), cancellations, context.time()).routes());
     addRoutes(
         new PaymentEndpoints(
                 orders,
-                feature.operations,
+                operations,
                 payments,
                 money.providers(),
-                ways,
-                checkout.guard,
+                paymentMethods,
+                checkoutGuard,
                 resale)
             .routes());
     disputes =
@@ -63,19 +71,18 @@ public final class PaymentsFeature extends ApiFeature {
     addRoutes(
         new PaymentMethodEndpoints(
                 orders,
-                ways,
-                receipts.sellers,
+                paymentMethods,
+                sellers,
                 event ->
-                    checkout.guard.needsAddress(event)
+                    checkoutGuard.needsAddress(event)
                         || (context.mail().sends()
-                            && !feature
-                                .asked
+                            && !requiredDetails
                                 .of(event.workspace(), event.key())
                                 .record()
                                 .mailOptional()),
                 context.time())
             .routes());
-    addRoutes(new TillEndpoints(orders, feature.operations, tills).routes());
+    addRoutes(new TillEndpoints(orders, operations, tills).routes());
     ProviderEventHandler handler =
         new ProviderEventHandler(orders, money, payments::lookAfter, disputes, context.time());
     onClose(handler::close);
@@ -90,8 +97,20 @@ public final class PaymentsFeature extends ApiFeature {
     schedule(new LostDisputeBackfill(context.catalogue(), disputes, handler)::start);
     AutomaticRefunds refunds = new AutomaticRefunds(context.shards(), payments, context.time());
     schedule(refunds::start);
-    schedule(new EventCancellationTask(context.shards(), shows.calledOff, refunds)::start);
+    schedule(new EventCancellationTask(context.shards(), cancellations, refunds)::start);
     PaymentMetrics.watch(context.metrics(), payments, paymentReconciler);
     PaymentMetrics.watch(context.metrics(), context.shards(), disputes);
+  }
+
+  public PaymentMethods paymentMethods() {
+    return paymentMethods;
+  }
+
+  public TillStore tills() {
+    return tills;
+  }
+
+  public DisputeStore disputes() {
+    return disputes;
   }
 }

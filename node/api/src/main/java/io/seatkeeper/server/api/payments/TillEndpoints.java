@@ -1,6 +1,5 @@
 package io.seatkeeper.server.api.payments;
 
-import io.seatkeeper.server.problem.Problems;
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
@@ -34,7 +33,7 @@ import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.payment.OfflinePayment;
 import io.seatkeeper.server.payment.OfflinePayment.Way;
 import io.seatkeeper.server.problem.Problem;
-import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
 import java.util.List;
 import java.util.Objects;
 
@@ -115,7 +114,8 @@ public final class TillEndpoints {
       throw Problems.invalidValue("/name", "Give the till a name.");
     }
     if (PriceBodies.digits(body.currency()) < 0) {
-      throw Problems.invalidValue("/currency", "The currency must be an ISO 4217 code, such as EUR.");
+      throw Problems.invalidValue(
+          "/currency", "The currency must be an ISO 4217 code, such as EUR.");
     }
     // Who asks again under the same key gets the till that was opened then.
     long named = exchange.keys().requestKey("tills", null).identityHigh();

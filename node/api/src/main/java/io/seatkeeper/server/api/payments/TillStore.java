@@ -6,11 +6,12 @@ import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.documents.DocumentStore;
 import io.seatkeeper.server.api.documents.DocumentStore.Kept;
-import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.documents.DocumentStores;
+import io.seatkeeper.server.api.index.OrderIndex;
 import io.seatkeeper.server.api.orders.PaymentMethodName;
 import io.seatkeeper.server.api.payments.TillRequests.Collected;
 import io.seatkeeper.server.api.payments.TillRequests.KeptTill;
@@ -71,13 +72,13 @@ public final class TillStore {
   private final TillTotals totals;
   private final TillIndex index;
 
-  TillStore(ApiContext context) {
-    this.time = context.time();
-    this.shards = context.shards();
-    this.tills = context.stores().of(TILLS);
-    this.collected = context.stores().of(COLLECTED);
-    this.totals = new TillTotals(context.orderIndex(), collected);
-    this.index = new TillIndex(context.orderIndex(), tills);
+  TillStore(ShardRouter shards, OrderIndex orderIndex, DocumentStores stores, TimeSource time) {
+    this.time = time;
+    this.shards = shards;
+    this.tills = stores.of(TILLS);
+    this.collected = stores.of(COLLECTED);
+    this.totals = new TillTotals(orderIndex, collected);
+    this.index = new TillIndex(orderIndex, tills);
   }
 
   /** All tills, the latest first. */

@@ -38,7 +38,6 @@ import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.payment.PaymentProvider;
 import io.seatkeeper.server.payment.Providers;
 import io.seatkeeper.server.problem.Problem;
-import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.problem.Problems;
 import java.util.ArrayList;
@@ -200,10 +199,12 @@ public final class PriceEndpoints {
   private static void check(Prices prices, PaymentProvider provider, String code, CodeTerms terms) {
     String fault = PromoCodeTermsCheck.fault(provider, prices, terms);
     if (fault != null) {
-      throw Problems.invalidValue("/prices", "With promo code "
-                  + code
-                  + ", a ticket would cost too little. End the code first. "
-                  + fault);
+      throw Problems.invalidValue(
+          "/prices",
+          "With promo code "
+              + code
+              + ", a ticket would cost too little. End the code first. "
+              + fault);
     }
   }
 

@@ -1,6 +1,5 @@
 package io.seatkeeper.server.api.prices;
 
-import io.seatkeeper.server.problem.Problems;
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.EVENT;
@@ -31,6 +30,7 @@ import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.payment.Providers;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.route.Content;
 import io.seatkeeper.server.text.NormalizedText;
 import io.seatkeeper.server.ticketing.personaldata.PromoCodeHolderStore;
@@ -238,12 +238,14 @@ public final class PromoCodeEndpoints {
     for (KeptList list : kept.lists()) {
       if (list.list().equals(key)) {
         if (list.codes() != wanted.codes()) {
-          throw Problems.invalidValue("/codes", list.isOwn()
-                      ? "The codes of this list are imported. Set codes to 0."
-                      : "This list has "
-                          + list.codes()
-                          + " codes, which cannot be changed. For other codes, create another"
-                          + " list.");
+          throw Problems.invalidValue(
+              "/codes",
+              list.isOwn()
+                  ? "The codes of this list are imported. Set codes to 0."
+                  : "This list has "
+                      + list.codes()
+                      + " codes, which cannot be changed. For other codes, create another"
+                      + " list.");
         }
         return new KeptList(
             key, wanted.name(), list.first(), list.codes(), list.key(), wanted.terms(), false);

@@ -1,6 +1,5 @@
 package io.seatkeeper.server.api.prices;
 
-import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.core.command.OrderCode;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.command.Prices.Price;
@@ -14,8 +13,7 @@ import io.seatkeeper.server.api.salesrules.SaleRequestSupport;
 import io.seatkeeper.server.api.salesrules.SaleScheduleBuilder;
 import io.seatkeeper.server.payment.PaymentProvider;
 import io.seatkeeper.server.payment.Providers;
-import io.seatkeeper.server.problem.Problem;
-import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +39,9 @@ final class PromoCodeTermsCheck {
       throw SaleRequestSupport.conflict("percent", "amount");
     }
     if (terms.opened().isEmpty() && !terms.takesOff()) {
-      throw Problems.invalidValue(place + "/opens", "This promo code has no effect. Specify the ticket types that it unlocks, or a"
+      throw Problems.invalidValue(
+          place + "/opens",
+          "This promo code has no effect. Specify the ticket types that it unlocks, or a"
               + " discount.");
     }
     long from =
@@ -51,7 +51,8 @@ final class PromoCodeTermsCheck {
             ? Long.MAX_VALUE
             : SaleScheduleBuilder.millis(terms.until(), place + "/until");
     if (until <= from) {
-      throw Problems.invalidValue(place + "/until", "The code's end time must be after its start time.");
+      throw Problems.invalidValue(
+          place + "/until", "The code's end time must be after its start time.");
     }
     Prices prices = PromoCodeStore.pricesOf(metadata);
     requireTypes(prices, terms.opened(), place + "/opens/");
@@ -66,7 +67,8 @@ final class PromoCodeTermsCheck {
     List<String> known = prices.ticketTypes().stream().map(TicketType::key).toList();
     for (int at = 0; at < types.size(); at++) {
       if (!known.contains(types.get(at))) {
-        throw Problems.invalidValue(place + at, "The event has no ticket type " + types.get(at) + ". Set its price first.");
+        throw Problems.invalidValue(
+            place + at, "The event has no ticket type " + types.get(at) + ". Set its price first.");
       }
     }
   }
@@ -99,5 +101,4 @@ final class PromoCodeTermsCheck {
     }
     return null;
   }
-
 }

@@ -11,9 +11,9 @@ import io.seatkeeper.replication.AuditReader.AuditPage;
 import io.seatkeeper.replication.AuditReader.AuditQuery;
 import io.seatkeeper.replication.AuditReader.AuditRecord;
 import io.seatkeeper.replication.AuditReader.Direction;
-import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.context.EventAuditLog;
 import io.seatkeeper.server.api.quarantine.LaterSales;
+import io.seatkeeper.server.api.quarantine.Restores;
 import io.seatkeeper.server.ticketing.receipt.OrderRevision;
 import io.seatkeeper.server.ticketing.receipt.OrderRevision.Taken;
 import java.util.ArrayList;
@@ -32,8 +32,8 @@ import java.util.TreeSet;
  *     past begins
  */
 public record PaidOrderHistory(EventAuditLog trail, LaterSales laterSales, Set<OrderState> booked) {
-  public PaidOrderHistory(ApiContext context, OrderState... booked) {
-    this(context.auditLog(), context.restores().laterSales(), Set.of(booked));
+  public PaidOrderHistory(EventAuditLog auditLog, Restores restores, OrderState... booked) {
+    this(auditLog, restores.laterSales(), Set.of(booked));
   }
 
   /**

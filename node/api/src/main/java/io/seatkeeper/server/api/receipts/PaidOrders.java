@@ -7,13 +7,15 @@ import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
-import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.context.EventArchive;
+import io.seatkeeper.server.api.context.EventAuditLog;
 import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.WorkspaceScope;
+import io.seatkeeper.server.api.index.OrderIndex;
 import io.seatkeeper.server.api.orders.OrderBodies.Line;
 import io.seatkeeper.server.api.orders.OrderMapper;
+import io.seatkeeper.server.api.quarantine.Restores;
 import io.seatkeeper.server.api.receipts.ReceiptRows.Source;
 import io.seatkeeper.server.api.receipts.SalesPeriods.Period;
 import io.seatkeeper.server.auth.Credential;
@@ -47,13 +49,20 @@ public final class PaidOrders {
   /** Tickets that cost nothing count from when they are booked. */
   private final PaidOrderHistory free;
 
-  PaidOrders(ApiContext context, ReceiptService service) {
-    this.archive = context.archive();
-    this.shards = context.shards();
-    this.events = context.events();
+  PaidOrders(
+      ShardRouter shards,
+      OrderIndex orderIndex,
+      EventDirectory events,
+      EventArchive archive,
+      EventAuditLog auditLog,
+      Restores restores,
+      ReceiptService service) {
+    this.archive = archive;
+    this.shards = shards;
+    this.events = events;
     this.service = service;
-    this.periods = new SalesPeriods(context);
-    this.free = new PaidOrderHistory(context, OrderState.CONFIRMED, OrderState.CAPTURED);
+    this.periods = new SalesPeriods(shards, orderIndex);
+    this.free = new PaidOrderHistory(auditLog, restores, OrderState.CONFIRMED, OrderState.CAPTURED);
   }
 
   /**

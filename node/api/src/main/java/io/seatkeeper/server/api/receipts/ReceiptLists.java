@@ -14,8 +14,6 @@ import io.seatkeeper.server.api.export.XlsxTable;
 import io.seatkeeper.server.api.receipts.ReceiptRows.Source;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.problem.Problem;
-import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.route.Content;
 import java.time.YearMonth;

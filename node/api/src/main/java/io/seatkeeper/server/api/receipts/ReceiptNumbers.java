@@ -3,10 +3,10 @@ package io.seatkeeper.server.api.receipts;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.server.api.wiring.ApiContext;
-import io.seatkeeper.server.api.documents.DocumentStore;
 import io.seatkeeper.server.api.context.EventArchive;
 import io.seatkeeper.server.api.context.WorkspaceScope;
+import io.seatkeeper.server.api.documents.DocumentStore;
+import io.seatkeeper.server.api.documents.DocumentStores;
 import io.seatkeeper.server.api.salesrules.CheckoutBodies;
 import io.seatkeeper.server.api.salesrules.CheckoutBodies.CheckoutSettings;
 import io.seatkeeper.server.lifecycle.DocumentKind;
@@ -66,11 +66,11 @@ public final class ReceiptNumbers {
   @io.avaje.jsonb.Json
   record Series(int series) {}
 
-  ReceiptNumbers(ApiContext context) {
-    this.archive = context.archive();
-    this.pinned = context.stores().of(SERIES);
-    this.prefixes = context.stores().of(PREFIXES);
-    this.settings = context.stores().of(CheckoutBodies.SETTINGS);
+  ReceiptNumbers(EventArchive archive, DocumentStores stores) {
+    this.archive = archive;
+    this.pinned = stores.of(SERIES);
+    this.prefixes = stores.of(PREFIXES);
+    this.settings = stores.of(CheckoutBodies.SETTINGS);
   }
 
   /**

@@ -4,11 +4,14 @@ import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Shard;
-import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.context.EventArchive;
+import io.seatkeeper.server.api.context.EventAuditLog;
+import io.seatkeeper.server.api.documents.DocumentStores;
+import io.seatkeeper.server.api.index.OrderIndex;
 import io.seatkeeper.server.api.orders.OrderMapper;
 import io.seatkeeper.server.api.orders.OrderService.Shown;
 import io.seatkeeper.server.api.orders.PaymentMethodName;
+import io.seatkeeper.server.api.quarantine.Restores;
 import io.seatkeeper.server.api.salesrules.PriceBodies;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import io.seatkeeper.server.ticketing.personaldata.ReceiptRecipientStore;
@@ -37,15 +40,23 @@ public final class ReceiptService {
   private final ReceiptRecipientStore recipients;
   private final ReceiptNumbers numbers;
 
-  ReceiptService(ApiContext context, ReceiptWordingArchive receiptWordingArchive, TaxStore taxes) {
-    this.archive = context.archive();
-    this.history = new PaidOrderHistory(context, OrderState.CAPTURED);
+  ReceiptService(
+      OrderIndex orderIndex,
+      PersonalDataStore people,
+      EventArchive archive,
+      EventAuditLog auditLog,
+      Restores restores,
+      DocumentStores stores,
+      ReceiptWordingArchive receiptWordingArchive,
+      TaxStore taxes) {
+    this.archive = archive;
+    this.history = new PaidOrderHistory(auditLog, restores, OrderState.CAPTURED);
     this.receiptWordingArchive = receiptWordingArchive;
     this.taxes = taxes;
-    this.rates = new TaxRateIndex(context.orderIndex(), taxes.documents());
-    this.people = context.personalData();
+    this.rates = new TaxRateIndex(orderIndex, taxes.documents());
+    this.people = people;
     this.recipients = new ReceiptRecipientStore(people);
-    this.numbers = new ReceiptNumbers(context);
+    this.numbers = new ReceiptNumbers(archive, stores);
   }
 
   PaidOrderHistory trail() {

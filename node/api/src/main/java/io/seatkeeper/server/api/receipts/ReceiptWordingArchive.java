@@ -15,11 +15,13 @@ import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
-import io.seatkeeper.server.api.wiring.ApiContext;
+import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.context.EventArchive;
+import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.documents.DocumentStore;
 import io.seatkeeper.server.api.documents.DocumentStore.Kept;
-import io.seatkeeper.server.api.context.WorkspaceScope;
+import io.seatkeeper.server.api.documents.DocumentStores;
 import io.seatkeeper.server.api.salesrules.SaleBodies;
 import io.seatkeeper.server.api.salesrules.SaleScheduleBuilder;
 import io.seatkeeper.server.api.shows.EventDetailsBodies.Show;
@@ -67,18 +69,25 @@ public final class ReceiptWordingArchive implements CommandDispatcher.BeforeComm
   static final String SELLER = "seller";
   private static final Duration CATCH_UP = Duration.ofSeconds(5);
 
-  private final ApiContext context;
+  private final ShardRouter shardRouter;
+  private final EventArchive archive;
   private final EventDetailsStore shows;
   private final SellerEndpoints sellers;
 
   /** By the number of the event, which outlives its key. */
   private final DocumentStore<WordingHistory> histories;
 
-  ReceiptWordingArchive(ApiContext context, EventDetailsStore shows, SellerEndpoints sellers) {
-    this.context = context;
+  ReceiptWordingArchive(
+      ShardRouter shardRouter,
+      EventArchive archive,
+      DocumentStores stores,
+      EventDetailsStore shows,
+      SellerEndpoints sellers) {
+    this.shardRouter = shardRouter;
+    this.archive = archive;
     this.shows = shows;
     this.sellers = sellers;
-    this.histories = context.stores().of(KIND);
+    this.histories = stores.of(KIND);
   }
 
   @Override
@@ -92,7 +101,7 @@ public final class ReceiptWordingArchive implements CommandDispatcher.BeforeComm
       case BringEventBack back -> freeze(shard, back.event(), command);
       case StorePaper paper when EventDetailsStore.KIND.matches(paper.name()) -> {
         String key = EventDetailsStore.KIND.stripPrefix(paper.name());
-        Shard home = context.shards().having(key);
+        Shard home = shardRouter.having(key);
         if (home == null) {
           yield null;
         }
@@ -113,13 +122,13 @@ public final class ReceiptWordingArchive implements CommandDispatcher.BeforeComm
   private @Nullable Refused freeze(Shard shard, int number, Command command)
       throws InterruptedException {
     long lastIssued = lastIssued(shard, number);
-    Named event = lastIssued == 0 ? null : context.archive().living(shard, number, Named::of);
+    Named event = lastIssued == 0 ? null : archive.living(shard, number, Named::of);
     if (event == null || lastIssued <= history(event.workspace, number).untilWallMillis()) {
       return null;
     }
     Refused refused = shard.whyRefused(command);
     if (refused == null) {
-      CommandDispatcher.catchUp(List.of(context.catalogue()), CATCH_UP);
+      CommandDispatcher.catchUp(List.of(shardRouter.catalogue()), CATCH_UP);
       keep(
           event.workspace,
           Integer.toString(number),
@@ -139,13 +148,13 @@ public final class ReceiptWordingArchive implements CommandDispatcher.BeforeComm
   }
 
   private void freezeSeller(String workspace) throws InterruptedException {
-    CommandDispatcher.catchUp(context.shards().shards(), CATCH_UP);
-    List<Shard> shards = context.shards().ofEvents();
+    CommandDispatcher.catchUp(shardRouter.shards(), CATCH_UP);
+    List<Shard> shards = shardRouter.ofEvents();
     boolean sold =
         shards.stream()
                 .anyMatch(
                     shard -> shard.read(view -> view.orderCount() + view.archived().orders()) > 0)
-            || !context.archive().of(workspace).isEmpty();
+            || !archive.of(workspace).isEmpty();
     if (sold) {
       long now =
           shards.stream().mapToLong(shard -> shard.read(ShardView::wallMillis)).max().orElseThrow();
@@ -175,8 +184,8 @@ public final class ReceiptWordingArchive implements CommandDispatcher.BeforeComm
 
   /** The event with a number, also a forgotten one; null when nothing is kept of it. */
   @Nullable Named find(@Nullable Shard home, int number) {
-    Named living = context.archive().living(home, number, Named::of);
-    Named gone = living == null ? context.archive().deleted(number, Named::of) : null;
+    Named living = archive.living(home, number, Named::of);
+    Named gone = living == null ? archive.deleted(number, Named::of) : null;
     return gone == null
         ? living
         : new Named(gone.workspace, gone.key, gone.chart, true, gone.wording);
@@ -206,12 +215,14 @@ public final class ReceiptWordingArchive implements CommandDispatcher.BeforeComm
   /** An earlier version of an event's chart; null when the catalogue does not have it. */
   @Nullable Venue venue(Named event, int chartVersion) {
     ChartView chart =
-        context.catalogue().read(view -> view.chart(event.workspace, event.chart, chartVersion));
+        shardRouter
+            .catalogue()
+            .read(view -> view.chart(event.workspace, event.chart, chartVersion));
     return chart == null ? null : chart.venue();
   }
 
-  /** See {@link ReceiptsFeature#chartVersions}. */
-  Set<Integer> chartVersions(String workspace, String chart) {
+  /** The earlier versions of a chart by which issued receipts name their places. Reads archives. */
+  public Set<Integer> chartVersions(String workspace, String chart) {
     Set<Integer> versions = new HashSet<>();
     for (Kept<WordingHistory> history : histories.all(workspace).values()) {
       Named event =

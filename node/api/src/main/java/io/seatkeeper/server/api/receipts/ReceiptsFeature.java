@@ -1,42 +1,75 @@
 package io.seatkeeper.server.api.receipts;
 
+import io.seatkeeper.server.api.orders.BuyerRetentionPolicy;
+import io.seatkeeper.server.api.orders.OrderService;
+import io.seatkeeper.server.api.shows.EventDetailsStore;
+import io.seatkeeper.server.api.shows.SellerRequests;
 import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.wiring.ApiFeature;
-import io.seatkeeper.server.api.orders.OrdersFeature;
-import io.seatkeeper.server.api.shows.EventDetailsFeature;
-import io.seatkeeper.server.api.shows.SellerRequests;
-import io.seatkeeper.server.api.texts.CustomTextsFeature;
-import java.util.Set;
+import io.seatkeeper.server.ticketing.page.PageTexts;
 
 /** Receipts, taxes and the seller's details. */
 public final class ReceiptsFeature extends ApiFeature {
-  public final TaxStore taxes;
-  public final SellerEndpoints sellers;
-  public final ReceiptService receipts;
-  public final PaidOrders paid;
-  private final ReceiptWordingArchive archive;
+  private final TaxStore taxes;
+  private final SellerEndpoints sellers;
+  private final ReceiptService receipts;
+  private final PaidOrders paidOrders;
+  private final ReceiptWordingArchive wordingArchive;
 
   public ReceiptsFeature(
       ApiContext context,
-      EventDetailsFeature shows,
-      CustomTextsFeature texts,
-      OrdersFeature orders) {
+      EventDetailsStore eventDetails,
+      PageTexts texts,
+      OrderService orders,
+      BuyerRetentionPolicy retention) {
     taxes = new TaxStore(context.stores().of(TaxStore.KIND), context.time());
     sellers = new SellerEndpoints(context.stores().of(SellerRequests.SELLER));
-    archive = new ReceiptWordingArchive(context, shows.book, sellers);
-    context.dispatcher().listen(archive);
-    receipts = new ReceiptService(context, archive, taxes);
+    wordingArchive =
+        new ReceiptWordingArchive(
+            context.shards(), context.archive(), context.stores(), eventDetails, sellers);
+    context.dispatcher().listen(wordingArchive);
+    receipts =
+        new ReceiptService(
+            context.orderIndex(),
+            context.personalData(),
+            context.archive(),
+            context.auditLog(),
+            context.restores(),
+            context.stores(),
+            wordingArchive,
+            taxes);
     addRoutes(new TaxEndpoints(context.events(), taxes).routes());
     addRoutes(sellers.routes());
     addRoutes(
-        new ReceiptEndpoints(
-                orders.orders, receipts, context.personalData(), orders.times, texts.texts.pages())
-            .routes());
-    paid = new PaidOrders(context, receipts);
+        new ReceiptEndpoints(orders, receipts, context.personalData(), retention, texts).routes());
+    paidOrders =
+        new PaidOrders(
+            context.shards(),
+            context.orderIndex(),
+            context.events(),
+            context.archive(),
+            context.auditLog(),
+            context.restores(),
+            receipts);
   }
 
-  /** The earlier versions of a chart by which issued receipts name their places. Reads archives. */
-  public Set<Integer> chartVersions(String workspace, String chart) {
-    return archive.chartVersions(workspace, chart);
+  public TaxStore taxes() {
+    return taxes;
+  }
+
+  public SellerEndpoints sellers() {
+    return sellers;
+  }
+
+  public ReceiptService receipts() {
+    return receipts;
+  }
+
+  public PaidOrders paidOrders() {
+    return paidOrders;
+  }
+
+  public ReceiptWordingArchive wordingArchive() {
+    return wordingArchive;
   }
 }

@@ -6,7 +6,7 @@ import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.DeletedEvents;
 import io.seatkeeper.replication.Shard;
-import io.seatkeeper.server.api.wiring.ApiContext;
+import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.context.EventArchive;
 import io.seatkeeper.server.api.index.OrderIndex;
 import io.seatkeeper.server.api.index.OrderProjection;
@@ -47,10 +47,10 @@ final class SalesPeriods implements OrderProjection {
 
   private final OrderIndex index;
 
-  SalesPeriods(ApiContext context) {
-    this.index = context.orderIndex();
+  SalesPeriods(ShardRouter shardRouter, OrderIndex index) {
+    this.index = index;
     index.add(this);
-    index.add(new PurgedEvents(context));
+    index.add(new PurgedEvents(shardRouter));
   }
 
   @Override
@@ -120,11 +120,11 @@ final class SalesPeriods implements OrderProjection {
 
   /** Adds the orders of purged events from their files, once per event. */
   private static final class PurgedEvents implements Mirror {
-    private final ApiContext context;
+    private final ShardRouter shards;
     private final Map<Shard, Cursor> cursors = new HashMap<>();
 
-    PurgedEvents(ApiContext context) {
-      this.context = context;
+    PurgedEvents(ShardRouter shards) {
+      this.shards = shards;
     }
 
     @Override
@@ -139,7 +139,7 @@ final class SalesPeriods implements OrderProjection {
 
     @Override
     public void catchUp(Sql sql) throws SQLException {
-      for (Shard shard : context.shards().ofEvents()) {
+      for (Shard shard : shards.ofEvents()) {
         Changes<Integer> changes =
             shard.read(view -> view.indexes().changedEvents(cursors.get(shard)));
         for (DeletedEvents.Name name : purged(shard, changes.keys())) {
@@ -151,7 +151,7 @@ final class SalesPeriods implements OrderProjection {
 
     private List<DeletedEvents.Name> purged(Shard shard, @Nullable List<Integer> changed) {
       if (changed == null) {
-        return context.catalogue().read(ShardView::workspaces).stream()
+        return shards.catalogue().read(ShardView::workspaces).stream()
             .flatMap(workspace -> shard.deletedEvents().of(workspace.workspace()).stream())
             .toList();
       }

@@ -1,6 +1,5 @@
 package io.seatkeeper.server.api.receipts;
 
-import io.seatkeeper.server.problem.Problems;
 import static io.seatkeeper.server.route.RouteAccess.OPEN;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.EVENT;
@@ -10,8 +9,7 @@ import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.problem.Problem;
-import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.ticketing.receipt.TaxHistory.TaxVersion;
 import io.seatkeeper.server.ticketing.receipt.TaxRate;
 import io.seatkeeper.server.ticketing.receipt.TaxRequests.KeptTaxes;
@@ -82,19 +80,25 @@ public final class TaxEndpoints {
       String place = "/ticketTypes/" + at;
       check(place, type.percent(), type.reason());
       if (!named.add(type.ticketType())) {
-        throw Problems.invalidValue(place + "/ticketType", "The ticket type " + type.ticketType() + " has two rates. Specify only one.");
+        throw Problems.invalidValue(
+            place + "/ticketType",
+            "The ticket type " + type.ticketType() + " has two rates. Specify only one.");
       }
     }
   }
 
   private static void check(String place, String percent, @Nullable String reason) {
     if (!TaxRate.isPercent(percent)) {
-      throw Problems.invalidValue(place + "/percent", "The rate must be a percentage below 100, as a string with at most three decimal"
-                  + " places, such as 7 or 8.875.");
+      throw Problems.invalidValue(
+          place + "/percent",
+          "The rate must be a percentage below 100, as a string with at most three decimal"
+              + " places, such as 7 or 8.875.");
     }
     if (TaxRate.isZero(percent) && (reason == null || reason.isBlank())) {
-      throw Problems.invalidValue(place + "/reason", "Specify why no tax is due, such as the law that exempts the ticket. The reason is"
-                  + " printed on receipts.");
+      throw Problems.invalidValue(
+          place + "/reason",
+          "Specify why no tax is due, such as the law that exempts the ticket. The reason is"
+              + " printed on receipts.");
     }
   }
 }

@@ -5,15 +5,17 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.waitinglist.WaitingListEntry;
 import io.seatkeeper.core.waitinglist.WaitingListEntry.Status;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.checkout.CheckoutGuard;
-import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.mails.NotificationService;
 import io.seatkeeper.server.api.orders.OrderOperations;
 import io.seatkeeper.server.api.resale.WaitingContacts.Contact;
 import io.seatkeeper.server.api.resale.WaitingContacts.StoredContact;
 import io.seatkeeper.server.api.shows.EventCancellationStore;
+import io.seatkeeper.server.mail.ActiveMailServer;
 import io.seatkeeper.server.ticketing.personaldata.MailOutbox;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import io.seatkeeper.server.ticketing.personaldata.QueuedEmail;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,7 +33,9 @@ final class OfferNotifications {
   /** The tokens of offers are odd. */
   static final long CANCELLATION = 2;
 
-  private final ApiContext context;
+  private final PersonalDataStore personalData;
+  private final ActiveMailServer mailServer;
+  private final TimeSource time;
   private final WaitingListService lists;
   private final WaitingContacts contacts;
   private final CheckoutGuard limits;
@@ -46,17 +50,21 @@ final class OfferNotifications {
   private record Watched(List<Long> entries, boolean cancelled) {}
 
   OfferNotifications(
-      ApiContext context,
+      PersonalDataStore personalData,
+      ActiveMailServer mailServer,
+      TimeSource time,
       WaitingListService lists,
       WaitingContacts contacts,
       CheckoutGuard limits,
       EventCancellationStore cancellations) {
-    this.context = context;
+    this.personalData = personalData;
+    this.mailServer = mailServer;
+    this.time = time;
     this.lists = lists;
     this.contacts = contacts;
     this.limits = limits;
     this.cancellations = cancellations;
-    this.outbox = new MailOutbox(context.personalData(), context.time());
+    this.outbox = new MailOutbox(personalData, time);
   }
 
   /** Forgets the earlier rounds of all other events. */
@@ -67,7 +75,7 @@ final class OfferNotifications {
   void follow(EventMetadata event) throws InterruptedException {
     long cancelledAt = cancellations.wallMillis(event);
     boolean cancelled = cancelledAt != Long.MAX_VALUE;
-    if (cancelledAt < context.time().millis() - NotificationService.NEWS.toMillis()) {
+    if (cancelledAt < time.millis() - NotificationService.NEWS.toMillis()) {
       return;
     }
     Watched before = watched.remove(event.number());
@@ -98,7 +106,7 @@ final class OfferNotifications {
         }
       }
     }
-    ResaleTask.change(context.personalData(), emails.stream());
+    ResaleTask.change(personalData, emails.stream());
     watched.put(event.number(), new Watched(next, cancelled));
   }
 
@@ -131,7 +139,7 @@ final class OfferNotifications {
   /** The person's data was erased, unless it has not reached this node yet. */
   private void skipErased(EventMetadata event, WaitingListEntry entry) throws InterruptedException {
     if (entry.status() == Status.ALLOCATED) {
-      context.personalData().catchUp(event.workspace());
+      personalData.catchUp(event.workspace());
       if (contacts.find(event, entry.id()) == null) {
         lists.leave(event, entry.id());
       }
@@ -189,9 +197,9 @@ final class OfferNotifications {
             WaitingContacts.id(entry.id()),
             kind,
             entry.sequence(),
-            context.time().millis(),
+            time.millis(),
             false);
-    return !context.mail().sends()
+    return !mailServer.sends()
         ? List.of()
         : List.of(
             WaitingContacts.storing(

@@ -6,7 +6,8 @@ import io.seatkeeper.server.api.orders.OrderService.Found;
 import io.seatkeeper.server.api.payments.DisputeStore;
 import io.seatkeeper.server.api.tickets.HeldTicket;
 import io.seatkeeper.server.api.tickets.ScanStore;
-import io.seatkeeper.server.api.tickets.TicketsFeature;
+import io.seatkeeper.server.api.tickets.TicketHolders;
+import io.seatkeeper.server.api.tickets.TicketPlaceLookup;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.ticketing.ticket.PhoneScans;
@@ -24,14 +25,14 @@ record OrderTicket(Found order, HeldTicket held, TicketPlaces places) {
 
   /** The first matching ticket; null if there is none, or the order has no valid tickets. */
   static @Nullable OrderTicket find(
-      Found order, TicketsFeature tickets, Predicate<HeldTicket> wanted) {
+      Found order, TicketHolders holders, TicketPlaceLookup places, Predicate<HeldTicket> wanted) {
     Shard home = order.event().shard();
     return !TicketEligibility.hasTickets(order.order())
         ? null
-        : tickets.holders.of(home, order.order()).stream()
+        : holders.of(home, order.order()).stream()
             .filter(wanted)
             .findFirst()
-            .map(held -> new OrderTicket(order, held, tickets.places.of(home, order.order())))
+            .map(held -> new OrderTicket(order, held, places.of(home, order.order())))
             .orElse(null);
   }
 

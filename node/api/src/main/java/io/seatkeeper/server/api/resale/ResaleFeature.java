@@ -1,69 +1,141 @@
 package io.seatkeeper.server.api.resale;
 
 import io.seatkeeper.server.api.checkout.CheckoutGuard;
+import io.seatkeeper.server.api.mailguard.MailGuard;
+import io.seatkeeper.server.api.mails.ContactMails;
+import io.seatkeeper.server.api.mails.EventMessages;
+import io.seatkeeper.server.api.mails.NotificationService;
+import io.seatkeeper.server.api.orders.BuyerRetentionPolicy;
+import io.seatkeeper.server.api.orders.OrderOperations;
+import io.seatkeeper.server.api.orders.OrderService;
+import io.seatkeeper.server.api.payments.DisputeStore;
+import io.seatkeeper.server.api.payments.PaymentMethods;
+import io.seatkeeper.server.api.salesrules.PromoCodeStore;
+import io.seatkeeper.server.api.shows.EventCancellationStore;
+import io.seatkeeper.server.api.shows.EventDetailsStore;
+import io.seatkeeper.server.api.tickets.OrderEventDetails;
+import io.seatkeeper.server.api.tickets.ResalePolicy;
+import io.seatkeeper.server.api.tickets.ScanStore;
+import io.seatkeeper.server.api.tickets.TicketAccess;
+import io.seatkeeper.server.api.tickets.TicketHolders;
+import io.seatkeeper.server.api.tickets.TicketPlaceLookup;
+import io.seatkeeper.server.api.tickets.TicketService;
 import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.wiring.ApiFeature;
-import io.seatkeeper.server.api.mails.MailsFeature;
-import io.seatkeeper.server.api.orders.OrdersFeature;
-import io.seatkeeper.server.api.payments.PaymentsFeature;
-import io.seatkeeper.server.api.salesrules.PromoCodeStore;
-import io.seatkeeper.server.api.shows.EventDetailsFeature;
-import io.seatkeeper.server.api.texts.CustomTextsFeature;
-import io.seatkeeper.server.api.tickets.OrderEventDetails;
-import io.seatkeeper.server.api.tickets.TicketsFeature;
+import io.seatkeeper.server.ticketing.page.PageTexts;
 import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore;
 
 /** The routes, emails and task of waiting lists, returns and transfers. */
 public final class ResaleFeature extends ApiFeature {
   public ResaleFeature(
       ApiContext context,
-      EventDetailsFeature shows,
-      CustomTextsFeature texts,
-      OrdersFeature orders,
-      PaymentsFeature money,
-      TicketsFeature tickets,
-      MailsFeature mails,
+      EventDetailsStore eventDetails,
+      EventCancellationStore cancellations,
+      PageTexts texts,
+      OrderService orders,
+      OrderOperations operations,
+      BuyerRetentionPolicy retention,
+      PaymentMethods paymentMethods,
+      DisputeStore disputes,
+      TicketPlaceLookup places,
+      ScanStore scans,
+      TicketService tickets,
+      ResalePolicy resalePolicy,
+      TicketAccess ticketAccess,
+      TicketHolders holders,
+      NotificationService notifications,
+      MailGuard mailGuard,
+      EventMessages messages,
+      ContactMails contactMails,
       CheckoutGuard limits,
       PromoCodeStore codes) {
     OrderEventDetails details =
-        new OrderEventDetails(context.archive(), shows.book, shows.calledOff);
+        new OrderEventDetails(context.archive(), eventDetails, cancellations);
     WaitingContacts contacts = new WaitingContacts(context.personalData());
     WaitingListService lists =
         new WaitingListService(
-            context, orders, tickets.resale, details, contacts, money.ways, codes);
-    ReturnService returns = new ReturnService(context.catalogue(), orders, tickets, money.disputes);
-    orders.orders.hooks().onPayment(returns::checkBeforePayment);
+            context.catalogue(),
+            context.personalData(),
+            context.events(),
+            context.archive(),
+            context.dispatcher(),
+            context.leases(),
+            context.time(),
+            orders,
+            retention,
+            resalePolicy,
+            details,
+            contacts,
+            paymentMethods,
+            codes);
+    ReturnService returns =
+        new ReturnService(
+            context.catalogue(),
+            orders,
+            operations,
+            places,
+            scans,
+            resalePolicy,
+            holders,
+            disputes);
+    orders.hooks().onPayment(returns::checkBeforePayment);
     TransferService transfers =
-        new TransferService(context, orders, tickets, money.disputes, mails.desk, details);
+        new TransferService(
+            context.personalData(),
+            context.time(),
+            orders,
+            operations,
+            retention,
+            places,
+            scans,
+            tickets,
+            resalePolicy,
+            ticketAccess,
+            holders,
+            disputes,
+            notifications,
+            details);
     RecipientNotifications recipients =
         new RecipientNotifications(
-            context.personalData(), transfers, orders.times, shows.calledOff, context.time());
-    mails.contacts.register(
-        WaitingListService.MAIL,
-        new WaitingListEmails(context.events(), lists, contacts, texts.texts.pages()));
-    mails.contacts.register(
+            context.personalData(), transfers, retention, cancellations, context.time());
+    contactMails.register(
+        WaitingListService.MAIL, new WaitingListEmails(context.events(), lists, contacts, texts));
+    contactMails.register(
         TransferService.MAIL,
         new RecipientEmails(
-            new TicketRecipientStore(context.personalData()),
-            transfers,
-            mails.messages,
-            texts.texts.pages()));
-    mails.contacts.include(recipients);
-    addRoutes(new ResaleSettingsEndpoints(context, tickets.resale, lists).routes());
+            new TicketRecipientStore(context.personalData()), transfers, messages, texts));
+    contactMails.include(recipients);
+    addRoutes(
+        new ResaleSettingsEndpoints(
+                context.catalogue(), context.mail(), context.events(), resalePolicy, lists)
+            .routes());
     addRoutes(
         new WaitingListEndpoints(
-                context.events(), lists, contacts, tickets.resale, mails.desk, mails.guard, limits)
+                context.events(), lists, contacts, resalePolicy, notifications, mailGuard, limits)
             .routes());
-    addRoutes(new TicketChangeEndpoints(orders, tickets, returns, transfers, mails.guard).routes());
+    addRoutes(
+        new TicketChangeEndpoints(
+                orders, places, ticketAccess, holders, returns, transfers, mailGuard)
+            .routes());
     schedule(
         new ResaleTask(
-                context,
+                context.shards(),
+                context.personalData(),
+                context.events(),
+                context.time(),
                 lists,
                 contacts,
                 returns,
                 recipients,
-                new OfferNotifications(context, lists, contacts, limits, shows.calledOff),
-                orders.times)
+                new OfferNotifications(
+                    context.personalData(),
+                    context.mail(),
+                    context.time(),
+                    lists,
+                    contacts,
+                    limits,
+                    cancellations),
+                retention)
             ::start);
   }
 }

@@ -18,9 +18,10 @@ import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.core.waitinglist.WaitingListEntry.Status;
 import io.seatkeeper.core.waitinglist.WaitingListView;
 import io.seatkeeper.replication.Reply;
-import io.seatkeeper.server.api.wiring.ApiContext;
+import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.context.CommandVersionGuard;
+import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.resale.ResaleBodies.CategoryDemand;
 import io.seatkeeper.server.api.resale.ResaleBodies.ListDemand;
@@ -29,6 +30,7 @@ import io.seatkeeper.server.api.tickets.ResalePolicy.ResaleSettings;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.mail.ActiveMailServer;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
@@ -38,12 +40,21 @@ import org.jspecify.annotations.Nullable;
 final class ResaleSettingsEndpoints {
   private static final String PATH = "/v1/events/{event}/resale";
 
-  private final ApiContext context;
+  private final Shard catalogue;
+  private final ActiveMailServer mailServer;
+  private final EventDirectory events;
   private final ResalePolicy policy;
   private final WaitingListService service;
 
-  ResaleSettingsEndpoints(ApiContext context, ResalePolicy policy, WaitingListService service) {
-    this.context = context;
+  ResaleSettingsEndpoints(
+      Shard catalogue,
+      ActiveMailServer mailServer,
+      EventDirectory events,
+      ResalePolicy policy,
+      WaitingListService service) {
+    this.catalogue = catalogue;
+    this.mailServer = mailServer;
+    this.events = events;
     this.policy = policy;
     this.service = service;
   }
@@ -65,14 +76,14 @@ final class ResaleSettingsEndpoints {
   }
 
   private ApiResponse read(Exchange exchange) {
-    EventMetadata event = context.events().find(exchange);
+    EventMetadata event = events.find(exchange);
     return ApiResponse.json(200, policy.store().of(event.workspace(), event.key()).record());
   }
 
   private ApiResponse set(Exchange exchange) throws InterruptedException {
     ResaleSettings settings = exchange.body(ResaleSettings.class);
-    EventMetadata event = context.events().find(exchange);
-    CommandVersionGuard.require(context.catalogue(), VersionedFeature.RESALE);
+    EventMetadata event = events.find(exchange);
+    CommandVersionGuard.require(catalogue, VersionedFeature.RESALE);
     Reply reply =
         policy.store().store(event.workspace(), event.key(), PaperCommand.ANY_REVISION, settings);
     service.applySettings(event);
@@ -80,7 +91,7 @@ final class ResaleSettingsEndpoints {
   }
 
   private ApiResponse demand(Exchange exchange) {
-    EventMetadata event = context.events().find(exchange);
+    EventMetadata event = events.find(exchange);
     ResalePolicy.Current current = policy.of(event);
     List<TicketChange> changes =
         service.read(event, (view, seen) -> view.orders(seen.event())).stream()
@@ -105,7 +116,7 @@ final class ResaleSettingsEndpoints {
                   seen.returns().size(),
                   count(changes, TicketAction.RESELL),
                   count(changes, TicketAction.TRANSFER),
-                  context.mail().sends());
+                  mailServer.sends());
             });
     return ApiResponse.json(200, demand);
   }

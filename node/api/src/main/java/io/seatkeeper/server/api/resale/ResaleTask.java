@@ -4,10 +4,12 @@ import io.seatkeeper.core.command.WaitingListCommand.Mode;
 import io.seatkeeper.core.order.ReturnIndex;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.waitinglist.WaitingListView;
+import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
-import io.seatkeeper.server.api.wiring.ApiContext;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.orders.BuyerRetentionPolicy;
@@ -35,7 +37,10 @@ final class ResaleTask {
   /** A tier must have started by the clock of its shard's leader too. */
   private static final long CLOCK_SKEW_MILLIS = 1000;
 
-  private final ApiContext context;
+  private final ShardRouter shards;
+  private final PersonalDataStore personalData;
+  private final EventDirectory eventDirectory;
+  private final TimeSource time;
   private final WaitingListService lists;
   private final WaitingContacts contacts;
   private final ReturnService returns;
@@ -48,14 +53,20 @@ final class ResaleTask {
   private long rounds;
 
   ResaleTask(
-      ApiContext context,
+      ShardRouter shards,
+      PersonalDataStore personalData,
+      EventDirectory eventDirectory,
+      TimeSource time,
       WaitingListService lists,
       WaitingContacts contacts,
       ReturnService returns,
       RecipientNotifications recipients,
       OfferNotifications offers,
       BuyerRetentionPolicy retention) {
-    this.context = context;
+    this.shards = shards;
+    this.personalData = personalData;
+    this.eventDirectory = eventDirectory;
+    this.time = time;
     this.lists = lists;
     this.contacts = contacts;
     this.returns = returns;
@@ -84,12 +95,12 @@ final class ResaleTask {
   }
 
   private void round() throws InterruptedException {
-    if (!context.personalData().isLeader()) {
+    if (!personalData.isLeader()) {
       offers.watchOnly(Set.of());
       return;
     }
     List<Seen> events =
-        context.shards().ofEvents().stream()
+        shards.ofEvents().stream()
             .flatMap(
                 shard ->
                     shard
@@ -108,7 +119,7 @@ final class ResaleTask {
       if (seen.hasList || !seen.returns.isEmpty()) {
         PeriodicTask.attempt(
             "resale",
-            () -> follow(context.events().find(WorkspaceScope.of(seen.workspace), seen.key), seen));
+            () -> follow(eventDirectory.find(WorkspaceScope.of(seen.workspace), seen.key), seen));
       }
     }
     followRecipients();
@@ -118,7 +129,7 @@ final class ResaleTask {
   }
 
   private void followRecipients() throws InterruptedException {
-    context.shards().ofEvents().forEach(changedOrders::collect);
+    shards.ofEvents().forEach(changedOrders::collect);
     for (ChangedOrders.Scope scope : changedOrders.pending()) {
       PeriodicTask.attempt(
           "resale",
@@ -141,7 +152,7 @@ final class ResaleTask {
 
   /** The engine does not notice that a tier has started or ended by its date. */
   private void followTiers(EventMetadata event) throws InterruptedException {
-    long passed = context.time().millis() - CLOCK_SKEW_MILLIS;
+    long passed = time.millis() - CLOCK_SKEW_MILLIS;
     long latest =
         lists.read(event, (_, seen) -> seen.prices()).ticketTypes().stream()
             .flatMapToLong(
@@ -160,11 +171,11 @@ final class ResaleTask {
     Map<Integer, Instant> ends = new HashMap<>();
     for (Seen seen : events) {
       Instant end = retention.end(seen.workspace, seen.key);
-      if (end != null && end.isAfter(context.time().instant())) {
+      if (end != null && end.isAfter(time.instant())) {
         if (!end.equals(retainedUntil.get(seen.number))) {
-          EventMetadata event = context.events().find(WorkspaceScope.of(seen.workspace), seen.key);
+          EventMetadata event = eventDirectory.find(WorkspaceScope.of(seen.workspace), seen.key);
           change(
-              context.personalData(),
+              personalData,
               Stream.concat(
                   contacts.keepingUntil(event, end.toEpochMilli()),
                   recipients.keepingUntil(event, end.toEpochMilli())));

@@ -16,11 +16,13 @@ import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.orders.ExternallyPaidOrders;
 import io.seatkeeper.server.api.orders.OrderOperations;
+import io.seatkeeper.server.api.orders.OrderService;
 import io.seatkeeper.server.api.orders.OrderService.Found;
-import io.seatkeeper.server.api.orders.OrdersFeature;
 import io.seatkeeper.server.api.payments.DisputeStore;
 import io.seatkeeper.server.api.tickets.ResalePolicy;
-import io.seatkeeper.server.api.tickets.TicketsFeature;
+import io.seatkeeper.server.api.tickets.ScanStore;
+import io.seatkeeper.server.api.tickets.TicketHolders;
+import io.seatkeeper.server.api.tickets.TicketPlaceLookup;
 import io.seatkeeper.server.payment.OfflinePayment;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
@@ -43,21 +45,36 @@ final class ReturnService {
   private static final Duration CATCH_UP = Duration.ofSeconds(2);
 
   private final Shard catalogue;
-  private final OrdersFeature orders;
-  private final TicketsFeature tickets;
+  private final OrderService orders;
+  private final OrderOperations operations;
+  private final TicketPlaceLookup places;
+  private final ScanStore scans;
+  private final ResalePolicy resalePolicy;
+  private final TicketHolders holders;
   private final DisputeStore disputes;
 
   ReturnService(
-      Shard catalogue, OrdersFeature orders, TicketsFeature tickets, DisputeStore disputes) {
-    this.catalogue = catalogue;
+      Shard catalogue,
+      OrderService orders,
+      OrderOperations operations,
+      TicketPlaceLookup places,
+      ScanStore scans,
+      ResalePolicy resalePolicy,
+      TicketHolders holders,
+      DisputeStore disputes) {
+    this.places = places;
+    this.scans = scans;
+    this.resalePolicy = resalePolicy;
+    this.holders = holders;
     this.orders = orders;
-    this.tickets = tickets;
+    this.operations = operations;
+    this.catalogue = catalogue;
     this.disputes = disputes;
   }
 
   Reply offer(OrderTicket ticket) throws InterruptedException {
     EventMetadata event = ticket.order().event();
-    if (!tickets.resale.of(event).returns()) {
+    if (!resalePolicy.of(event).returns()) {
       throw Problem.of(
               ProblemCode.RESALE_NOT_OFFERED,
               "Event " + event.key() + " does not take returns now. Ask the organiser.")
@@ -69,7 +86,7 @@ final class ReturnService {
               "This ticket was not paid here, so it cannot be refunded. Ask the organiser.")
           .thrown();
     }
-    ticket.requireUnencumbered(tickets.scans, disputes);
+    ticket.requireUnencumbered(scans, disputes);
     if (!ticket.held().invitations().isEmpty()) {
       throw Problem.of(
               ProblemCode.TRANSFER_PENDING,
@@ -77,8 +94,7 @@ final class ReturnService {
           .thrown();
     }
     Reply offered =
-        orders.operations.changeTicket(
-            ticket.order(), TicketAction.OFFER_RETURN, ticket.place(), 0);
+        operations.changeTicket(ticket.order(), TicketAction.OFFER_RETURN, ticket.place(), 0);
     recordGoodwill(ticket.order());
     return offered;
   }
@@ -86,7 +102,7 @@ final class ReturnService {
   /** The seller is then shown, and gets, the right refund. */
   private void recordGoodwill(Found seller) throws InterruptedException {
     try {
-      orders.operations.recordGoodwill(seller);
+      operations.recordGoodwill(seller);
     } catch (ProblemException e) {
       LOG.info(
           "Could not record a refund that was made at the provider for order {}: {}",
@@ -104,10 +120,10 @@ final class ReturnService {
         near.shard().read(view -> claimsByEvent(view, view.order(near.number(), reference)));
     for (Map.Entry<String, List<ReturnIndex.Offer>> each : claims.entrySet()) {
       CommandDispatcher.catchUp(List.of(catalogue), CATCH_UP);
-      EventMetadata event = orders.orders.event(WorkspaceScope.of(near), each.getKey(), reference);
+      EventMetadata event = orders.event(WorkspaceScope.of(near), each.getKey(), reference);
       for (String seller :
           each.getValue().stream().map(ReturnIndex.Offer::order).distinct().toList()) {
-        recordGoodwill(orders.orders.find(event, seller));
+        recordGoodwill(orders.find(event, seller));
       }
       withdrawUnsellable(event, each.getValue());
     }
@@ -124,8 +140,7 @@ final class ReturnService {
   }
 
   Reply withdraw(OrderTicket ticket) throws InterruptedException {
-    return orders.operations.changeTicket(
-        ticket.order(), TicketAction.WITHDRAW_RETURN, ticket.place(), 0);
+    return operations.changeTicket(ticket.order(), TicketAction.WITHDRAW_RETURN, ticket.place(), 0);
   }
 
   /**
@@ -134,16 +149,17 @@ final class ReturnService {
    */
   synchronized void withdrawUnsellable(EventMetadata event, List<ReturnIndex.Offer> offers)
       throws InterruptedException {
-    ResalePolicy.Current current = tickets.resale.of(event);
-    Set<PhoneScans.Ticket> scanned = tickets.scans.scanned(event.workspace(), event.key());
+    ResalePolicy.Current current = resalePolicy.of(event);
+    Set<PhoneScans.Ticket> scanned = scans.scanned(event.workspace(), event.key());
     Set<String> disputed = disputes.disputedOrders(event.workspace(), event.group());
     for (ReturnIndex.Offer offer : offers) {
       TicketChange ticket = offer.ticket();
-      Found seller = orders.orders.find(event, offer.order());
+      Found seller = orders.find(event, offer.order());
       OrderTicket held =
           scanned.isEmpty()
               ? null
-              : OrderTicket.find(seller, tickets, each -> each.place().equals(placeOf(ticket)));
+              : OrderTicket.find(
+                  seller, holders, places, each -> each.place().equals(placeOf(ticket)));
       boolean used = held != null && held.isAmong(scanned);
       TicketChange offered =
           seller
@@ -176,17 +192,17 @@ final class ReturnService {
   private boolean end(Found seller, TicketChange ticket, boolean used, boolean quietly)
       throws InterruptedException {
     if (!ticket.buyerOrder().isEmpty()) {
-      Found buyer = orders.orders.find(seller.event(), ticket.buyerOrder());
+      Found buyer = orders.find(seller.event(), ticket.buyerOrder());
       if (buyer.order().state() == OrderState.OPEN) {
-        orders.operations.cancel(buyer, null);
+        operations.cancel(buyer, null);
       } else if (!used) {
         return false;
       } else if (OfflinePayment.later(buyer.order()) == null) {
-        orders.operations.voidPayment(buyer, null);
+        operations.voidPayment(buyer, null);
       } else {
         String type =
             buyer.order().lines().stream().anyMatch(ticket::isIn) ? ticket.ticketType() : "";
-        orders.operations.giveBack(
+        operations.giveBack(
             buyer, List.of(new OrderItem(ticket.event(), ticket.object(), 1, type)));
       }
     }
@@ -194,7 +210,7 @@ final class ReturnService {
         !quietly
             && VersionedFeature.RETURN_CLAIMS.isIn(
                 seller.event().shard().read(ShardView::behaviourVersion));
-    orders.operations.changeTicket(
+    operations.changeTicket(
         seller,
         tells ? TicketAction.EXPIRE_RETURN : TicketAction.WITHDRAW_RETURN,
         placeOf(ticket),

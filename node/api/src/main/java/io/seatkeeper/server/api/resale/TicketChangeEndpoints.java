@@ -1,6 +1,5 @@
 package io.seatkeeper.server.api.resale;
 
-import io.seatkeeper.server.problem.Problems;
 import static io.seatkeeper.server.route.RouteAccess.OPEN;
 import static io.seatkeeper.server.route.RouteAccess.OPTIONAL;
 import static io.seatkeeper.server.route.RouteScope.ORDER;
@@ -13,20 +12,22 @@ import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.mailguard.MailGuard;
 import io.seatkeeper.server.api.orders.OrderEndpoints;
+import io.seatkeeper.server.api.orders.OrderService;
 import io.seatkeeper.server.api.orders.OrderService.Found;
-import io.seatkeeper.server.api.orders.OrdersFeature;
 import io.seatkeeper.server.api.resale.ResaleBodies.NewTransfer;
 import io.seatkeeper.server.api.resale.ResaleBodies.TicketKey;
 import io.seatkeeper.server.api.resale.ResaleBodies.Transfer;
 import io.seatkeeper.server.api.tickets.TicketAccess;
 import io.seatkeeper.server.api.tickets.TicketAccess.Holder;
+import io.seatkeeper.server.api.tickets.TicketHolders;
+import io.seatkeeper.server.api.tickets.TicketPlaceLookup;
 import io.seatkeeper.server.api.tickets.TicketService;
-import io.seatkeeper.server.api.tickets.TicketsFeature;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.text.NormalizedText;
 import io.seatkeeper.server.ticketing.personaldata.MailAddress;
 import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore.Stored;
@@ -39,20 +40,26 @@ final class TicketChangeEndpoints {
   private static final String TICKET = "/v1/events/{event}/orders/{order}/tickets/{ticket}";
 
   private final MailGuard guard;
-  private final OrdersFeature orders;
-  private final TicketsFeature tickets;
+  private final OrderService orders;
+  private final TicketPlaceLookup places;
+  private final TicketAccess ticketAccess;
+  private final TicketHolders holders;
   private final ReturnService returns;
   private final TransferService transfers;
 
   TicketChangeEndpoints(
-      OrdersFeature orders,
-      TicketsFeature tickets,
+      OrderService orders,
+      TicketPlaceLookup places,
+      TicketAccess ticketAccess,
+      TicketHolders holders,
       ReturnService returns,
       TransferService transfers,
       MailGuard guard) {
-    this.guard = guard;
+    this.places = places;
+    this.ticketAccess = ticketAccess;
+    this.holders = holders;
     this.orders = orders;
-    this.tickets = tickets;
+    this.guard = guard;
     this.returns = returns;
     this.transfers = transfers;
   }
@@ -139,7 +146,7 @@ final class TicketChangeEndpoints {
     Found order = order(exchange);
     Stored invitation = transfers.withKey(order, exchange.param("ticket"), body.key());
     transfers.accept(order, invitation, name);
-    return describe(orders.orders.find(order.event(), order.order().reference()), invitation);
+    return describe(orders.find(order.event(), order.order().reference()), invitation);
   }
 
   private ApiResponse describe(Found order, Stored invitation) {
@@ -147,8 +154,7 @@ final class TicketChangeEndpoints {
   }
 
   private Found order(Exchange exchange) {
-    return orders.orders.findLatest(
-        orders.orders.events().find(exchange), OrderEndpoints.reference(exchange));
+    return orders.findLatest(orders.events().find(exchange), OrderEndpoints.reference(exchange));
   }
 
   /**
@@ -159,17 +165,18 @@ final class TicketChangeEndpoints {
    */
   private OrderTicket ticket(Exchange exchange, @Nullable String key, boolean byRecipient)
       throws InterruptedException {
-    EventMetadata event = orders.orders.events().find(exchange);
+    EventMetadata event = orders.events().find(exchange);
     String name = exchange.param("ticket");
     String reference = OrderEndpoints.reference(exchange);
-    Holder holder = tickets.access.permit(exchange, event, reference, name, key);
+    Holder holder = ticketAccess.permit(exchange, event, reference, name, key);
     // Another node may just have stored an invitation.
     transfers.catchUp(event);
     Found order = order(exchange);
     OrderTicket ticket =
         OrderTicket.find(
             order,
-            tickets,
+            holders,
+            places,
             held -> TicketAccess.isNamed(order.order(), held.place(), event.number(), name));
     if (ticket == null || ticket.place().event() != event.number()) {
       throw TicketService.unknown(name);

@@ -7,18 +7,25 @@ import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
-import io.seatkeeper.server.api.wiring.ApiContext;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.mails.ContactMails;
 import io.seatkeeper.server.api.mails.NotificationService;
+import io.seatkeeper.server.api.orders.BuyerRetentionPolicy;
+import io.seatkeeper.server.api.orders.OrderOperations;
+import io.seatkeeper.server.api.orders.OrderService;
 import io.seatkeeper.server.api.orders.OrderService.Found;
-import io.seatkeeper.server.api.orders.OrdersFeature;
 import io.seatkeeper.server.api.payments.DisputeStore;
 import io.seatkeeper.server.api.resale.ResaleBodies.Transfer;
 import io.seatkeeper.server.api.tickets.OrderEventDetails;
 import io.seatkeeper.server.api.tickets.OrderEventDetails.Evening;
-import io.seatkeeper.server.api.tickets.TicketsFeature;
+import io.seatkeeper.server.api.tickets.ResalePolicy;
+import io.seatkeeper.server.api.tickets.ScanStore;
+import io.seatkeeper.server.api.tickets.TicketAccess;
+import io.seatkeeper.server.api.tickets.TicketHolders;
+import io.seatkeeper.server.api.tickets.TicketPlaceLookup;
+import io.seatkeeper.server.api.tickets.TicketService;
 import io.seatkeeper.server.charts.SeatLabelRowSplitter;
 import io.seatkeeper.server.mail.GreetingName;
 import io.seatkeeper.server.problem.Problem;
@@ -59,9 +66,17 @@ final class TransferService {
   /** A request for the same invitation within this time is a retry. */
   private static final long RESEND_MILLIS = 60_000;
 
-  private final ApiContext context;
-  private final OrdersFeature orders;
-  private final TicketsFeature tickets;
+  private final PersonalDataStore personalData;
+  private final TimeSource time;
+  private final OrderService orders;
+  private final OrderOperations operations;
+  private final BuyerRetentionPolicy retention;
+  private final TicketPlaceLookup places;
+  private final ScanStore scans;
+  private final TicketService tickets;
+  private final ResalePolicy resalePolicy;
+  private final TicketAccess ticketAccess;
+  private final TicketHolders holders;
   private final DisputeStore disputes;
   private final NotificationService mails;
   private final OrderEventDetails details;
@@ -69,19 +84,35 @@ final class TransferService {
   private final SecureRandom random = new SecureRandom();
 
   TransferService(
-      ApiContext context,
-      OrdersFeature orders,
-      TicketsFeature tickets,
+      PersonalDataStore personalData,
+      TimeSource time,
+      OrderService orders,
+      OrderOperations operations,
+      BuyerRetentionPolicy retention,
+      TicketPlaceLookup places,
+      ScanStore scans,
+      TicketService tickets,
+      ResalePolicy resalePolicy,
+      TicketAccess ticketAccess,
+      TicketHolders holders,
       DisputeStore disputes,
       NotificationService mails,
       OrderEventDetails details) {
-    this.context = context;
-    this.orders = orders;
+    this.places = places;
+    this.scans = scans;
     this.tickets = tickets;
+    this.resalePolicy = resalePolicy;
+    this.ticketAccess = ticketAccess;
+    this.holders = holders;
+    this.orders = orders;
+    this.operations = operations;
+    this.retention = retention;
+    this.personalData = personalData;
+    this.time = time;
     this.disputes = disputes;
     this.mails = mails;
     this.details = details;
-    this.recipients = new TicketRecipientStore(context.personalData());
+    this.recipients = new TicketRecipientStore(personalData);
   }
 
   /** Invites an address, in place of any other. */
@@ -90,14 +121,12 @@ final class TransferService {
     requireTransferable(ticket);
     mails.requireServer();
     List<Stored> earlier = ticket.held().invitations();
-    long now = context.time().millis();
+    long now = time.millis();
     for (Stored same : earlier) {
       if (same.recipient().mail().equalsIgnoreCase(mail)) {
         BuyerMail last = lastMail(same, INVITATION);
         if (last == null || last.isMissed() || now - last.number() > RESEND_MILLIS) {
-          context
-              .personalData()
-              .change(notifying(same, same.recipient(), INVITATION, now, byStaff));
+          personalData.change(notifying(same, same.recipient(), INVITATION, now, byStaff));
         }
         return;
       }
@@ -123,23 +152,21 @@ final class TransferService {
             event.workspace(),
             event.group(),
             0,
-            orders.times.endWallMillis(event.workspace(), event.key(), true),
+            retention.endWallMillis(event.workspace(), event.key(), true),
             recipient);
-    context
-        .personalData()
-        .change(
-            Stream.concat(
-                    cancelling(earlier).stream(),
-                    notifying(stored, recipient, INVITATION, now, byStaff).stream())
-                .toList());
+    personalData.change(
+        Stream.concat(
+                cancelling(earlier).stream(),
+                notifying(stored, recipient, INVITATION, now, byStaff).stream())
+            .toList());
   }
 
   void catchUp(EventMetadata event) throws InterruptedException {
-    context.personalData().catchUp(event.workspace());
+    personalData.catchUp(event.workspace());
   }
 
   void cancel(OrderTicket ticket) throws InterruptedException {
-    context.personalData().change(cancelling(ticket.held().invitations()));
+    personalData.change(cancelling(ticket.held().invitations()));
   }
 
   /** A recipient's latest email of a kind, dated by its number; null for none. */
@@ -148,7 +175,7 @@ final class TransferService {
     if (number == null) {
       return null;
     }
-    MailOutbox outbox = new MailOutbox(context.personalData(), context.time());
+    MailOutbox outbox = new MailOutbox(personalData, time);
     String subject = stored.recipient().subject();
     String state =
         outbox.isQueued(stored.workspace(), stored.group(), MAIL + kind, subject)
@@ -161,15 +188,13 @@ final class TransferService {
 
   private List<PersonalDataChange> cancelling(List<Stored> invitations) {
     if (invitations.stream()
-        .anyMatch(
-            each ->
-                context.time().millis() - each.recipient().acceptedMillis() < ACCEPTING_MILLIS)) {
+        .anyMatch(each -> time.millis() - each.recipient().acceptedMillis() < ACCEPTING_MILLIS)) {
       throw Problem.of(
               ProblemCode.TRANSFER_PENDING,
               "The recipient is accepting this ticket right now. Read the tickets again.")
           .thrown();
     }
-    UndeliveredMails failures = new UndeliveredMails(context.personalData(), context.time());
+    UndeliveredMails failures = new UndeliveredMails(personalData, time);
     List<PersonalDataChange> changes = new ArrayList<>();
     for (Stored each : invitations) {
       changes.add(each.erased());
@@ -180,7 +205,7 @@ final class TransferService {
 
   private void requireTransferable(OrderTicket ticket) {
     EventMetadata event = ticket.order().event();
-    if (!tickets.resale.of(event).transfers()) {
+    if (!resalePolicy.of(event).transfers()) {
       throw Problem.of(
               ProblemCode.RESALE_NOT_OFFERED,
               "Event " + event.key() + " does not allow transfers. Ask the organiser.")
@@ -189,7 +214,7 @@ final class TransferService {
     if (ticket.held().offered()) {
       throw Problem.of(Rejection.RETURN_PENDING, ticket.order().order().reference()).thrown();
     }
-    ticket.requireUnencumbered(tickets.scans, disputes);
+    ticket.requireUnencumbered(scans, disputes);
   }
 
   /** The changes that update a recipient and queue an email, which must be made together. */
@@ -200,8 +225,7 @@ final class TransferService {
   private List<PersonalDataChange> notifying(
       Stored stored, Recipient next, String kind, long number, boolean byStaff) {
     QueuedEmail email =
-        new QueuedEmail(
-            next.event(), next.subject(), MAIL + kind, number, context.time().millis(), byStaff);
+        new QueuedEmail(next.event(), next.subject(), MAIL + kind, number, time.millis(), byStaff);
     return List.of(
         stored.replacedBy(next.notified(kind, number), stored.endsWallMillis()),
         MailOutbox.queueing(stored.workspace(), stored.group(), email, stored.endsWallMillis()));
@@ -238,17 +262,12 @@ final class TransferService {
       throw unknown();
     }
     requireTransferable(ticket);
-    context
-        .personalData()
-        .change(
-            List.of(
-                invitation.replacedBy(
-                    recipient
-                        .accepting(context.time().millis(), name)
-                        .at(recipient.event(), placeOf(ticket)),
-                    invitation.endsWallMillis())));
-    orders.operations.changeTicket(
-        order, TicketAction.TRANSFER, ticket.place(), recipient.transfer());
+    personalData.change(
+        List.of(
+            invitation.replacedBy(
+                recipient.accepting(time.millis(), name).at(recipient.event(), placeOf(ticket)),
+                invitation.endsWallMillis())));
+    operations.changeTicket(order, TicketAction.TRANSFER, ticket.place(), recipient.transfer());
   }
 
   static boolean isAccepted(Found order, Recipient recipient) {
@@ -257,14 +276,14 @@ final class TransferService {
 
   /** The order of a recipient's ticket; null if it is gone. */
   @Nullable Found orderOf(Stored stored) {
-    return orders.orders.findOrNull(
+    return orders.findOrNull(
         stored.workspace(), stored.recipient().event(), stored.recipient().reference());
   }
 
   /** The valid ticket that a recipient has or is invited to, under its own event; null for none. */
   @Nullable OrderTicket ticketOf(Found order, Recipient recipient) {
     OrderTicket ticket =
-        OrderTicket.find(order, tickets, held -> held.isOfTransfer(recipient.id()));
+        OrderTicket.find(order, holders, places, held -> held.isOfTransfer(recipient.id()));
     Evening other =
         ticket == null || ticket.place().event() == order.event().number()
             ? null
@@ -273,7 +292,7 @@ final class TransferService {
       return ticket;
     }
     EventMetadata event =
-        orders.orders.event(WorkspaceScope.of(order.event()), other.event(), recipient.reference());
+        orders.event(WorkspaceScope.of(order.event()), other.event(), recipient.reference());
     return new OrderTicket(
         new Found(event, order.order(), order.keys(), order.words(), order.logMillis()),
         ticket.held(),
@@ -306,10 +325,10 @@ final class TransferService {
     Venue venue = ticket.order().event().venueWith(object);
     String link =
         isAccepted(order, recipient)
-            ? tickets.access.link(
+            ? ticketAccess.link(
                 order.event(), recipient.reference(), order.order(), event.event(), ticket.place())
             : null;
-    Letterhead house = tickets.tickets.letterhead(order.event());
+    Letterhead house = tickets.letterhead(order.event());
     return new Transfer(
         event.name(),
         SeatLabelRowSplitter.label(venue.object(object)),
@@ -325,7 +344,7 @@ final class TransferService {
     PersonalDataStore.Kept buyer =
         ticket.held().transferred()
             ? null
-            : context.personalData().buyer(order.workspace(), order.group(), order.reference());
+            : personalData.buyer(order.workspace(), order.group(), order.reference());
     return GreetingName.of(buyer == null ? ticket.held().recipientName() : buyer.buyer().name());
   }
 

@@ -1,7 +1,5 @@
 package io.seatkeeper.server.api.resale;
 
-import static io.seatkeeper.server.api.context.CommandDispatcher.allowRejection;
-
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.chart.VenueObject;
 import io.seatkeeper.core.command.Bytes;
@@ -15,7 +13,6 @@ import io.seatkeeper.core.command.WaitingListCommand.Mode;
 import io.seatkeeper.core.command.WaitingListCommand.SetWaitingList;
 import io.seatkeeper.core.command.WaitingListCommand.StartOffer;
 import io.seatkeeper.core.engine.Limits;
-import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.pricing.Quote;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
@@ -25,12 +22,18 @@ import io.seatkeeper.core.waitinglist.WaitingListEntry;
 import io.seatkeeper.core.waitinglist.WaitingListEntry.Status;
 import io.seatkeeper.core.waitingroom.QueueDrawHasher;
 import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.context.EventArchive;
+import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.context.TokenLeaseConverter;
 import io.seatkeeper.server.api.mails.ContactMails;
+import io.seatkeeper.server.api.orders.BuyerRetentionPolicy;
 import io.seatkeeper.server.api.orders.OrderMapper;
-import io.seatkeeper.server.api.orders.OrdersFeature;
+import io.seatkeeper.server.api.orders.OrderService;
 import io.seatkeeper.server.api.payments.PaymentMethods;
 import io.seatkeeper.server.api.resale.ResaleBodies.EntryOffer;
 import io.seatkeeper.server.api.resale.ResaleBodies.OfferPrice;
@@ -44,13 +47,12 @@ import io.seatkeeper.server.api.tickets.OrderEventDetails.Evening;
 import io.seatkeeper.server.api.tickets.ResalePolicy;
 import io.seatkeeper.server.api.tickets.TicketService;
 import io.seatkeeper.server.api.waitingroom.QueueRequests;
-import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.auth.Secret;
 import io.seatkeeper.server.charts.SeatLabelRowSplitter;
-import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.ticketing.personaldata.MailAddress;
 import io.seatkeeper.server.ticketing.personaldata.MailOutbox;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import io.seatkeeper.server.ticketing.personaldata.QueuedEmail;
 import io.seatkeeper.server.ticketing.personaldata.UndeliveredMails;
 import java.time.Duration;
@@ -77,8 +79,15 @@ final class WaitingListService {
 
   private static final Duration CATCH_UP = Duration.ofSeconds(5);
 
-  private final ApiContext context;
-  private final OrdersFeature orders;
+  private final Shard catalogue;
+  private final PersonalDataStore personalData;
+  private final EventDirectory events;
+  private final EventArchive archive;
+  private final CommandDispatcher dispatcher;
+  private final TokenLeaseConverter leases;
+  private final TimeSource time;
+  private final OrderService orders;
+  private final BuyerRetentionPolicy retention;
   private final ResalePolicy policy;
   private final OrderEventDetails details;
   private final WaitingContacts contacts;
@@ -86,17 +95,31 @@ final class WaitingListService {
   private final PromoCodeStore codes;
 
   WaitingListService(
-      ApiContext context,
-      OrdersFeature orders,
+      Shard catalogue,
+      PersonalDataStore personalData,
+      EventDirectory events,
+      EventArchive archive,
+      CommandDispatcher dispatcher,
+      TokenLeaseConverter leases,
+      TimeSource time,
+      OrderService orders,
+      BuyerRetentionPolicy retention,
       ResalePolicy policy,
       OrderEventDetails details,
       WaitingContacts contacts,
       PaymentMethods methods,
       PromoCodeStore codes) {
+    this.orders = orders;
+    this.retention = retention;
+    this.catalogue = catalogue;
+    this.personalData = personalData;
+    this.events = events;
+    this.archive = archive;
+    this.dispatcher = dispatcher;
+    this.leases = leases;
+    this.time = time;
     this.methods = methods;
     this.codes = codes;
-    this.context = context;
-    this.orders = orders;
     this.policy = policy;
     this.details = details;
     this.contacts = contacts;
@@ -106,7 +129,7 @@ final class WaitingListService {
   <T extends @Nullable Object> T read(
       EventMetadata event, BiFunction<ShardView, EventView, T> reading) {
     for (int attempt = 0; attempt < 2; attempt++) {
-      EventMetadata home = attempt == 0 ? event : context.events().findAgain(event);
+      EventMetadata home = attempt == 0 ? event : events.findAgain(event);
       List<T> read =
           home.shard()
               .read(
@@ -145,7 +168,7 @@ final class WaitingListService {
     }
     if (read(event, (_, seen) -> seen.waitingList().header().mode()) != mode(event)) {
       // A node that lags behind must not undo a pause.
-      CommandDispatcher.catchUp(List.of(context.catalogue()), CATCH_UP);
+      CommandDispatcher.catchUp(List.of(catalogue), CATCH_UP);
       send(event, new SetWaitingList(event.number(), mode(event)));
     }
   }
@@ -167,7 +190,7 @@ final class WaitingListService {
   }
 
   boolean canBePaid(EventMetadata event) {
-    return !methods.areExhausted(event, context.time().instant())
+    return !methods.areExhausted(event, time.instant())
         || PromoCodeStore.pricesOf(event).prices().stream().allMatch(price -> price.amount() == 0);
   }
 
@@ -192,14 +215,11 @@ final class WaitingListService {
   /** The pseudonym of an address. Variants of one mailbox share it. */
   long idOf(EventMetadata event, String mail) {
     return HexFormat.fromHexDigitsToLong(
-        orders.orders.keysOf(event).addressId(scope(event), MailAddress.mailbox(mail)), 0, 16);
+        orders.keysOf(event).addressId(scope(event), MailAddress.mailbox(mail)), 0, 16);
   }
 
   String keyOf(EventMetadata event, long id) {
-    return orders
-        .orders
-        .keysOf(event)
-        .mailCode(event.group(), scope(event), WaitingContacts.id(id));
+    return orders.keysOf(event).mailCode(event.group(), scope(event), WaitingContacts.id(id));
   }
 
   /** A later event may reuse the key. */
@@ -222,8 +242,8 @@ final class WaitingListService {
    */
   void request(EventMetadata event, Contact wanted, boolean byStaff) throws InterruptedException {
     long id = idOf(event, wanted.mail());
-    long now = context.time().millis();
-    long ends = orders.times.endWallMillis(event.workspace(), event.key(), false);
+    long now = time.millis();
+    long ends = retention.endWallMillis(event.workspace(), event.key(), false);
     List<PersonalDataChange> changes = new ArrayList<>();
     if (!isActive(event, id) || contacts.find(event, id) == null) {
       changes.add(
@@ -236,7 +256,7 @@ final class WaitingListService {
             new QueuedEmail(
                 event.key(), WaitingContacts.id(id), CONFIRMATION_MAIL, 1, now, byStaff),
             ends));
-    context.personalData().change(changes);
+    personalData.change(changes);
   }
 
   private boolean isActive(EventMetadata event, long id) {
@@ -253,14 +273,11 @@ final class WaitingListService {
       return;
     }
     applySettings(event);
-    long ends = orders.times.endWallMillis(event.workspace(), event.key(), true);
+    long ends = retention.endWallMillis(event.workspace(), event.key(), true);
     Contact confirmed = new Contact(wanted.mail(), event.key(), wanted.request(), true, 0);
-    context
-        .personalData()
-        .change(
-            List.of(
-                WaitingContacts.storing(
-                    event, id, PersonalDataChange.ANY_REVISION, ends, confirmed)));
+    personalData.change(
+        List.of(
+            WaitingContacts.storing(event, id, PersonalDataChange.ANY_REVISION, ends, confirmed)));
     QueuePlace queue = wanted.request().queue();
     send(
         event,
@@ -283,17 +300,15 @@ final class WaitingListService {
   void leave(EventMetadata event, long id) throws InterruptedException {
     send(event, new LeaveWaitingList(event.number(), id));
     contacts.forget(event, id);
-    UndeliveredMails failures = new UndeliveredMails(context.personalData(), context.time());
-    context
-        .personalData()
-        .change(failures.erasure(event.workspace(), event.group(), WaitingContacts.id(id)));
+    UndeliveredMails failures = new UndeliveredMails(personalData, time);
+    personalData.change(failures.erasure(event.workspace(), event.group(), WaitingContacts.id(id)));
   }
 
   /** When an offer would expire if its time started now. */
   Instant deadline(EventMetadata event) {
     ResalePolicy.Current current = policy.of(event);
     return OfferDeadline.of(
-        context.time().instant(),
+        time.instant(),
         current.offerTime(),
         ZoneId.of(details(event).show().timeZone()),
         current.closes());
@@ -302,8 +317,7 @@ final class WaitingListService {
   /** Starts an offer's time, unless it has started. */
   Reply start(EventMetadata event, WaitingListEntry entry) throws InterruptedException {
     long millis =
-        Math.max(
-            Limits.AFTER_ORDER_MILLIS, deadline(event).toEpochMilli() - context.time().millis());
+        Math.max(Limits.AFTER_ORDER_MILLIS, deadline(event).toEpochMilli() - time.millis());
     return ask(
         event,
         where ->
@@ -335,18 +349,18 @@ final class WaitingListService {
     return new EntryOffer(
         places,
         entry.status() == Status.OFFERED
-            ? context.time().instant().plusMillis(left).truncatedTo(ChronoUnit.SECONDS).toString()
+            ? time.instant().plusMillis(left).truncatedTo(ChronoUnit.SECONDS).toString()
             : null,
         withToken
             ? TicketService.signerOf(event.shard(), event.workspace())
-                .again(token.token(), context.leases().nowMillis(), left, "")
+                .again(token.token(), leases.nowMillis(), left, "")
                 .text()
             : null,
         fan == null ? null : fan.contact().mail(),
         quote == null
             ? null
             : new OfferPrice(
-                new OrderMapper(context.archive(), event.shard()).lines(quote.lines()),
+                new OrderMapper(archive, event.shard()).lines(quote.lines()),
                 quote.total(),
                 quote.currency(),
                 PriceBodies.digits(quote.currency())));
@@ -358,7 +372,6 @@ final class WaitingListService {
 
   private Reply ask(EventMetadata event, Function<EventMetadata, WaitingListCommand> command)
       throws InterruptedException {
-    return 
-                context.dispatcher().submit(event, where -> Request.unkeyed(command.apply(where)));
+    return dispatcher.submit(event, where -> Request.unkeyed(command.apply(where)));
   }
 }

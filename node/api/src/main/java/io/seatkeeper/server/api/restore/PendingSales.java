@@ -5,17 +5,20 @@ import static io.seatkeeper.server.api.context.CommandDispatcher.allowRejection;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.WorkspaceScope;
-import io.seatkeeper.server.api.mails.MailsFeature;
+import io.seatkeeper.server.api.mails.AbandonedMails;
+import io.seatkeeper.server.api.mails.NotificationService;
 import io.seatkeeper.server.api.orders.OrderService;
 import io.seatkeeper.server.api.quarantine.LaterSale;
 import io.seatkeeper.server.api.quarantine.LaterSale.LaterOrder;
 import io.seatkeeper.server.api.quarantine.LaterSales;
+import io.seatkeeper.server.api.quarantine.Restores;
 import io.seatkeeper.server.api.restore.RestoreBodies.ReconciliationRequest;
 import io.seatkeeper.server.api.restore.RestoreBodies.ReconciliationResult;
 import io.seatkeeper.server.api.restore.RestoreBodies.SaleConflict;
-import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.auth.OrderKeys;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemException;
@@ -33,28 +36,43 @@ final class PendingSales {
   private static final int MAX_CONFLICTS = 1_000;
   private static final Duration CATCH_UP = Duration.ofSeconds(5);
 
-  private final ApiContext context;
+  private final ShardRouter shards;
+  private final EventDirectory events;
+  private final Restores restores;
+  private final CommandDispatcher dispatcher;
   private final LaterSales store;
   private final OrderService orders;
-  private final MailsFeature mails;
+  private final NotificationService notifications;
+  private final AbandonedMails abandonedMails;
 
-  PendingSales(ApiContext context, OrderService orders, MailsFeature mails) {
-    this.context = context;
-    this.store = context.restores().laterSales();
+  PendingSales(
+      ShardRouter shards,
+      EventDirectory events,
+      Restores restores,
+      CommandDispatcher dispatcher,
+      OrderService orders,
+      NotificationService notifications,
+      AbandonedMails abandonedMails) {
+    this.shards = shards;
+    this.events = events;
+    this.restores = restores;
+    this.dispatcher = dispatcher;
+    this.notifications = notifications;
+    this.abandonedMails = abandonedMails;
+    this.store = restores.laterSales();
     this.orders = orders;
-    this.mails = mails;
   }
 
   ReconciliationResult decide(String workspace, ReconciliationRequest request)
       throws InterruptedException {
-    if (context.restores().latest() != null) {
-      CommandDispatcher.catchUp(context.shards().shards(), CATCH_UP);
+    if (restores.latest() != null) {
+      CommandDispatcher.catchUp(shards.shards(), CATCH_UP);
     }
     String event = request.event();
     if (event != null
         && store.pending(workspace).noneMatch(sale -> sale.eventKey().equals(event))) {
       // A mistyped key is refused, so that nobody takes it for an event without later sales.
-      var _ = context.events().findKept(WorkspaceScope.of(workspace), event);
+      var _ = events.findKept(WorkspaceScope.of(workspace), event);
     }
     boolean apply = request.decision().equals("apply");
     Set<String> references = request.orders() == null ? null : references(request.orders());
@@ -68,7 +86,9 @@ final class PendingSales {
         store.pending(workspace).collect(Collectors.groupingBy(LaterSale::group)).values()) {
       List<LaterSale> chosen = group.stream().filter(wanted).toList();
       Map<String, String> reasons =
-          chosen.isEmpty() ? Map.of() : new Reconciliation(context, apply, group).decide(chosen);
+          chosen.isEmpty()
+              ? Map.of()
+              : new Reconciliation(shards, dispatcher, apply, group).decide(chosen);
       for (LaterSale sale : chosen) {
         String reason = reasons.get(sale.key());
         if (reason == null) {
@@ -97,7 +117,7 @@ final class PendingSales {
             .entrySet()) {
       List<LaterSale> discarded = apply ? List.of() : document.getValue();
       for (LaterSale sale : discarded) {
-        mails.abandoned.forget(workspace, sale);
+        abandonedMails.forget(workspace, sale);
       }
       rewrite(workspace, document.getKey(), document.getValue(), apply);
       for (LaterSale sale : discarded) {
@@ -124,8 +144,7 @@ final class PendingSales {
       }
       Request request =
           Request.unkeyed(LaterSales.store(workspace, document, stored.revision(), kept));
-      if (!(allowRejection(() -> context.dispatcher().submit(context.catalogue(), request))
-              .outcome()
+      if (!(allowRejection(() -> dispatcher.submit(shards.catalogue(), request)).outcome()
           instanceof Refused refused)) {
         return;
       }
@@ -140,7 +159,7 @@ final class PendingSales {
     LaterOrder order = sale.order();
     try {
       if (order != null && order.replacesMillis() != 0) {
-        mails.desk.look(
+        notifications.look(
             orders.find(WorkspaceScope.of(workspace), sale.eventKey(), sale.reference()));
       }
     } catch (ProblemException e) {

@@ -1,8 +1,8 @@
 package io.seatkeeper.server.api.restore;
 
 import io.seatkeeper.replication.time.ScheduledTask;
-import io.seatkeeper.server.api.wiring.ApiContext;
-import io.seatkeeper.server.api.wiring.ApiFeature;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.server.api.quarantine.Restores;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
@@ -10,6 +10,7 @@ import io.seatkeeper.server.route.RouteTrait;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import io.vertx.core.http.HttpMethod;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,29 +23,30 @@ public final class Quarantine implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Quarantine.class);
   private static final long EVERY_MILLIS = 200;
 
-  private final ApiContext context;
-  private final List<ApiFeature> features;
+  private final Restores restores;
+  private final Scheduler scheduler;
+  private final List<Consumer<Scheduler>> starts;
   private final @Nullable ScheduledTask watch;
   private boolean started;
   private boolean warned;
 
   /** Starts the features now, or as soon as the cluster is released. */
-  public Quarantine(ApiContext context, List<ApiFeature> features) {
-    this.context = context;
-    this.features = features;
+  public Quarantine(Restores restores, Scheduler scheduler, List<Consumer<Scheduler>> starts) {
+    this.restores = restores;
+    this.scheduler = scheduler;
+    this.starts = starts;
     startIfReleased();
     this.watch =
         started
             ? null
-            : PeriodicTask.every(
-                context.scheduler(), EVERY_MILLIS, "quarantine", this::startIfReleased);
+            : PeriodicTask.every(scheduler, EVERY_MILLIS, "quarantine", this::startIfReleased);
   }
 
   private void startIfReleased() {
-    if (!started && context.restores().isReleased()) {
+    if (!started && restores.isReleased()) {
       started = true;
-      features.forEach(feature -> feature.start(context.scheduler()));
-    } else if (!warned && context.restores().wasQuarantined()) {
+      starts.forEach(start -> start.accept(scheduler));
+    } else if (!warned && restores.wasQuarantined()) {
       warned = true;
       LOG.warn(
           "The cluster is quarantined: it sells and sends nothing until 'seatkeeper admin"
@@ -64,7 +66,7 @@ public final class Quarantine implements AutoCloseable {
   private Route guarded(Route route) {
     return route.withEndpoint(
         exchange -> {
-          if (context.restores().isQuarantined()) {
+          if (restores.isQuarantined()) {
             throw Problem.of(
                     ProblemCode.QUARANTINED,
                     "This cluster was restored from a backup, and is read-only until an operator"

@@ -12,10 +12,10 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.quarantine.LaterSale;
 import io.seatkeeper.server.api.quarantine.LaterSale.LaterOrder;
 import io.seatkeeper.server.api.quarantine.LaterSale.LaterPlace;
-import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.problem.Problem;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -37,7 +37,7 @@ final class Reconciliation {
   /** Sales per log entry. */
   private static final int BATCH = 200;
 
-  private final ApiContext context;
+  private final CommandDispatcher dispatcher;
   private final boolean apply;
   private final Shard shard;
 
@@ -57,10 +57,14 @@ final class Reconciliation {
    * @param apply false to discard
    * @param pending all of the group, chosen or not
    */
-  Reconciliation(ApiContext context, boolean apply, List<LaterSale> pending) {
-    this.context = context;
+  Reconciliation(
+      ShardRouter shardRouter,
+      CommandDispatcher dispatcher,
+      boolean apply,
+      List<LaterSale> pending) {
+    this.dispatcher = dispatcher;
     this.apply = apply;
-    this.shard = home(context.shards(), pending);
+    this.shard = home(shardRouter, pending);
     for (LaterSale sale : pending) {
       for (LaterPlace place : sale.places()) {
         if (shard.read(
@@ -182,7 +186,7 @@ final class Reconciliation {
     commands.addAll(shard.read(view -> WithheldSeats.unblock(view, batch)));
     for (Command command : commands) {
       Request request = Request.unkeyed(command).by(LaterSale.BY_RESTORE + series);
-      if (allowRejection(() -> context.dispatcher().submit(shard, request)).outcome()
+      if (allowRejection(() -> dispatcher.submit(shard, request)).outcome()
           instanceof Refused refused) {
         return refused;
       }

@@ -10,6 +10,8 @@ import static io.seatkeeper.server.route.RouteTrait.ALLOWED_IN_QUARANTINE;
 import io.seatkeeper.core.codec.OrderCodec;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.quarantine.LaterSale;
 import io.seatkeeper.server.api.quarantine.LaterSale.LaterOrder;
 import io.seatkeeper.server.api.quarantine.LaterSale.LaterPlace;
@@ -21,7 +23,6 @@ import io.seatkeeper.server.api.restore.RestoreBodies.ReconciliationRequest;
 import io.seatkeeper.server.api.restore.RestoreBodies.ReconciliationResult;
 import io.seatkeeper.server.api.restore.RestoreBodies.RestoreStatus;
 import io.seatkeeper.server.api.salesrules.PriceBodies;
-import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
@@ -37,13 +38,16 @@ final class RestoreEndpoints {
   private static final Logger LOG = LoggerFactory.getLogger(RestoreEndpoints.class);
   private static final String PATH = "/v1/restore";
 
-  private final ApiContext context;
+  private final Shard catalogue;
+  private final CommandDispatcher dispatcher;
   private final Restores restores;
   private final PendingSales pending;
 
-  RestoreEndpoints(ApiContext context, PendingSales pending) {
-    this.context = context;
-    this.restores = context.restores();
+  RestoreEndpoints(
+      Shard catalogue, Restores restores, CommandDispatcher dispatcher, PendingSales pending) {
+    this.catalogue = catalogue;
+    this.dispatcher = dispatcher;
+    this.restores = restores;
     this.pending = pending;
   }
 
@@ -132,7 +136,7 @@ final class RestoreEndpoints {
     Restores.Stored latest = restores.latest();
     if (latest != null && latest.restore().quarantined()) {
       Request promotion = Request.unkeyed(latest.restore().promoted().store(latest.workspace()));
-      context.dispatcher().submit(context.catalogue(), promotion);
+      dispatcher.submit(catalogue, promotion);
       LOG.info("The cluster was promoted: it sells and contacts outside services from now on");
     }
     return status(exchange);

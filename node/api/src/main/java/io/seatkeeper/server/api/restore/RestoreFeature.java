@@ -1,18 +1,35 @@
 package io.seatkeeper.server.api.restore;
 
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.server.api.mails.AbandonedMails;
+import io.seatkeeper.server.api.mails.NotificationService;
+import io.seatkeeper.server.api.orders.OrderService;
+import io.seatkeeper.server.api.quarantine.Restores;
 import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.wiring.ApiFeature;
-import io.seatkeeper.server.api.mails.MailsFeature;
-import io.seatkeeper.server.api.orders.OrdersFeature;
-import io.seatkeeper.server.api.quarantine.Restores;
 
 /** The routes and metrics of a restored cluster. */
 public final class RestoreFeature extends ApiFeature {
-  public RestoreFeature(ApiContext context, OrdersFeature orders, MailsFeature mails) {
+  public RestoreFeature(
+      ApiContext context,
+      OrderService orders,
+      NotificationService notifications,
+      AbandonedMails abandonedMails) {
     Restores restores = context.restores();
     addRoutes(
-        new RestoreEndpoints(context, new PendingSales(context, orders.orders, mails)).routes());
+        new RestoreEndpoints(
+                context.catalogue(),
+                context.restores(),
+                context.dispatcher(),
+                new PendingSales(
+                    context.shards(),
+                    context.events(),
+                    context.restores(),
+                    context.dispatcher(),
+                    orders,
+                    notifications,
+                    abandonedMails))
+            .routes());
     context
         .metrics()
         .gauge(

@@ -1,6 +1,5 @@
 package io.seatkeeper.server.api.salesrules;
 
-import io.seatkeeper.server.problem.Problems;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.core.command.Caller;
@@ -8,8 +7,7 @@ import io.seatkeeper.core.command.SaleSchedule.PresaleWindow;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.auth.WorkspaceKeys;
-import io.seatkeeper.server.problem.Problem;
-import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.text.NormalizedText;
 import java.util.HexFormat;
 import java.util.List;
@@ -40,11 +38,13 @@ public record PresaleCode(String hash, String earlierHash) {
     if (plain.length() < SaleRequests.LEAST_CODE
         || plain.length() > SaleRequests.CODE
         || seen.isEmpty()) {
-      throw Problems.invalidValue(place, "A presale code must have "
-                  + SaleRequests.LEAST_CODE
-                  + " to "
-                  + SaleRequests.CODE
-                  + " characters, not counting surrounding spaces.");
+      throw Problems.invalidValue(
+          place,
+          "A presale code must have "
+              + SaleRequests.LEAST_CODE
+              + " to "
+              + SaleRequests.CODE
+              + " characters, not counting surrounding spaces.");
     }
     return new PresaleCode(sha256(seen), sha256(plain));
   }

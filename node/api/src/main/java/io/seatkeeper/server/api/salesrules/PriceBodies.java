@@ -1,6 +1,5 @@
 package io.seatkeeper.server.api.salesrules;
 
-import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.core.command.OrderCode;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.command.Prices.Price;
@@ -15,8 +14,7 @@ import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.ResponseSchema;
 import io.seatkeeper.server.live.LiveAnnouncement;
-import io.seatkeeper.server.problem.Problem;
-import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Currency;
@@ -196,10 +194,12 @@ public final class PriceBodies {
      */
     public Prices checked(Prices current) {
       if (!currency.isEmpty() && digits(currency) < 0) {
-        throw Problems.invalidValue("/currency", "Unsupported currency "
-                    + currency
-                    + ". Use an ISO 4217 code of three capital letters, such as EUR, or an empty"
-                    + " string for a free event.");
+        throw Problems.invalidValue(
+            "/currency",
+            "Unsupported currency "
+                + currency
+                + ". Use an ISO 4217 code of three capital letters, such as EUR, or an empty"
+                + " string for a free event.");
       }
       List<TicketType> types = new ArrayList<>();
       for (TypeOfTicket type : ticketTypes) {

@@ -1,6 +1,5 @@
 package io.seatkeeper.server.api.salesrules;
 
-import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.core.command.Caller;
 import io.seatkeeper.core.command.OrderCode;
 import io.seatkeeper.core.command.OrderItem;
@@ -18,6 +17,7 @@ import io.seatkeeper.server.auth.HoldToken;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -101,8 +101,10 @@ public final class PromoCodeValidator {
       return presaleCode(exchange, about, presaleCode).buyer(about);
     }
     if (presaleCode != null) {
-      throw Problems.invalidValue(PRESALE_CODE, "Presale codes are for buyers using the public key. With the secret key, specify the"
-                  + " channels instead.");
+      throw Problems.invalidValue(
+          PRESALE_CODE,
+          "Presale codes are for buyers using the public key. With the secret key, specify the"
+              + " channels instead.");
     }
     return Caller.ORGANISER;
   }

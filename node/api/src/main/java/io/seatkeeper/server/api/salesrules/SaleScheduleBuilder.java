@@ -1,10 +1,8 @@
 package io.seatkeeper.server.api.salesrules;
 
-import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.core.command.SaleSchedule;
 import io.seatkeeper.core.command.SaleSchedule.PresaleWindow;
-import io.seatkeeper.server.problem.Problem;
-import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -62,7 +60,8 @@ public final class SaleScheduleBuilder {
     if (hashes.size() == 1) {
       return hashes.getFirst();
     }
-    throw Problems.invalidValue(place, "This presale needs a code: its channel has no existing code, or more than one.");
+    throw Problems.invalidValue(
+        place, "This presale needs a code: its channel has no existing code, or more than one.");
   }
 
   private static List<String> hashes(SaleSchedule schedule, Predicate<PresaleWindow> wanted) {
@@ -87,8 +86,10 @@ public final class SaleScheduleBuilder {
     } catch (DateTimeException _) {
       // Said below, with what it should be.
     }
-    throw Problems.invalidValue(place, "The time must be after 1970, in ISO 8601 with an offset, such as"
-                + " 2026-12-01T10:00:00Z.");
+    throw Problems.invalidValue(
+        place,
+        "The time must be after 1970, in ISO 8601 with an offset, such as"
+            + " 2026-12-01T10:00:00Z.");
   }
 
   /**
@@ -101,7 +102,9 @@ public final class SaleScheduleBuilder {
       return "";
     }
     if (!TIME_ZONES.contains(name)) {
-      throw Problems.invalidValue("/timeZone", "The time zone must be an IANA name, such as Europe/Zurich. Omit it for UTC.");
+      throw Problems.invalidValue(
+          "/timeZone",
+          "The time zone must be an IANA name, such as Europe/Zurich. Omit it for UTC.");
     }
     return name;
   }

@@ -7,23 +7,47 @@ import io.seatkeeper.server.api.wiring.ApiFeature;
 
 /** Sales, prices and codes, for the features that sell. */
 public final class SalesRulesFeature extends ApiFeature {
-  public final SaleBodies sales;
-  public final PromoCodeStore codes;
-  public final PromoCodeValidator codeDesk;
-  public final SaleRequestSupport sale;
-  public final DocumentStore<CheckoutSettings> checkout;
-  public final OnlineSaleGate onlineSale;
+  private final SaleBodies saleBodies;
+  private final PromoCodeStore promoCodes;
+  private final PromoCodeValidator codeValidator;
+  private final SaleRequestSupport saleRequests;
+  private final DocumentStore<CheckoutSettings> checkoutSettings;
+  private final OnlineSaleGate onlineSale;
 
   public SalesRulesFeature(ApiContext context) {
-    sales = new SaleBodies(context.time()::millis);
-    codes = new PromoCodeStore(context.stores());
-    codeDesk =
+    saleBodies = new SaleBodies(context.time()::millis);
+    promoCodes = new PromoCodeStore(context.stores());
+    codeValidator =
         new PromoCodeValidator(
-            codes, new CodeGuessLimiter(context.proxies(), context.time()), context.time());
-    sale = new SaleRequestSupport(context.events(), context.dispatcher(), codeDesk);
-    checkout = context.stores().of(CheckoutBodies.SETTINGS);
+            promoCodes, new CodeGuessLimiter(context.proxies(), context.time()), context.time());
+    saleRequests = new SaleRequestSupport(context.events(), context.dispatcher(), codeValidator);
+    checkoutSettings = context.stores().of(CheckoutBodies.SETTINGS);
     onlineSale = new OnlineSaleGate(context.time());
-    announce(sales.announcement());
-    announce(PriceBodies.announcement(codes, context.time()));
+    announce(saleBodies.announcement());
+    announce(PriceBodies.announcement(promoCodes, context.time()));
+  }
+
+  public SaleBodies saleBodies() {
+    return saleBodies;
+  }
+
+  public PromoCodeStore promoCodes() {
+    return promoCodes;
+  }
+
+  public PromoCodeValidator codeValidator() {
+    return codeValidator;
+  }
+
+  public SaleRequestSupport saleRequests() {
+    return saleRequests;
+  }
+
+  public DocumentStore<CheckoutSettings> checkoutSettings() {
+    return checkoutSettings;
+  }
+
+  public OnlineSaleGate onlineSale() {
+    return onlineSale;
   }
 }

@@ -1,6 +1,5 @@
 package io.seatkeeper.server.api.salesrules;
 
-import io.seatkeeper.server.problem.Problems;
 import io.avaje.jsonb.Json;
 import io.seatkeeper.core.command.Prices.TicketType;
 import io.seatkeeper.core.command.Prices.Tier;
@@ -8,8 +7,7 @@ import io.seatkeeper.core.engine.Limits;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.json.ResponseSchema;
-import io.seatkeeper.server.problem.Problem;
-import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -68,16 +66,19 @@ public final class TierBodies {
                 .findFirst()
                 .orElseThrow(
                     () ->
-                        Problems.invalidValue(place + "/after", "A tier can only follow a ticket type that is listed before it."))
+                        Problems.invalidValue(
+                            place + "/after",
+                            "A tier can only follow a ticket type that is listed before it."))
                 .tier();
         if (before.quantity() == 0 && before.untilWallMillis() == 0) {
-          throw Problems.invalidValue(place + "/after", "The tier would never open. Give " + after + " a quantity or an end date.");
+          throw Problems.invalidValue(
+              place + "/after",
+              "The tier would never open. Give " + after + " a quantity or an end date.");
         }
       }
       return new Tier(quantity == null ? 0 : quantity, starts, ends, after == null ? "" : after);
     }
-
-    }
+  }
 
   /** Whether a ticket type can be ordered now. */
   @Json

@@ -1,6 +1,5 @@
 package io.seatkeeper.server.api.seats;
 
-import io.seatkeeper.server.problem.Problems;
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.server.route.RouteAccess.PUBLIC;
 import static io.seatkeeper.server.route.RouteScope.EVENT;
@@ -28,8 +27,7 @@ import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.exchange.Route.Step;
-import io.seatkeeper.server.problem.Problem;
-import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
 import java.util.List;
 
 /** Endpoints that hold specific objects or the best available. */

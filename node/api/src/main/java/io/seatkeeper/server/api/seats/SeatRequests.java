@@ -127,20 +127,28 @@ public final class SeatRequests {
   /** Objects of several events to sell. */
   @Json
   @ApiDoc
-  public record BookAcross(@ApiDoc(SELECTIONS) @FieldLimits(most = 100) List<EventObjects> selections, @ApiDoc("Books objects held by this token. Without it, available objects are booked.")
+  public record BookAcross(
+      @ApiDoc(SELECTIONS) @FieldLimits(most = 100) List<EventObjects> selections,
+      @ApiDoc("Books objects held by this token. Without it, available objects are booked.")
           @FieldLimits(least = 1, most = CommonRequests.TOKEN)
-          @Nullable String holdToken, @ApiDoc(
+          @Nullable String holdToken,
+      @ApiDoc(
               "The order's reference. Booking the same objects with it again never has any effect."
                   + " Defaults to a reference derived from the idempotency key.")
           @FieldLimits(least = 1, most = CommonRequests.ORDER)
-          @Nullable String order, @ApiDoc(
+          @Nullable String order,
+      @ApiDoc(
               "The shop's pseudonym for the buyer, counted against purchase limits; no personal"
                   + " data.")
           @FieldLimits(least = 1, most = 64)
-          @Nullable String buyer, @ApiDoc(value = CHANNELS, each = "A channel's key.")
+          @Nullable String buyer,
+      @ApiDoc(value = CHANNELS, each = "A channel's key.")
           @FieldLimits(most = 32, each = CommonRequests.CHANNEL)
-          @Nullable List<String> channels, @ApiDoc(IGNORE_CHANNELS) @Nullable Boolean ignoreChannels, @ApiDoc(CommonRequests.PRESALE_CODE) @FieldLimits(least = 1, most = 64)
-          @Nullable String presaleCode) implements SaleRequest.ChannelFields {}
+          @Nullable List<String> channels,
+      @ApiDoc(IGNORE_CHANNELS) @Nullable Boolean ignoreChannels,
+      @ApiDoc(CommonRequests.PRESALE_CODE) @FieldLimits(least = 1, most = 64)
+          @Nullable String presaleCode)
+      implements SaleRequest.ChannelFields {}
 
   /** Objects of one event to free. */
   @Json

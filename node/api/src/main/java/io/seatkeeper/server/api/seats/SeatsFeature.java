@@ -1,17 +1,21 @@
 package io.seatkeeper.server.api.seats;
 
+import io.seatkeeper.server.api.salesrules.OnlineSaleGate;
+import io.seatkeeper.server.api.salesrules.PromoCodeValidator;
 import io.seatkeeper.server.api.salesrules.SaleRequestSupport;
-import io.seatkeeper.server.api.salesrules.SalesRulesFeature;
 import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.wiring.ApiFeature;
 
 /** The routes that hold, book, release and read seats. */
 public final class SeatsFeature extends ApiFeature {
-  public SeatsFeature(ApiContext context, SalesRulesFeature terms) {
-    SaleRequestSupport sale = terms.sale;
+  public SeatsFeature(
+      ApiContext context,
+      PromoCodeValidator codeValidator,
+      SaleRequestSupport sale,
+      OnlineSaleGate onlineSale) {
     FreeEventGuard freeEventGuard = new FreeEventGuard(context.shards());
     onClose(freeEventGuard::close);
-    addRoutes(new HoldEndpoints(sale, terms.onlineSale, context.leases()).routes());
+    addRoutes(new HoldEndpoints(sale, onlineSale, context.leases()).routes());
     addRoutes(new BookingEndpoints(sale, freeEventGuard).routes());
     addRoutes(new ReleaseEndpoints(sale).routes());
     addRoutes(new StatusEndpoints(sale).routes());
@@ -29,7 +33,7 @@ public final class SeatsFeature extends ApiFeature {
     addRoutes(new SeatDetailsEndpoints(context.events()).routes());
     addRoutes(new ObjectPropertyUpdateEndpoint(context.events(), context.dispatcher()).route());
     addRoutes(new SeatAllocationEndpoint(context.events()).routes());
-    addRoutes(new WithheldSeatEndpoints(context.events(), terms.codeDesk, context.time()).routes());
+    addRoutes(new WithheldSeatEndpoints(context.events(), codeValidator, context.time()).routes());
     addRoutes(new SeatLabelLookupEndpoint(context.events()).route());
   }
 }

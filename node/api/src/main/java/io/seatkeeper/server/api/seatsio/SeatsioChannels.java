@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.seatsio;
 
-import io.seatkeeper.server.api.seatsio.SeatsioConfigFeature.Edit;
+import io.seatkeeper.server.api.seatsio.SeatsioConfigStore.Edit;
 import io.seatkeeper.server.api.seatsio.SeatsioEventConfig.NamedChannel;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
@@ -28,9 +28,9 @@ final class SeatsioChannels {
   private static final int MAX_CHANNELS = 1000;
 
   private final SeatsioEvents events;
-  private final SeatsioConfigFeature configs;
+  private final SeatsioConfigStore configs;
 
-  SeatsioChannels(SeatsioEvents events, SeatsioConfigFeature configs) {
+  SeatsioChannels(SeatsioEvents events, SeatsioConfigStore configs) {
     this.events = events;
     this.configs = configs;
   }

@@ -6,11 +6,15 @@ import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ChartView;
 import io.seatkeeper.replication.Shard;
-import io.seatkeeper.server.api.charts.ChartsFeature;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.server.api.charts.ChartDetailsStore;
+import io.seatkeeper.server.api.charts.ChartEndpoints;
+import io.seatkeeper.server.api.charts.DraftDrawingStore;
 import io.seatkeeper.server.api.charts.EventChartUpdater;
+import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.context.SetupListener;
 import io.seatkeeper.server.api.seatsio.SeatsioEvents.Listed;
-import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
@@ -32,21 +36,28 @@ import java.util.concurrent.ExecutionException;
 final class SeatsioCharts {
   private final Shard catalogue;
   private final SeatsioEvents events;
-  private final ChartsFeature houses;
-  private final SeatsioConfigFeature configs;
+  private final ChartEndpoints chartEndpoints;
+  private final DraftDrawingStore drawings;
+  private final ChartDetailsStore chartDetails;
+  private final SeatsioConfigStore configs;
   private final EventChartUpdater eventChartUpdater;
 
   SeatsioCharts(
-      ApiContext context,
+      ShardRouter shards,
+      SetupListener setups,
+      CommandDispatcher dispatcher,
       SeatsioEvents events,
-      SeatsioConfigFeature configs,
-      ChartsFeature houses) {
+      SeatsioConfigStore configs,
+      ChartEndpoints chartEndpoints,
+      DraftDrawingStore drawings,
+      ChartDetailsStore chartDetails) {
+    this.chartEndpoints = chartEndpoints;
+    this.drawings = drawings;
+    this.chartDetails = chartDetails;
     this.configs = configs;
-    this.catalogue = context.catalogue();
+    this.catalogue = shards.catalogue();
     this.events = events;
-    this.houses = houses;
-    this.eventChartUpdater =
-        new EventChartUpdater(context.shards(), context.dispatcher(), context.setups());
+    this.eventChartUpdater = new EventChartUpdater(shards, dispatcher, setups);
   }
 
   List<Route> routes() {
@@ -100,7 +111,7 @@ final class SeatsioCharts {
 
   /** A chart that an earlier release stored has no id: a constant one follows from its key. */
   private long id(ChartView chart) {
-    long stored = houses.details.of(chart.workspace(), chart.chart()).record().id();
+    long stored = chartDetails.of(chart.workspace(), chart.chart()).record().id();
     if (stored != 0) {
       return stored;
     }
@@ -190,7 +201,7 @@ final class SeatsioCharts {
   /** There, events show what is published. */
   private ApiResponse publish(Exchange exchange) throws InterruptedException, ExecutionException {
     ChartView chart = find(exchange);
-    if (!houses.charts.publish(exchange, chart.chart(), houses.drawings)) {
+    if (!chartEndpoints.publish(exchange, chart.chart(), drawings)) {
       throw SeatsioRequest.refusal(
           "The chart has no draft. Draw one in the box office, or save one with PUT"
               + " /v1/charts/{chart}/drawing.");

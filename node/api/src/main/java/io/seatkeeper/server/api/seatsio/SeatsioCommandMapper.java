@@ -18,7 +18,6 @@ import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.command.TokenLease;
 import io.seatkeeper.core.engine.Limits;
 import io.seatkeeper.core.outcome.Outcome.ObjectsHeld;
-import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
@@ -26,7 +25,6 @@ import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.TokenLeaseConverter;
 import io.seatkeeper.server.api.seatsio.SeatsioStatusChange.Target;
-import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.auth.HoldToken;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.problem.Problem;
@@ -58,9 +56,9 @@ final class SeatsioCommandMapper {
   private final CommandDispatcher dispatcher;
   private final TokenLeaseConverter tokenLeaseConverter;
 
-  SeatsioCommandMapper(ApiContext context) {
-    this.dispatcher = context.dispatcher();
-    this.tokenLeaseConverter = context.leases();
+  SeatsioCommandMapper(CommandDispatcher dispatcher, TokenLeaseConverter tokenLeaseConverter) {
+    this.dispatcher = dispatcher;
+    this.tokenLeaseConverter = tokenLeaseConverter;
   }
 
   /** A note's text, and the object that is to have it. */
@@ -401,6 +399,6 @@ final class SeatsioCommandMapper {
 
   private Reply send(EventMetadata event, RequestKey key, Function<EventMetadata, Command> command)
       throws InterruptedException {
-    return  dispatcher.submit(event, at -> new Request(command.apply(at), key));
+    return dispatcher.submit(event, at -> new Request(command.apply(at), key));
   }
 }

@@ -11,14 +11,17 @@ import io.seatkeeper.core.engine.Limits;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ChartView;
 import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.context.SetupListener;
 import io.seatkeeper.server.api.context.WorkspaceScope;
 import io.seatkeeper.server.api.events.DeletedEventDocuments;
 import io.seatkeeper.server.api.events.EventDeleter;
 import io.seatkeeper.server.api.events.EventShardAssigner;
 import io.seatkeeper.server.api.salesrules.PromoCodeStore;
 import io.seatkeeper.server.api.seatsio.SeatsioEvents.Outer;
-import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
@@ -48,24 +51,31 @@ final class SeatsioEventEndpoints {
           Limits.EXTENSIONS,
           SeatsioHoldTokens.LONGEST.toMillis());
 
-  private final ApiContext context;
+  private final ShardRouter shards;
+  private final SetupListener setups;
+  private final EventDirectory eventDirectory;
+  private final CommandDispatcher dispatcher;
   private final SeatsioEvents events;
-  private final SeatsioConfigFeature configs;
+  private final SeatsioConfigStore configs;
   private final EventShardAssigner assigner;
   private final DeletedEventDocuments documents;
 
   SeatsioEventEndpoints(
-      ApiContext context,
+      ShardRouter shards,
+      SetupListener setups,
+      EventDirectory eventDirectory,
+      CommandDispatcher dispatcher,
       SeatsioEvents events,
-      SeatsioConfigFeature configs,
+      SeatsioConfigStore configs,
       DeletedEventDocuments documents) {
+    this.shards = shards;
+    this.setups = setups;
+    this.eventDirectory = eventDirectory;
+    this.dispatcher = dispatcher;
     this.configs = configs;
-    this.context = context;
     this.events = events;
     this.documents = documents;
-    this.assigner =
-        new EventShardAssigner(
-            context.shards(), context.events(), context.dispatcher(), context.setups());
+    this.assigner = new EventShardAssigner(shards, eventDirectory, dispatcher, setups);
   }
 
   List<Route> routes() {
@@ -111,7 +121,7 @@ final class SeatsioEventEndpoints {
       throws InterruptedException {
     String workspace = exchange.credential().workspace();
     events.catchUpAll();
-    ChartView drawn = context.catalogue().read(view -> view.chart(workspace, chart));
+    ChartView drawn = shards.catalogue().read(view -> view.chart(workspace, chart));
     if (drawn == null) {
       throw Problem.of(Rejection.CHART_UNKNOWN, chart).thrown();
     }
@@ -133,7 +143,7 @@ final class SeatsioEventEndpoints {
       }
       requireSupported(request);
       if (isConfigured(request)) {
-        SeatsioConfigFeature.check(
+        SeatsioConfigStore.check(
             configured(request),
             SeatsioEventConfig.NONE,
             new SeatsioInventory(drawn.venue(), null));
@@ -146,7 +156,7 @@ final class SeatsioEventEndpoints {
       String name = request.text("name");
       RequestKey key = exchange.keys().requestKey(workspace, null, made.size());
       EventMetadata event =
-          context.dispatcher().whileMoving(() -> create(workspace, chart, outer, name, key));
+          dispatcher.whileMoving(() -> create(workspace, chart, outer, name, key));
       if (isConfigured(request)) {
         var _ = configs.edit(event, configured(request));
       }
@@ -169,9 +179,9 @@ final class SeatsioEventEndpoints {
             chart,
             place.chartVersion(),
             SETTINGS);
-    Reply reply = context.dispatcher().submit(place.shard(), new Request(command, key));
-    context.setups().carriedOut(command);
-    EventMetadata metadata = context.events().find(WorkspaceScope.of(workspace), inner);
+    Reply reply = dispatcher.submit(place.shard(), new Request(command, key));
+    setups.carriedOut(command);
+    EventMetadata metadata = eventDirectory.find(WorkspaceScope.of(workspace), inner);
     if (!reply.repeated()) {
       documents.makeWay(metadata);
     }
@@ -183,7 +193,7 @@ final class SeatsioEventEndpoints {
         .anyMatch(request.json()::containsKey);
   }
 
-  private static SeatsioConfigFeature.Edit configured(SeatsioRequest request) {
+  private static SeatsioConfigStore.Edit configured(SeatsioRequest request) {
     return (before, inventory) -> {
       SeatsioEventConfig config = before.withCategories(request, inventory.venue);
       JsonObject forSale = request.object("forSaleConfig");
@@ -258,12 +268,12 @@ final class SeatsioEventEndpoints {
   private ApiResponse delete(Exchange exchange) throws InterruptedException {
     EventMetadata metadata = events.latest(exchange);
     documents.requireDone(metadata);
-    new EventDeleter(context.dispatcher()).delete(metadata, false);
+    new EventDeleter(dispatcher).delete(metadata, false);
     documents.leave(metadata);
     return ApiResponse.empty(204);
   }
 
   private void send(EventMetadata metadata, Command command) throws InterruptedException {
-    context.dispatcher().submit(metadata, Request.unkeyed(command));
+    dispatcher.submit(metadata, Request.unkeyed(command));
   }
 }

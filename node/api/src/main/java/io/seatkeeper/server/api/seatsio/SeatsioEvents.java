@@ -11,12 +11,12 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.charts.ChartDetailsStore;
-import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.context.CommandDispatcher;
-import io.seatkeeper.server.api.documents.DocumentStore;
 import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.WorkspaceScope;
+import io.seatkeeper.server.api.documents.DocumentStore;
+import io.seatkeeper.server.api.documents.DocumentStores;
 import io.seatkeeper.server.auth.HoldToken;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.chartdetails.ChartDetails;
@@ -75,7 +75,7 @@ public final class SeatsioEvents {
   private final ShardRouter shards;
   private final EventDirectory events;
   private final DocumentStore<Outer> documents;
-  private final SeatsioConfigFeature configs;
+  private final SeatsioConfigStore configs;
   private final ChartDetailsStore details;
   private final Map<String, Indexed> indexed = new ConcurrentHashMap<>();
 
@@ -90,12 +90,17 @@ public final class SeatsioEvents {
 
   private record Indexed(long revision, SeatsioChartObjects.Details details) {}
 
-  SeatsioEvents(ApiContext context, SeatsioConfigFeature configs, ChartDetailsStore details) {
+  SeatsioEvents(
+      ShardRouter shards,
+      EventDirectory events,
+      DocumentStores stores,
+      SeatsioConfigStore configs,
+      ChartDetailsStore details) {
     this.configs = configs;
     this.details = details;
-    this.shards = context.shards();
-    this.events = context.events();
-    this.documents = context.stores().of(KIND);
+    this.shards = shards;
+    this.events = events;
+    this.documents = stores.of(KIND);
   }
 
   /** The key that an event gets here. */

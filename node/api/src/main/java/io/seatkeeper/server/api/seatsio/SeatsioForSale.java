@@ -5,7 +5,7 @@ import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.chart.VenueObject;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.context.EventMetadata;
-import io.seatkeeper.server.api.seatsio.SeatsioConfigFeature.Edit;
+import io.seatkeeper.server.api.seatsio.SeatsioConfigStore.Edit;
 import io.seatkeeper.server.api.seatsio.SeatsioEventConfig.ForSale;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
@@ -35,10 +35,10 @@ final class SeatsioForSale {
   private static final String EDIT = "edit-for-sale-config";
 
   private final SeatsioEvents events;
-  private final SeatsioConfigFeature configs;
+  private final SeatsioConfigStore configs;
   private final TimeSource time;
 
-  SeatsioForSale(SeatsioEvents events, SeatsioConfigFeature configs, TimeSource time) {
+  SeatsioForSale(SeatsioEvents events, SeatsioConfigStore configs, TimeSource time) {
     this.events = events;
     this.configs = configs;
     this.time = time;
@@ -89,7 +89,7 @@ final class SeatsioForSale {
     events.catchUpAll();
     for (String key : byEvent.fieldNames()) {
       EventMetadata event = events.find(exchange, key);
-      SeatsioConfigFeature.check(
+      SeatsioConfigStore.check(
           edit(SeatsioRequest.of(key, byEvent.getValue(key))),
           configs.of(event),
           SeatsioInventory.of(event));

@@ -13,7 +13,6 @@ import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.context.HoldTokenState;
 import io.seatkeeper.server.api.context.TokenLeaseConverter;
-import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.auth.HoldToken;
 import io.seatkeeper.server.auth.HoldTokenSigner;
 import io.seatkeeper.server.exchange.ApiResponse;
@@ -43,10 +42,11 @@ final class SeatsioHoldTokens {
   private final TokenLeaseConverter tokenLeaseConverter;
   private final SecureRandom random = new SecureRandom();
 
-  SeatsioHoldTokens(ApiContext context) {
-    this.shards = context.shards();
-    this.dispatcher = context.dispatcher();
-    this.tokenLeaseConverter = context.leases();
+  SeatsioHoldTokens(
+      ShardRouter shards, CommandDispatcher dispatcher, TokenLeaseConverter tokenLeaseConverter) {
+    this.shards = shards;
+    this.dispatcher = dispatcher;
+    this.tokenLeaseConverter = tokenLeaseConverter;
   }
 
   List<Route> routes() {

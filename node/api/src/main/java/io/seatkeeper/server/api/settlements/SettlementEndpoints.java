@@ -17,8 +17,6 @@ import io.seatkeeper.server.api.shows.OrganiserProfileStore;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.problem.Problem;
-import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.route.Content;
 import io.seatkeeper.server.ticketing.page.PageTexts;
@@ -182,7 +180,8 @@ final class SettlementEndpoints {
     try {
       return LocalDate.parse(Objects.requireNonNullElse(exchange.query(parameter), ""));
     } catch (DateTimeParseException _) {
-      throw Problems.invalidQuery(parameter, "The parameter " + parameter + " must be a date, such as 2027-03-31.");
+      throw Problems.invalidQuery(
+          parameter, "The parameter " + parameter + " must be a date, such as 2027-03-31.");
     }
   }
 
@@ -190,8 +189,8 @@ final class SettlementEndpoints {
     try {
       return ZoneId.of(Objects.requireNonNullElse(exchange.query(ZONE), "UTC"));
     } catch (DateTimeException _) {
-      throw Problems.invalidQuery(ZONE, "The time zone must be an IANA name, such as Europe/Berlin.");
+      throw Problems.invalidQuery(
+          ZONE, "The time zone must be an IANA name, such as Europe/Berlin.");
     }
   }
-
 }

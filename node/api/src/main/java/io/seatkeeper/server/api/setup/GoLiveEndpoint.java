@@ -1,6 +1,5 @@
 package io.seatkeeper.server.api.setup;
 
-import io.seatkeeper.server.problem.Problems;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
@@ -23,9 +22,9 @@ import io.seatkeeper.replication.personaldata.PersonalDataRecord;
 import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.documents.DocumentStore;
 import io.seatkeeper.server.api.documents.DocumentStore.Kept;
+import io.seatkeeper.server.api.documents.DocumentStores;
 import io.seatkeeper.server.api.setup.SetupBodies.RealStart;
 import io.seatkeeper.server.api.setup.SetupBodies.RealWorkspace;
-import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.exchange.ApiResponse;
@@ -40,7 +39,9 @@ import io.seatkeeper.server.lifecycle.DocumentOwner;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.rebalance.ShardProvisioner;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.concurrent.Semaphore;
@@ -68,11 +69,13 @@ public final class GoLiveEndpoint {
   /** What the keys are made of besides the trial's secret, so that each try tells the same. */
   private static final RequestKey FOUNDING = new RequestKey(0, 0, 0, 0);
 
-  private final ApiContext context;
+  private final Shard catalogue;
+  private final PersonalDataStore personalData;
+  private final CommandDispatcher dispatcher;
   private final ApiKeyCache keys;
   private final DataKinds kinds;
   private final GoLiveEventMover mover;
-  private final SetupFeature.CarryOver webhooks;
+  private final CarryOver webhooks;
   private final DocumentStore<Progress> progress;
 
   /** One at a time on a node. */
@@ -90,18 +93,29 @@ public final class GoLiveEndpoint {
     static final Progress NONE = new Progress("", false, List.of());
   }
 
+  /** Takes something to the live workspace that cannot be copied as it is. */
+  @FunctionalInterface
+  public interface CarryOver {
+    void carry(String trial, String live) throws InterruptedException;
+  }
+
   GoLiveEndpoint(
-      ApiContext context,
+      Shard catalogue,
+      PersonalDataStore personalData,
+      CommandDispatcher dispatcher,
+      DocumentStores stores,
       ApiKeyCache keys,
       GoLiveEventMover mover,
-      SetupFeature.CarryOver webhooks,
+      CarryOver webhooks,
       DataKinds kinds) {
+    this.catalogue = catalogue;
+    this.personalData = personalData;
+    this.dispatcher = dispatcher;
     this.kinds = kinds;
-    this.context = context;
     this.keys = keys;
     this.mover = mover;
     this.webhooks = webhooks;
-    this.progress = context.stores().of(PROGRESS);
+    this.progress = stores.of(PROGRESS);
   }
 
   Route route() {
@@ -112,7 +126,8 @@ public final class GoLiveEndpoint {
         .handle(this::start);
   }
 
-  static boolean isDone(Shard catalogue, String trial) {
+  /** Whether a test workspace has gone live. Not for event loops. */
+  public static boolean isDone(Shard catalogue, String trial) {
     Progress done =
         catalogue.read(
             view -> DocumentStore.read(view, trial, PROGRESS.prefix() + NAME, Progress.class));
@@ -126,8 +141,10 @@ public final class GoLiveEndpoint {
 
   private ApiResponse start(Exchange exchange) throws InterruptedException {
     if (!exchange.body(RealStart.class).endTrial()) {
-      throw Problems.invalidValue("/endTrial", "Going live ends the test workspace's events and orders. Confirm with endTrial:"
-                  + " true.");
+      throw Problems.invalidValue(
+          "/endTrial",
+          "Going live ends the test workspace's events and orders. Confirm with endTrial:"
+              + " true.");
     }
     RequestKey request = exchange.keys().privateRequestKey();
     String asked = request.identityHigh() + "/" + request.identityLow();
@@ -139,8 +156,7 @@ public final class GoLiveEndpoint {
       RealWorkspace answer =
           new RealWorkspace(
               real.workspace(), real.secretKey(), real.publicKey(), OnGoLive.skippedCategories());
-      return CommandDispatcher.stamped(
-              ApiResponse.json(201, answer), context.catalogue().status().token())
+      return CommandDispatcher.stamped(ApiResponse.json(201, answer), catalogue.status().token())
           .with("cache-control", "no-store");
     } finally {
       turn.release();
@@ -148,7 +164,7 @@ public final class GoLiveEndpoint {
   }
 
   private WorkspaceKeys move(String trial, String asked) throws InterruptedException {
-    List<WorkspaceView> all = context.catalogue().read(ShardView::workspaces);
+    List<WorkspaceView> all = catalogue.read(ShardView::workspaces);
     WorkspaceKeys real =
         keysAfter(
             all.stream().filter(each -> each.workspace().equals(trial)).findFirst().orElseThrow());
@@ -198,7 +214,7 @@ public final class GoLiveEndpoint {
     byte[] tokenSecret = new byte[TOKEN_SECRET_BYTES];
     new SecureRandom().nextBytes(tokenSecret);
     ask(
-        context.catalogue(),
+        catalogue,
         new CreateWorkspace(
             real.workspace(),
             Mode.LIVE,
@@ -208,7 +224,6 @@ public final class GoLiveEndpoint {
   }
 
   private void copy(String trial, String real) throws InterruptedException {
-    Shard catalogue = context.catalogue();
     ShardProvisioner provisioner = new ShardProvisioner(this::ask);
     for (ChartView newest : catalogue.read(view -> view.charts(trial))) {
       for (ChartView version : catalogue.read(view -> view.chartVersions(trial, newest.chart()))) {
@@ -222,25 +237,23 @@ public final class GoLiveEndpoint {
             new StorePaper(real, document.name(), PaperCommand.ANY_REVISION, document.bytes()));
       }
     }
-    for (PersonalDataRecord record : context.personalData().all(trial)) {
+    for (PersonalDataRecord record : personalData.all(trial)) {
       if (kinds.isCopiedOnGoLive(record)) {
-        context
-            .personalData()
-            .change(
-                List.of(
-                    new PersonalDataChange(
-                        real,
-                        record.kind(),
-                        record.key(),
-                        PersonalDataChange.ANY_REVISION,
-                        record.endsWallMillis(),
-                        record.bytes())));
+        personalData.change(
+            List.of(
+                new PersonalDataChange(
+                    real,
+                    record.kind(),
+                    record.key(),
+                    PersonalDataChange.ANY_REVISION,
+                    record.endsWallMillis(),
+                    record.bytes())));
       }
     }
     webhooks.carry(trial, real);
   }
 
   private Reply ask(Shard shard, Command command) throws InterruptedException {
-    return context.dispatcher().submit(shard, Request.unkeyed(command));
+    return dispatcher.submit(shard, Request.unkeyed(command));
   }
 }

@@ -7,14 +7,18 @@ import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.context.CommandDispatcher;
+import io.seatkeeper.server.api.context.EventArchive;
+import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.WorkspaceScope;
+import io.seatkeeper.server.api.events.DeletedEventDocuments;
+import io.seatkeeper.server.api.events.EventCopier;
 import io.seatkeeper.server.api.events.EventDeleter;
-import io.seatkeeper.server.api.events.EventsFeature;
-import io.seatkeeper.server.api.orders.OrdersFeature;
+import io.seatkeeper.server.api.orders.OrderOperations;
+import io.seatkeeper.server.api.orders.OrderService;
 import io.seatkeeper.server.api.receipts.TaxStore;
-import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import java.time.Duration;
 import java.util.List;
@@ -23,26 +27,45 @@ import java.util.List;
 final class GoLiveEventMover {
   private static final Duration CATCH_UP = Duration.ofSeconds(5);
 
-  private final ApiContext context;
-  private final EventsFeature events;
-  private final OrdersFeature orders;
+  private final ShardRouter shards;
+  private final EventDirectory eventDirectory;
+  private final EventArchive archive;
+  private final CommandDispatcher dispatcher;
+  private final EventCopier copier;
+  private final DeletedEventDocuments deletedDocuments;
+  private final OrderService orders;
+  private final OrderOperations operations;
   private final TaxStore taxes;
 
-  GoLiveEventMover(ApiContext context, EventsFeature events, OrdersFeature orders, TaxStore taxes) {
+  GoLiveEventMover(
+      ShardRouter shards,
+      EventDirectory eventDirectory,
+      EventArchive archive,
+      CommandDispatcher dispatcher,
+      EventCopier copier,
+      DeletedEventDocuments deletedDocuments,
+      OrderService orders,
+      OrderOperations operations,
+      TaxStore taxes) {
     this.orders = orders;
-    this.context = context;
-    this.events = events;
+    this.operations = operations;
+    this.copier = copier;
+    this.deletedDocuments = deletedDocuments;
+    this.shards = shards;
+    this.eventDirectory = eventDirectory;
+    this.archive = archive;
+    this.dispatcher = dispatcher;
     this.taxes = taxes;
   }
 
   /** What another node has done of the move must be known here. */
   void catchUp() {
-    CommandDispatcher.catchUp(context.shards().shards(), CATCH_UP);
+    CommandDispatcher.catchUp(shards.shards(), CATCH_UP);
   }
 
   /** The numbers of a trial's events. */
   List<Integer> of(String trial) {
-    return context.shards().ofEvents().stream()
+    return shards.ofEvents().stream()
         .flatMap(
             shard ->
                 shard
@@ -54,13 +77,13 @@ final class GoLiveEventMover {
 
   /** Repeats harmlessly: a deleted event still has all that the new one is made of. */
   void move(String trial, int number, String real) throws InterruptedException {
-    Shard shard = context.shards().having(number);
-    String key = context.archive().living(shard, number, EventView::key);
+    Shard shard = shards.having(number);
+    String key = archive.living(shard, number, EventView::key);
     if (shard != null && key != null) {
       if (numberOf(shard, trial, key) == number) {
-        end(context.events().find(WorkspaceScope.of(trial), key));
+        end(eventDirectory.find(WorkspaceScope.of(trial), key));
       }
-      int draft = events.copier.remake(shard, number, real, numberOf(shard, real, key));
+      int draft = copier.remake(shard, number, real, numberOf(shard, real, key));
       taxes.hand(trial, number, real, draft);
     }
   }
@@ -72,20 +95,20 @@ final class GoLiveEventMover {
 
   /** No money of a trial is real, so nobody has to return any before the event can go. */
   private void end(EventMetadata event) throws InterruptedException {
-    new EventDeleter(context.dispatcher()).pause(event);
+    new EventDeleter(dispatcher).pause(event);
     for (OrderView order : unsettled(event)) {
       if (order.state() == OrderState.OPEN || order.state().isBooked()) {
-        orders.operations.cancel(orders.orders.find(event, order.reference()), null);
+        operations.cancel(orders.find(event, order.reference()), null);
       }
     }
     for (OrderView order : unsettled(event)) {
-      orders.operations.refundAll(
-          orders.orders.find(event, order.reference()),
+      operations.refundAll(
+          orders.find(event, order.reference()),
           payment -> "trial/" + WorkspaceKeys.hash(payment).substring(0, 16),
           _ -> null);
     }
     send(event, new DeleteEvent(event.number(), true));
-    events.deleted.leave(event);
+    deletedDocuments.leave(event);
   }
 
   private static List<OrderView> unsettled(EventMetadata event) {
@@ -95,6 +118,6 @@ final class GoLiveEventMover {
   }
 
   private void send(EventMetadata event, Command command) throws InterruptedException {
-    context.dispatcher().submit(event, Request.unkeyed(command));
+    dispatcher.submit(event, Request.unkeyed(command));
   }
 }

@@ -1,6 +1,5 @@
 package io.seatkeeper.server.api.setup;
 
-import io.seatkeeper.server.problem.Problems;
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
@@ -10,7 +9,7 @@ import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.replication.Reply;
-import io.seatkeeper.server.api.wiring.ApiContext;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.documents.DocumentStore;
 import io.seatkeeper.server.api.setup.SetupBodies.AddressState;
@@ -28,11 +27,15 @@ import io.seatkeeper.server.certificate.StoredCertificate.Issued;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.mail.ActiveMailServer;
 import io.seatkeeper.server.mail.MailSettings;
 import io.seatkeeper.server.payment.CardForm;
+import io.seatkeeper.server.payment.PageSalePolicy;
+import io.seatkeeper.server.payment.PaymentSettings;
 import io.seatkeeper.server.payment.stripe.StripeKeys;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.text.UrlInput;
 import java.time.Instant;
 import java.util.List;
@@ -46,17 +49,26 @@ final class IntegrationSettingsEndpoints {
   static final String PATH = "/v1/connections";
   private static final Pattern HOST = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?");
 
-  private final ApiContext context;
+  private final PaymentSettings paymentSettings;
+  private final ActiveMailServer mailServer;
+  private final PageSalePolicy pageSale;
+  private final TimeSource time;
   private final IntegrationSettingsStore store;
   private final CertificateRenewer certificates;
   private final GoLiveEndpoint endpoint;
 
   IntegrationSettingsEndpoints(
-      ApiContext context,
+      PaymentSettings paymentSettings,
+      ActiveMailServer mailServer,
+      PageSalePolicy pageSale,
+      TimeSource time,
       IntegrationSettingsStore store,
       CertificateRenewer certificates,
       GoLiveEndpoint endpoint) {
-    this.context = context;
+    this.paymentSettings = paymentSettings;
+    this.mailServer = mailServer;
+    this.pageSale = pageSale;
+    this.time = time;
     this.store = store;
     this.certificates = certificates;
     this.endpoint = endpoint;
@@ -109,8 +121,8 @@ final class IntegrationSettingsEndpoints {
         "/password",
         "Enter both user and password, or neither. Changing the server or user requires the"
             + " password again.");
-    requireUnfixed(context.mail().isFixed(), "mail");
-    if (context.mail().pages().isEmpty()) {
+    requireUnfixed(mailServer.isFixed(), "mail");
+    if (mailServer.pages().isEmpty()) {
       // Mails have links: they lead to where the owner is, until somebody says otherwise.
       keep(
           exchange,
@@ -133,7 +145,7 @@ final class IntegrationSettingsEndpoints {
   }
 
   private ApiResponse keepMail(Exchange exchange, MailAccount account) throws InterruptedException {
-    requireUnfixed(context.mail().isFixed(), "mail");
+    requireUnfixed(mailServer.isFixed(), "mail");
     return keep(exchange, store.mail, IntegrationSettingsStore.MAIL, account);
   }
 
@@ -156,8 +168,7 @@ final class IntegrationSettingsEndpoints {
   }
 
   private ApiResponse keepCards(Exchange exchange, CardKeys keys) throws InterruptedException {
-    requireUnfixed(
-        context.payments().providers().isFixed(exchange.credential().mode()), "payments");
+    requireUnfixed(paymentSettings.providers().isFixed(exchange.credential().mode()), "payments");
     return keep(exchange, store.cards, IntegrationSettingsStore.CARDS, keys);
   }
 
@@ -177,7 +188,7 @@ final class IntegrationSettingsEndpoints {
     boolean again = typed.wantsCertificate() && acme.name().equals(address);
     requireUnfixed(!again && !acme.name().isEmpty(), "https");
     requireUnfixed(typed.wantsCertificate() && !acme.allowed(), "https' or 'http.tls");
-    requireUnfixed(!typed.wantsCertificate() && context.mail().isFixed(), "mail.pages");
+    requireUnfixed(!typed.wantsCertificate() && mailServer.isFixed(), "mail.pages");
     return keep(
         exchange,
         store.address,
@@ -230,9 +241,9 @@ final class IntegrationSettingsEndpoints {
   }
 
   private MailState mail(String workspace) {
-    MailSettings now = context.mail().serves(workspace) ? context.mail().settings() : null;
+    MailSettings now = mailServer.serves(workspace) ? mailServer.settings() : null;
     return new MailState(
-        setBy(context.mail().isFixed(), now != null),
+        setBy(mailServer.isFixed(), now != null),
         now == null
             ? null
             : new MailAccount(
@@ -247,9 +258,9 @@ final class IntegrationSettingsEndpoints {
   }
 
   private CardState cards(Mode mode) {
-    CardForm form = context.pageSale().cardForm(mode);
+    CardForm form = pageSale.cardForm(mode);
     return new CardState(
-        setBy(context.payments().providers().isFixed(mode), form != null),
+        setBy(paymentSettings.providers().isFixed(mode), form != null),
         form == null ? null : form.key(),
         form == null ? null : form.script());
   }
@@ -257,20 +268,16 @@ final class IntegrationSettingsEndpoints {
   private AddressState address() {
     AcmeSettings acme = certificates.settings();
     String name = certificates.name();
-    String pages = context.mail().pages();
+    String pages = mailServer.pages();
     String setBy =
-        setBy(
-            !acme.name().isEmpty() || (name.isEmpty() && context.mail().isFixed()),
-            !pages.isEmpty());
+        setBy(!acme.name().isEmpty() || (name.isEmpty() && mailServer.isFixed()), !pages.isEmpty());
     if (name.isEmpty()) {
       return new AddressState(
           setBy, pages, acme.allowed() ? "unwanted" : "forbidden", null, null, null);
     }
     Issued issued = certificates.kept().issued();
     Instant until =
-        issued != null
-                && issued.name().equals(name)
-                && issued.untilMillis() > context.time().millis()
+        issued != null && issued.name().equals(name) && issued.untilMillis() > time.millis()
             ? Instant.ofEpochMilli(issued.untilMillis())
             : null;
     Failure failure = certificates.failure();

@@ -4,9 +4,13 @@ import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.workspace.WorkspaceView;
-import io.seatkeeper.server.api.wiring.ApiContext;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.documents.DocumentStore;
 import io.seatkeeper.server.api.documents.DocumentStore.Kept;
+import io.seatkeeper.server.api.documents.DocumentStores;
+import io.seatkeeper.server.api.quarantine.Restores;
 import io.seatkeeper.server.api.setup.SetupBodies.CardKeys;
 import io.seatkeeper.server.api.setup.SetupBodies.MailAccount;
 import io.seatkeeper.server.api.setup.SetupBodies.WebAddress;
@@ -20,7 +24,9 @@ import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
 import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
 import io.seatkeeper.server.lifecycle.DocumentOwner;
 import io.seatkeeper.server.lifecycle.OnGoLive;
+import io.seatkeeper.server.mail.ActiveMailServer;
 import io.seatkeeper.server.mail.MailSettings;
+import io.seatkeeper.server.payment.PaymentSettings;
 import io.seatkeeper.server.payment.stripe.StripeKeys;
 import io.seatkeeper.server.payment.stripe.StripeProvider;
 import io.seatkeeper.server.payment.stripe.StripeSettings;
@@ -59,19 +65,36 @@ public final class IntegrationSettingsStore implements CertificateRenewer.Store 
   final DocumentStore<CardKeys> cards;
   final DocumentStore<WebAddress> address;
   private final DocumentStore<StoredCertificate> certificate;
-  private final ApiContext context;
+  private final Shard catalogue;
+  private final PaymentSettings paymentSettings;
+  private final ActiveMailServer mailServer;
+  private final EventDirectory events;
+  private final Restores restores;
+  private final Scheduler scheduler;
   private final IntegrationFileSettings outside;
   private final Map<Mode, CardKeys> used = new EnumMap<>(Mode.class);
 
-  IntegrationSettingsStore(ApiContext context, IntegrationFileSettings outside) {
-    this.context = context;
+  IntegrationSettingsStore(
+      Shard catalogue,
+      PaymentSettings paymentSettings,
+      ActiveMailServer mailServer,
+      EventDirectory events,
+      Restores restores,
+      DocumentStores stores,
+      Scheduler scheduler,
+      IntegrationFileSettings outside) {
+    this.catalogue = catalogue;
+    this.paymentSettings = paymentSettings;
+    this.mailServer = mailServer;
+    this.events = events;
+    this.restores = restores;
+    this.scheduler = scheduler;
     this.outside = outside;
-    this.mail = context.stores().of(KIND);
-    this.cards = context.stores().of(KIND.withType(CardKeys.class, CardKeys.NONE));
-    this.address = context.stores().of(KIND.withType(WebAddress.class, WebAddress.NONE));
-    this.certificate =
-        context.stores().of(KIND.withType(StoredCertificate.class, StoredCertificate.NONE));
-    context.mail().restrictTo(this::maySendMail);
+    this.mail = stores.of(KIND);
+    this.cards = stores.of(KIND.withType(CardKeys.class, CardKeys.NONE));
+    this.address = stores.of(KIND.withType(WebAddress.class, WebAddress.NONE));
+    this.certificate = stores.of(KIND.withType(StoredCertificate.class, StoredCertificate.NONE));
+    mailServer.restrictTo(this::maySendMail);
   }
 
   /** Read each time, so that the trial loses the mail server at the moment of going live. */
@@ -84,7 +107,7 @@ public final class IntegrationSettingsStore implements CertificateRenewer.Store 
   }
 
   List<WorkspaceView> workspaces() {
-    return context.catalogue().read(ShardView::workspaces);
+    return catalogue.read(ShardView::workspaces);
   }
 
   /** The paper that holds for all nodes. */
@@ -101,10 +124,8 @@ public final class IntegrationSettingsStore implements CertificateRenewer.Store 
   synchronized void refresh() {
     String pages = pages();
     MailAccount account = shared(mail, MAIL).record();
-    context
-        .mail()
-        .choose(
-            account.host().isEmpty() || pages.isEmpty() ? null : settings(account, pages), pages);
+    mailServer.choose(
+        account.host().isEmpty() || pages.isEmpty() ? null : settings(account, pages), pages);
     for (Mode mode : Mode.values()) {
       CardKeys keys =
           workspaces().stream()
@@ -113,15 +134,14 @@ public final class IntegrationSettingsStore implements CertificateRenewer.Store 
               .map(workspace -> cards.of(workspace.workspace(), CARDS).record())
               .orElse(CardKeys.NONE);
       if (!keys.equals(used.getOrDefault(mode, CardKeys.NONE))
-          && !context.payments().providers().isFixed(mode)) {
+          && !paymentSettings.providers().isFixed(mode)) {
         use(mode, keys);
       }
     }
   }
 
   private void use(Mode mode, CardKeys keys) {
-    context
-        .payments()
+    paymentSettings
         .providers()
         .choice(mode)
         .choose(
@@ -129,9 +149,9 @@ public final class IntegrationSettingsStore implements CertificateRenewer.Store 
                 ? null
                 : StripeProvider.chosen(
                     StripeSettings.of(stripeKeys(keys)).answeredBy(outside.stripeStandIn()),
-                    context.scheduler()));
+                    scheduler));
     used.put(mode, keys);
-    context.events().readAgain();
+    events.readAgain();
   }
 
   /**
@@ -200,6 +220,6 @@ public final class IntegrationSettingsStore implements CertificateRenewer.Store 
 
   @Override
   public boolean leads() {
-    return context.catalogue().status().leader() && context.restores().isReleased();
+    return catalogue.status().leader() && restores.isReleased();
   }
 }

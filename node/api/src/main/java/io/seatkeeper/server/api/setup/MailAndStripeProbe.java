@@ -1,12 +1,10 @@
 package io.seatkeeper.server.api.setup;
 
-import io.seatkeeper.server.problem.Problems;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.CLUSTER;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
 import io.seatkeeper.core.command.Command.Mode;
-import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.salesrules.PriceBodies;
 import io.seatkeeper.server.api.setup.SetupBodies.TestMail;
 import io.seatkeeper.server.api.setup.SetupBodies.TestPayment;
@@ -16,6 +14,7 @@ import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.mail.ActiveMailServer;
 import io.seatkeeper.server.mail.DirectMail;
 import io.seatkeeper.server.mail.EmailBody;
 import io.seatkeeper.server.mail.MailSettings;
@@ -25,10 +24,12 @@ import io.seatkeeper.server.payment.Charge;
 import io.seatkeeper.server.payment.NotDoneException;
 import io.seatkeeper.server.payment.OrderName;
 import io.seatkeeper.server.payment.PaymentProvider;
+import io.seatkeeper.server.payment.PaymentSettings;
 import io.seatkeeper.server.payment.Standing;
 import io.seatkeeper.server.payment.UnansweredException;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.ticketing.page.EmailTexts;
 import io.seatkeeper.server.ticketing.page.PageTexts;
 import java.util.List;
@@ -39,12 +40,18 @@ final class MailAndStripeProbe {
 
   private static final long PAY_MILLIS = 600_000;
 
-  private final ApiContext context;
+  private final PaymentSettings paymentSettings;
+  private final ActiveMailServer mailServer;
   private final PageTexts texts;
   private final OrganiserProfileStore profiles;
 
-  MailAndStripeProbe(ApiContext context, PageTexts texts, OrganiserProfileStore profiles) {
-    this.context = context;
+  MailAndStripeProbe(
+      PaymentSettings paymentSettings,
+      ActiveMailServer mailServer,
+      PageTexts texts,
+      OrganiserProfileStore profiles) {
+    this.paymentSettings = paymentSettings;
+    this.mailServer = mailServer;
     this.texts = texts;
     this.profiles = profiles;
   }
@@ -68,7 +75,7 @@ final class MailAndStripeProbe {
 
   private Tried mail(Exchange exchange) throws InterruptedException {
     TestMail wanted = exchange.body(TestMail.class);
-    MailSettings settings = context.mail().settings();
+    MailSettings settings = mailServer.settings();
     if (settings == null) {
       throw Problem.of(
               ProblemCode.MAIL_NOT_POSSIBLE, "No mail server is configured. Set one up first.")
@@ -95,14 +102,15 @@ final class MailAndStripeProbe {
   private Tried pay(Exchange exchange) throws InterruptedException {
     TestPayment wanted = exchange.body(TestPayment.class);
     Mode mode = exchange.credential().mode();
-    PaymentProvider provider = context.payments().providers().of(mode);
+    PaymentProvider provider = paymentSettings.providers().of(mode);
     if (provider == null) {
       throw Problem.of(
               ProblemCode.NO_PAYMENT_PROVIDER, "No card keys are configured. Add them first.")
           .thrown();
     }
     if (PriceBodies.digits(wanted.currency()) < 0) {
-      throw Problems.invalidValue("/currency", "The currency must be an ISO 4217 code, such as EUR.");
+      throw Problems.invalidValue(
+          "/currency", "The currency must be an ISO 4217 code, such as EUR.");
     }
     Card card = new Card(wanted.card());
     String fault = provider.fault(card);

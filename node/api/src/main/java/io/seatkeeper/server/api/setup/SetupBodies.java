@@ -92,8 +92,7 @@ public final class SetupBodies {
   @ApiDoc
   public record TestMail(
       @ApiDoc("The recipient.") @FieldLimits(least = 3, most = LINE) String to,
-      @ApiDoc("The email's language; defaults to English.")
-          @FieldLimits(language = true)
+      @ApiDoc("The email's language; defaults to English.") @FieldLimits(language = true)
           @Nullable String language) {}
 
   /** A payment to try the keys with. */

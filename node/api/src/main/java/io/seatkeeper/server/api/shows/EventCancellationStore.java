@@ -1,10 +1,10 @@
 package io.seatkeeper.server.api.shows;
 
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.server.api.wiring.ApiContext;
+import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.documents.DocumentStore;
 import io.seatkeeper.server.api.documents.DocumentStore.Kept;
-import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.documents.DocumentStores;
 import io.seatkeeper.server.api.shows.EventCancellationBodies.CalledOff;
 import io.seatkeeper.server.lifecycle.DocumentKind;
 import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
@@ -39,8 +39,8 @@ public final class EventCancellationStore {
 
   private final DocumentStore<CalledOff> documents;
 
-  EventCancellationStore(ApiContext context) {
-    this.documents = context.stores().of(KIND);
+  EventCancellationStore(DocumentStores stores) {
+    this.documents = stores.of(KIND);
   }
 
   /** What was said of a show when it was called off; null when it was not. */

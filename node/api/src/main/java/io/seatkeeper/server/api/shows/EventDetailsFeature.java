@@ -1,29 +1,73 @@
 package io.seatkeeper.server.api.shows;
 
+import io.seatkeeper.server.api.salesrules.OnlineSaleGate;
+import io.seatkeeper.server.api.salesrules.PromoCodeStore;
 import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.wiring.ApiFeature;
-import io.seatkeeper.server.api.salesrules.SalesRulesFeature;
 import io.seatkeeper.server.lifecycle.DataKinds;
 
 /** Events' public details: time, venue and cancellation. */
 public final class EventDetailsFeature extends ApiFeature {
-  public final EventDetailsStore book;
-  public final EventSchedule schedule;
-  public final EventCancellationStore calledOff;
-  public final PictureStore pictures;
-  public final OrganiserProfileStore profiles;
-  public final EventListingCache board;
+  private final EventDetailsStore eventDetails;
+  private final EventSchedule eventSchedule;
+  private final EventCancellationStore cancellations;
+  private final PictureStore pictures;
+  private final OrganiserProfileStore profiles;
+  private final EventListingCache listings;
 
-  public EventDetailsFeature(ApiContext context, SalesRulesFeature terms, DataKinds kinds) {
-    book = new EventDetailsStore(context.stores().of(EventDetailsStore.KIND));
-    schedule = new EventSchedule(context.catalogue(), book.papers());
-    calledOff = new EventCancellationStore(context);
-    pictures = new PictureStore(context);
+  public EventDetailsFeature(
+      ApiContext context, PromoCodeStore promoCodes, OnlineSaleGate onlineSale, DataKinds kinds) {
+    eventDetails = new EventDetailsStore(context.stores().of(EventDetailsStore.KIND));
+    eventSchedule = new EventSchedule(context.catalogue(), eventDetails.papers());
+    cancellations = new EventCancellationStore(context.stores());
+    pictures = new PictureStore(context.catalogue(), context.dispatcher(), context.time());
     profiles = new OrganiserProfileStore(context.stores().of(OrganiserProfileStore.KIND), pictures);
-    board = new EventListingCache(context, book, schedule, calledOff, terms, profiles);
+    listings =
+        new EventListingCache(
+            context.catalogue(),
+            context.events(),
+            context.stores(),
+            context.time(),
+            eventDetails,
+            eventSchedule,
+            cancellations,
+            promoCodes,
+            onlineSale,
+            profiles);
     addRoutes(new PictureEndpoints(pictures).routes());
     addRoutes(profiles.routes());
-    schedule(new UnusedPictureTask(context, kinds)::start);
-    schedule(new SaleClosingTask(context.shards(), schedule, context.time())::start);
+    schedule(
+        new UnusedPictureTask(
+                context.catalogue(),
+                context.orderIndex(),
+                context.dispatcher(),
+                context.time(),
+                kinds)
+            ::start);
+    schedule(new SaleClosingTask(context.shards(), eventSchedule, context.time())::start);
+  }
+
+  public EventDetailsStore eventDetails() {
+    return eventDetails;
+  }
+
+  public EventSchedule eventSchedule() {
+    return eventSchedule;
+  }
+
+  public EventCancellationStore cancellations() {
+    return cancellations;
+  }
+
+  public PictureStore pictures() {
+    return pictures;
+  }
+
+  public OrganiserProfileStore profiles() {
+    return profiles;
+  }
+
+  public EventListingCache listings() {
+    return listings;
   }
 }

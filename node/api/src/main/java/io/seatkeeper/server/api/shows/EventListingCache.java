@@ -10,15 +10,14 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.wiring.ApiContext;
-import io.seatkeeper.server.api.documents.DocumentStore;
-import io.seatkeeper.server.api.documents.DocumentStore.Kept;
 import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.WorkspaceScope;
+import io.seatkeeper.server.api.documents.DocumentStore;
+import io.seatkeeper.server.api.documents.DocumentStore.Kept;
+import io.seatkeeper.server.api.documents.DocumentStores;
 import io.seatkeeper.server.api.salesrules.OnlineSaleGate;
 import io.seatkeeper.server.api.salesrules.PromoCodeStore;
-import io.seatkeeper.server.api.salesrules.SalesRulesFeature;
 import io.seatkeeper.server.api.salesrules.TierAvailability;
 import io.seatkeeper.server.api.shows.EventCancellationBodies.CalledOff;
 import io.seatkeeper.server.api.shows.EventDetailsBodies.FurtherDate;
@@ -71,23 +70,27 @@ public final class EventListingCache implements EventListingSource {
   private long readStores;
 
   EventListingCache(
-      ApiContext context,
+      Shard catalogue,
+      EventDirectory events,
+      DocumentStores documentStores,
+      TimeSource time,
       EventDetailsStore store,
       EventSchedule schedule,
       EventCancellationStore calledOff,
-      SalesRulesFeature terms,
+      PromoCodeStore codes,
+      OnlineSaleGate onlineSale,
       OrganiserProfileStore profiles) {
-    this.time = context.time();
-    this.events = context.events();
-    this.catalogue = context.catalogue();
+    this.time = time;
+    this.events = events;
+    this.catalogue = catalogue;
     this.sellers =
-        context.stores().of(SellerRequests.SELLER.withType(LegalPages.class, LegalPages.NONE));
+        documentStores.of(SellerRequests.SELLER.withType(LegalPages.class, LegalPages.NONE));
     this.profiles = profiles;
     this.store = store;
     this.schedule = schedule;
     this.calledOff = calledOff;
-    this.codes = terms.codes;
-    this.onlineSale = terms.onlineSale;
+    this.codes = codes;
+    this.onlineSale = onlineSale;
   }
 
   @Override

@@ -1,6 +1,5 @@
 package io.seatkeeper.server.api.shows;
 
-import io.seatkeeper.server.problem.Problems;
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
@@ -21,8 +20,7 @@ import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
 import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
 import io.seatkeeper.server.lifecycle.DocumentOwner;
 import io.seatkeeper.server.lifecycle.OnGoLive;
-import io.seatkeeper.server.problem.Problem;
-import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.text.Letterhead;
 import java.util.List;
 import java.util.Locale;
@@ -110,7 +108,8 @@ public final class OrganiserProfileStore {
     if (country != null
         && !country.isEmpty()
         && !List.of(Locale.getISOCountries()).contains(country)) {
-      throw Problems.invalidValue(place, "The country must be an ISO 3166 code of two capital letters, such as DE.");
+      throw Problems.invalidValue(
+          place, "The country must be an ISO 3166 code of two capital letters, such as DE.");
     }
   }
 

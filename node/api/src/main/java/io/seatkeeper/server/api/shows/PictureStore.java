@@ -10,7 +10,6 @@ import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.context.CommandDispatcher;
-import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.lifecycle.DocumentKind;
 import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
@@ -59,10 +58,10 @@ public final class PictureStore {
   private final CommandDispatcher dispatcher;
   private final TimeSource time;
 
-  PictureStore(ApiContext context) {
-    this.catalogue = context.catalogue();
-    this.dispatcher = context.dispatcher();
-    this.time = context.time();
+  PictureStore(Shard catalogue, CommandDispatcher dispatcher, TimeSource time) {
+    this.catalogue = catalogue;
+    this.dispatcher = dispatcher;
+    this.time = time;
   }
 
   /** What a picture's bytes say that they are. */

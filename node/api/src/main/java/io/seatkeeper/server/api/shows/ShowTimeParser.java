@@ -1,10 +1,8 @@
 package io.seatkeeper.server.api.shows;
 
-import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.api.salesrules.SaleBodies;
 import io.seatkeeper.server.api.salesrules.SaleScheduleBuilder;
-import io.seatkeeper.server.problem.Problem;
-import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;

@@ -19,7 +19,6 @@ import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.documents.DocumentStore;
 import io.seatkeeper.server.api.index.DocumentProjection;
 import io.seatkeeper.server.api.index.OrderIndex;
-import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.lifecycle.DataKinds;
 import io.seatkeeper.server.lifecycle.DocumentKind;
 import io.seatkeeper.server.scheduling.PeriodicTask;
@@ -50,14 +49,19 @@ final class UnusedPictureTask {
   private final OrderIndex index;
   private final List<DocumentKind<?>> binary;
 
-  UnusedPictureTask(ApiContext context, DataKinds kinds) {
+  UnusedPictureTask(
+      Shard catalogue,
+      OrderIndex index,
+      CommandDispatcher dispatcher,
+      TimeSource time,
+      DataKinds kinds) {
     // The documents of deleted events are still JSON.
     this.binary =
         kinds.filter(kind -> kind.type() == Bytes.class && !kind.equals(DocumentStore.DELETED));
-    this.catalogue = context.catalogue();
-    this.dispatcher = context.dispatcher();
-    this.time = context.time();
-    this.index = context.orderIndex();
+    this.catalogue = catalogue;
+    this.dispatcher = dispatcher;
+    this.time = time;
+    this.index = index;
     // Event details are the only archived documents that name pictures.
     index.add(
         new DocumentProjection(

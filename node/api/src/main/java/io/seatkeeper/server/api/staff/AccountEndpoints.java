@@ -1,6 +1,5 @@
 package io.seatkeeper.server.api.staff;
 
-import io.seatkeeper.server.problem.Problems;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 import static io.seatkeeper.server.route.RouteTrait.ALLOWED_IN_QUARANTINE;
@@ -23,6 +22,7 @@ import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.exchange.SessionCookie;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.ticketing.ticket.TicketQrCode;
 import java.net.URLEncoder;
 import java.util.List;
@@ -122,7 +122,8 @@ final class AccountEndpoints {
 
   private ApiResponse beginTotp(Stored stored) throws InterruptedException {
     if (stored.account().secondFactor().enabled()) {
-      throw Problems.invalidValue("/action", "Two-factor authentication is already on. Turn it off first.");
+      throw Problems.invalidValue(
+          "/action", "Two-factor authentication is already on. Turn it off first.");
     }
     StaffAccount account = stored.account().with(stored.account().secondFactor().begun());
     store.save(stored, account);
@@ -147,8 +148,10 @@ final class AccountEndpoints {
   private SecondFactor confirmed(SecondFactor factor, String code) {
     SecondFactor enabled = factor.afterCode(code, time.millis());
     if (enabled == null) {
-      throw Problems.invalidValue("/code", "The code is wrong. Check the phone's clock, and enter the code that the app shows"
-                  + " now.");
+      throw Problems.invalidValue(
+          "/code",
+          "The code is wrong. Check the phone's clock, and enter the code that the app shows"
+              + " now.");
     }
     return enabled;
   }

@@ -1,6 +1,5 @@
 package io.seatkeeper.server.api.staff;
 
-import io.seatkeeper.server.problem.Problems;
 import static io.seatkeeper.server.route.RouteAccess.OPEN;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 import static io.seatkeeper.server.route.RouteTrait.ALLOWED_IN_QUARANTINE;
@@ -17,6 +16,7 @@ import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.exchange.SessionCookie;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.Person;
 import java.time.Duration;
 import java.util.List;

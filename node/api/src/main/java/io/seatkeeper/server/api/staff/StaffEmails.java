@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.staff;
 
-import io.seatkeeper.server.api.wiring.ApiContext;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.quarantine.Restores;
 import io.seatkeeper.server.api.shows.OrganiserProfileStore;
 import io.seatkeeper.server.api.staff.StaffStore.Stored;
@@ -13,6 +13,7 @@ import io.seatkeeper.server.text.Letterhead;
 import io.seatkeeper.server.ticketing.page.EmailTexts;
 import io.seatkeeper.server.ticketing.page.PageTexts;
 import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import io.seatkeeper.server.ticketing.personaldata.UndeliveredMails;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -32,10 +33,16 @@ final class StaffEmails {
   private final OrganiserProfileStore profiles;
   private final PageTexts texts;
 
-  StaffEmails(ApiContext context, OrganiserProfileStore profiles, PageTexts texts) {
-    this.server = context.mail();
-    this.undelivered = new UndeliveredMails(context.personalData(), context.time());
-    this.restores = context.restores();
+  StaffEmails(
+      PersonalDataStore personalData,
+      ActiveMailServer server,
+      Restores restores,
+      TimeSource time,
+      OrganiserProfileStore profiles,
+      PageTexts texts) {
+    this.server = server;
+    this.undelivered = new UndeliveredMails(personalData, time);
+    this.restores = restores;
     this.profiles = profiles;
     this.texts = texts;
   }

@@ -1,13 +1,13 @@
 package io.seatkeeper.server.api.staff;
 
-import io.seatkeeper.server.problem.Problems;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 import static io.seatkeeper.server.route.RouteTrait.ALLOWED_IN_QUARANTINE;
 
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.version.VersionedFeature;
-import io.seatkeeper.server.api.wiring.ApiContext;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.context.CommandVersionGuard;
 import io.seatkeeper.server.api.staff.StaffBodies.Invitation;
 import io.seatkeeper.server.api.staff.StaffBodies.NewStaffMember;
@@ -24,8 +24,10 @@ import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.text.NormalizedText;
 import io.seatkeeper.server.ticketing.personaldata.MailAddress;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import io.seatkeeper.server.ticketing.ticket.TicketQrCode;
 import java.util.Comparator;
 import java.util.HexFormat;
@@ -39,14 +41,24 @@ final class StaffEndpoints {
   private static final int MAX_ACCOUNTS = 500;
   private static final int ID_BYTES = 6;
 
-  private final ApiContext context;
+  private final Shard catalogue;
+  private final PersonalDataStore personalData;
+  private final TimeSource time;
   private final StaffStore store;
   private final StaffEmails emails;
   private final ApiKeyCache keys;
 
-  StaffEndpoints(ApiContext context, StaffStore store, StaffEmails emails, ApiKeyCache keys) {
+  StaffEndpoints(
+      Shard catalogue,
+      PersonalDataStore personalData,
+      TimeSource time,
+      StaffStore store,
+      StaffEmails emails,
+      ApiKeyCache keys) {
+    this.catalogue = catalogue;
+    this.personalData = personalData;
+    this.time = time;
     this.keys = keys;
-    this.context = context;
     this.store = store;
     this.emails = emails;
   }
@@ -99,13 +111,15 @@ final class StaffEndpoints {
   private ApiResponse invite(Exchange exchange) throws InterruptedException {
     NewStaffMember body = exchange.body(NewStaffMember.class);
     String workspace = workspace(exchange);
-    CommandVersionGuard.require(context.catalogue(), VersionedFeature.CHECKOUT_AND_STAFF);
+    CommandVersionGuard.require(catalogue, VersionedFeature.CHECKOUT_AND_STAFF);
     String name = NormalizedText.clean(body.name());
     String mail = MailAddress.checked(body.mail(), "/mail");
     if (name.isBlank() || NormalizedText.hasControls(name) || mail.isEmpty()) {
-      throw Problems.invalidValue(mail.isEmpty() ? "/mail" : "/name", "Enter the person's name, on one line, and email address.");
+      throw Problems.invalidValue(
+          mail.isEmpty() ? "/mail" : "/name",
+          "Enter the person's name, on one line, and email address.");
     }
-    context.personalData().catchUp(workspace);
+    personalData.catchUp(workspace);
     if (store.byLogin(mail).isPresent()) {
       throw Problem.of(
               ProblemCode.STAFF_EXISTS,
@@ -124,7 +138,7 @@ final class StaffEndpoints {
             Objects.requireNonNullElse(body.language(), ""),
             KeyRoleNames.of(Objects.requireNonNullElse(body.role(), "door")));
     return invitation(
-        exchange, new Stored(workspace, 0, account), account.changedAt(context.time().millis()));
+        exchange, new Stored(workspace, 0, account), account.changedAt(time.millis()));
   }
 
   private ApiResponse inviteAgain(Exchange exchange) throws InterruptedException {
@@ -134,11 +148,7 @@ final class StaffEndpoints {
         exchange,
         stored,
         reset
-            ? stored
-                .account()
-                .with(SecondFactor.NONE)
-                .endingSessions(null)
-                .changedAt(context.time().millis())
+            ? stored.account().with(SecondFactor.NONE).endingSessions(null).changedAt(time.millis())
             : stored.account());
   }
 
@@ -146,7 +156,7 @@ final class StaffEndpoints {
       throws InterruptedException {
     PasswordLink link =
         PasswordLink.validFor(
-            PasswordLink.INVITATION, context.time().millis(), keys.issuerOf(exchange.credential()));
+            PasswordLink.INVITATION, time.millis(), keys.issuerOf(exchange.credential()));
     store.save(stored, account.withLink(link.stored()));
     String url = StaffEmails.link(exchange.buyersOrigin(), link.token());
     TicketQrCode code = TicketQrCode.of(url);
@@ -165,7 +175,7 @@ final class StaffEndpoints {
     Stored stored = other(exchange);
     StaffAccount account = stored.account().withRole(KeyRoleNames.of(body.role()));
     // An invitation has no grant from which a restore could learn its earlier role.
-    store.save(stored, account.isActive() ? account : account.changedAt(context.time().millis()));
+    store.save(stored, account.isActive() ? account : account.changedAt(time.millis()));
     return ApiResponse.empty(204);
   }
 
@@ -179,7 +189,7 @@ final class StaffEndpoints {
    * password.
    */
   private Stored other(Exchange exchange) throws InterruptedException {
-    context.personalData().catchUp(workspace(exchange));
+    personalData.catchUp(workspace(exchange));
     String id = exchange.param("account");
     if (id.equals(StaffGrants.accountOf(exchange.credential()))) {
       throw Problem.of(

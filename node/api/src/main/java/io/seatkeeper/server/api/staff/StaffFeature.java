@@ -1,29 +1,46 @@
 package io.seatkeeper.server.api.staff;
 
+import io.seatkeeper.server.api.mailguard.MailGuard;
+import io.seatkeeper.server.api.shows.OrganiserProfileStore;
 import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.wiring.ApiFeature;
-import io.seatkeeper.server.api.mailguard.MailGuard;
-import io.seatkeeper.server.api.shows.EventDetailsFeature;
-import io.seatkeeper.server.api.texts.CustomTextsFeature;
 import io.seatkeeper.server.auth.ApiKeyCache;
+import io.seatkeeper.server.ticketing.page.PageTexts;
 
 /** The routes and the task for staff accounts. */
 public final class StaffFeature extends ApiFeature {
-  public final StaffLogin login;
+  private final StaffLogin login;
 
   public StaffFeature(
       ApiContext context,
-      EventDetailsFeature shows,
-      CustomTextsFeature texts,
+      OrganiserProfileStore profiles,
+      PageTexts texts,
       ApiKeyCache keys,
       MailGuard guard) {
-    StaffStore store = new StaffStore(context, keys);
-    StaffEmails emails = new StaffEmails(context, shows.profiles, texts.texts.pages());
-    login = new StaffLogin(store, keys, shows.profiles, context);
-    addRoutes(new StaffEndpoints(context, store, emails, keys).routes());
-    addRoutes(new PasswordEndpoints(store, login, emails, context.time(), guard).routes());
+    StaffStore store =
+        new StaffStore(
+            context.catalogue(), context.personalData(), context.stores(), context.time(), keys);
+    StaffEmails emails =
+        new StaffEmails(
+            context.personalData(),
+            context.mail(),
+            context.restores(),
+            context.time(),
+            profiles,
+            texts);
+    login =
+        new StaffLogin(
+            store, keys, profiles, context.personalData(), context.proxies(), context.time());
     addRoutes(
-        new AccountEndpoints(store, login, emails, shows.profiles, keys, context.time()).routes());
+        new StaffEndpoints(
+                context.catalogue(), context.personalData(), context.time(), store, emails, keys)
+            .routes());
+    addRoutes(new PasswordEndpoints(store, login, emails, context.time(), guard).routes());
+    addRoutes(new AccountEndpoints(store, login, emails, profiles, keys, context.time()).routes());
     schedule(store::start);
+  }
+
+  public StaffLogin login() {
+    return login;
   }
 }

@@ -1,7 +1,6 @@
 package io.seatkeeper.server.api.staff;
 
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.shows.OrganiserProfileStore;
 import io.seatkeeper.server.api.staff.StaffStore.Stored;
 import io.seatkeeper.server.auth.ApiKeyCache;
@@ -38,13 +37,18 @@ public final class StaffLogin {
   private final Semaphore hashing = new Semaphore(1, true);
 
   StaffLogin(
-      StaffStore store, ApiKeyCache keys, OrganiserProfileStore profiles, ApiContext context) {
+      StaffStore store,
+      ApiKeyCache keys,
+      OrganiserProfileStore profiles,
+      PersonalDataStore people,
+      TrustedProxies proxies,
+      TimeSource time) {
     this.store = store;
     this.keys = keys;
     this.profiles = profiles;
-    this.people = context.personalData();
-    this.proxies = context.proxies();
-    this.time = context.time();
+    this.people = people;
+    this.proxies = proxies;
+    this.time = time;
   }
 
   /**

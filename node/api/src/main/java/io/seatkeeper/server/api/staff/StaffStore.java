@@ -3,13 +3,15 @@ package io.seatkeeper.server.api.staff;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.workspace.WorkspaceView;
+import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
-import io.seatkeeper.server.api.wiring.ApiContext;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.documents.DocumentStore;
+import io.seatkeeper.server.api.documents.DocumentStores;
 import io.seatkeeper.server.api.orders.OrderOperations;
-import io.seatkeeper.server.api.setup.SetupFeature;
+import io.seatkeeper.server.api.setup.GoLiveEndpoint;
 import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.auth.StaffGrants;
 import io.seatkeeper.server.auth.WorkspaceKeys;
@@ -37,7 +39,8 @@ public final class StaffStore {
 
   private static final long SYNC_MILLIS = 10_000;
 
-  private final ApiContext context;
+  private final Shard catalogue;
+  private final TimeSource time;
   private final PersonalDataStore people;
   private final ApiKeyCache keys;
   private final DocumentStore<StaffGrants> grants;
@@ -45,15 +48,21 @@ public final class StaffStore {
   /** An account as it was read; revision 0 for a new one. */
   record Stored(String workspace, long revision, StaffAccount account) {}
 
-  StaffStore(ApiContext context, ApiKeyCache keys) {
-    this.context = context;
-    this.people = context.personalData();
+  StaffStore(
+      Shard catalogue,
+      PersonalDataStore people,
+      DocumentStores stores,
+      TimeSource time,
+      ApiKeyCache keys) {
+    this.catalogue = catalogue;
+    this.time = time;
+    this.people = people;
     this.keys = keys;
-    this.grants = context.stores().of(StaffGrants.KIND);
+    this.grants = stores.of(StaffGrants.KIND);
   }
 
   WorkspaceView workspace() {
-    return ApiKeyCache.leading(context.catalogue().read(ShardView::workspaces));
+    return ApiKeyCache.leading(catalogue.read(ShardView::workspaces));
   }
 
   List<Stored> all() {
@@ -94,7 +103,7 @@ public final class StaffStore {
   private boolean isValid(StaffAccount.@Nullable Link link, String tokenHash) {
     if (link == null
         || !link.tokenHash().equals(tokenHash)
-        || context.time().millis() >= link.untilMillis()) {
+        || time.millis() >= link.untilMillis()) {
       return false;
     }
     String issuer = Objects.requireNonNullElse(link.issuer(), PasswordLink.NO_ISSUER);
@@ -123,9 +132,9 @@ public final class StaffStore {
 
   /** Also erases the copies that going live left behind under earlier releases. */
   private void eraseTestCopies() throws InterruptedException {
-    for (WorkspaceView workspace : context.catalogue().read(ShardView::workspaces)) {
+    for (WorkspaceView workspace : catalogue.read(ShardView::workspaces)) {
       String test = workspace.workspace();
-      if (SetupFeature.hasGoneLive(context.catalogue(), test)) {
+      if (GoLiveEndpoint.isDone(catalogue, test)) {
         people.change(
             people.records(test, KIND, "").stream()
                 .flatMap(record -> erasure(test, record.key()).stream())

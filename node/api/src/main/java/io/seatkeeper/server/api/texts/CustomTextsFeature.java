@@ -5,10 +5,14 @@ import io.seatkeeper.server.api.wiring.ApiFeature;
 
 /** Organisers' custom texts. */
 public final class CustomTextsFeature extends ApiFeature {
-  public final CustomTextStore texts;
+  private final CustomTextStore texts;
 
   public CustomTextsFeature(ApiContext context) {
     texts = new CustomTextStore(context.stores().of(CustomTextStore.KIND), context.catalogue());
     addRoutes(new TextEndpoints(texts).routes());
+  }
+
+  public CustomTextStore texts() {
+    return texts;
   }
 }

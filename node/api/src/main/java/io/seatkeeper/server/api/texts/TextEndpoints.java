@@ -1,6 +1,5 @@
 package io.seatkeeper.server.api.texts;
 
-import io.seatkeeper.server.text.Languages;
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
@@ -14,6 +13,7 @@ import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.text.Languages;
 import io.seatkeeper.server.ticketing.page.PageTexts;
 import java.util.List;
 import java.util.Map;

@@ -41,8 +41,6 @@ import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.json.Json;
-import io.seatkeeper.server.problem.Problem;
-import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.ticketing.ticket.CheckInTally;
@@ -232,8 +230,10 @@ public final class CheckInEndpoints {
     for (String text : body.scans()) {
       Scan scan = Scan.of(text);
       if (scan == null) {
-        throw Problems.invalidValue("/scans/" + scans.size(), "A scan must be 20 characters of base64url, as described in"
-                    + " docs/organisers/check-in.md.");
+        throw Problems.invalidValue(
+            "/scans/" + scans.size(),
+            "A scan must be 20 characters of base64url, as described in"
+                + " docs/organisers/check-in.md.");
       }
       scans.add(scan);
     }

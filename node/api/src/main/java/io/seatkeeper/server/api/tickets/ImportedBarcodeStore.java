@@ -5,9 +5,9 @@ import io.seatkeeper.core.command.ArchiveCommand.ArchiveDocuments;
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.order.TicketHistory;
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.server.api.wiring.ApiContext;
-import io.seatkeeper.server.api.documents.DocumentStore;
 import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.documents.DocumentStore;
+import io.seatkeeper.server.api.documents.DocumentStores;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.lifecycle.DocumentKind;
 import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
@@ -83,8 +83,8 @@ public final class ImportedBarcodeStore {
     }
   }
 
-  ImportedBarcodeStore(ApiContext context, TicketPlaceLookup places) {
-    this.documents = context.stores().of(KIND);
+  ImportedBarcodeStore(DocumentStores stores, TicketPlaceLookup places) {
+    this.documents = stores.of(KIND);
     this.places = places;
   }
 

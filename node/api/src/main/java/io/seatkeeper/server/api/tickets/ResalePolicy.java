@@ -3,10 +3,11 @@ package io.seatkeeper.server.api.tickets;
 import io.avaje.jsonb.Json;
 import io.seatkeeper.core.command.WaitingListCommand.Mode;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.wiring.ApiContext;
-import io.seatkeeper.server.api.documents.DocumentStore;
 import io.seatkeeper.server.api.context.EventMetadata;
-import io.seatkeeper.server.api.shows.EventDetailsFeature;
+import io.seatkeeper.server.api.documents.DocumentStore;
+import io.seatkeeper.server.api.documents.DocumentStores;
+import io.seatkeeper.server.api.shows.EventCancellationStore;
+import io.seatkeeper.server.api.shows.EventDetailsStore;
 import io.seatkeeper.server.api.shows.ShowTimeParser;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
@@ -42,13 +43,19 @@ public final class ResalePolicy {
   private static final int CLOSES_MINUTES_BEFORE = 120;
 
   private final DocumentStore<ResaleSettings> store;
-  private final EventDetailsFeature shows;
+  private final EventDetailsStore eventDetails;
+  private final EventCancellationStore cancellations;
   private final TimeSource time;
 
-  ResalePolicy(ApiContext context, EventDetailsFeature shows) {
-    this.store = context.stores().of(KIND);
-    this.shows = shows;
-    this.time = context.time();
+  ResalePolicy(
+      DocumentStores stores,
+      TimeSource time,
+      EventDetailsStore eventDetails,
+      EventCancellationStore cancellations) {
+    this.eventDetails = eventDetails;
+    this.cancellations = cancellations;
+    this.store = stores.of(KIND);
+    this.time = time;
   }
 
   /** The settings as the organiser entered them. */
@@ -95,7 +102,7 @@ public final class ResalePolicy {
     ResaleSettings settings = store.of(workspace, event).record();
     Instant closes = closes(workspace, event, settings);
     boolean ended = !time.instant().isBefore(closes);
-    boolean takesPlace = shows.calledOff.of(workspace, event) == null;
+    boolean takesPlace = cancellations.of(workspace, event) == null;
     boolean list = isOn(settings.waitingList);
     Mode mode = isOn(settings.paused) ? Mode.PAUSED : Mode.OPEN;
     return new Current(
@@ -113,7 +120,7 @@ public final class ResalePolicy {
   }
 
   private Instant closes(String workspace, String event, ResaleSettings settings) {
-    ShowTimeParser show = ShowTimeParser.of(shows.book.of(workspace, event).record());
+    ShowTimeParser show = ShowTimeParser.of(eventDetails.of(workspace, event).record());
     Duration before =
         Duration.ofMinutes(
             Objects.requireNonNullElse(settings.closesMinutesBefore, CLOSES_MINUTES_BEFORE));

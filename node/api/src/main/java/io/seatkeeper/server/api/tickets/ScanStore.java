@@ -1,6 +1,5 @@
 package io.seatkeeper.server.api.tickets;
 
-import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.core.command.ArchiveCommand.ArchiveDocuments;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command.StorePaper;
@@ -21,9 +20,8 @@ import io.seatkeeper.server.lifecycle.DocumentOwner;
 import io.seatkeeper.server.lifecycle.DocumentOwner.OnDeletion;
 import io.seatkeeper.server.lifecycle.DocumentOwner.OnNewDate;
 import io.seatkeeper.server.lifecycle.OnGoLive;
-import io.seatkeeper.server.problem.Problem;
-import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.ticketing.ticket.PhoneScans;
 import io.seatkeeper.server.ticketing.ticket.Scan;
 import io.seatkeeper.server.ticketing.ticket.ScanChunk;
@@ -154,9 +152,11 @@ public final class ScanStore {
   private void requireRoom(String workspace, String event) {
     String folder = folder(event);
     if (catalogue.read(view -> view.papers(workspace, folder)).size() >= MAX_SHEETS) {
-      throw Problems.invalidValue("/scans", "This event has reached the maximum of "
-                  + MAX_SHEETS * ScanChunk.MOST
-                  + " scans. Scanners continue to work offline.");
+      throw Problems.invalidValue(
+          "/scans",
+          "This event has reached the maximum of "
+              + MAX_SHEETS * ScanChunk.MOST
+              + " scans. Scanners continue to work offline.");
     }
   }
 

@@ -1,10 +1,8 @@
 package io.seatkeeper.server.api.tickets;
 
-import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.api.salesrules.SaleScheduleBuilder;
 import io.seatkeeper.server.api.shows.ShowTimeParser;
-import io.seatkeeper.server.problem.Problem;
-import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -41,7 +39,8 @@ public final class ScannerTokenExpiry {
     }
     Instant until = Instant.ofEpochMilli(SaleScheduleBuilder.millis(wanted, "/until"));
     if (!until.isAfter(now) || until.isAfter(now.plus(AT_MOST))) {
-      throw Problems.invalidValue("/until", "A scanner token must expire in the future, within two years.");
+      throw Problems.invalidValue(
+          "/until", "A scanner token must expire in the future, within two years.");
     }
     return until;
   }

@@ -3,8 +3,9 @@ package io.seatkeeper.server.api.tickets;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Shard;
-import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.context.EventArchive;
+import io.seatkeeper.server.api.context.EventAuditLog;
+import io.seatkeeper.server.api.quarantine.Restores;
 import io.seatkeeper.server.api.receipts.PaidOrderHistory;
 import io.seatkeeper.server.ticketing.receipt.OrderRevision;
 import io.seatkeeper.server.ticketing.receipt.OrderRevisions;
@@ -29,9 +30,10 @@ public final class TicketPlaceLookup {
   private final PaidOrderHistory trail;
   private final Map<Version, TicketPlaces> known = new ConcurrentHashMap<>();
 
-  public TicketPlaceLookup(ApiContext context) {
-    this.archive = context.archive();
-    this.trail = new PaidOrderHistory(context, OrderState.CAPTURED, OrderState.CONFIRMED);
+  public TicketPlaceLookup(EventArchive archive, EventAuditLog auditLog, Restores restores) {
+    this.archive = archive;
+    this.trail =
+        new PaidOrderHistory(auditLog, restores, OrderState.CAPTURED, OrderState.CONFIRMED);
   }
 
   /** An order as it was after its last change. */

@@ -19,7 +19,6 @@ import io.seatkeeper.server.api.orders.DirectBookings;
 import io.seatkeeper.server.api.orders.OrderMapper;
 import io.seatkeeper.server.api.orders.OrderService;
 import io.seatkeeper.server.api.salesrules.PriceBodies;
-import io.seatkeeper.server.api.shows.EventDetailsFeature;
 import io.seatkeeper.server.api.shows.EventDetailsStore;
 import io.seatkeeper.server.api.shows.OrganiserProfileStore;
 import io.seatkeeper.server.api.tickets.TicketAccess.Holder;
@@ -72,7 +71,8 @@ public final class TicketService {
   public TicketService(
       OrderService orders,
       EventArchive archive,
-      EventDetailsFeature shows,
+      EventDetailsStore shows,
+      OrganiserProfileStore profiles,
       EventAuditLog auditLog,
       TicketHolders holders,
       TicketAccess access,
@@ -83,8 +83,8 @@ public final class TicketService {
     this.time = time;
     this.orders = orders;
     this.archive = archive;
-    this.shows = shows.book;
-    this.profiles = shows.profiles;
+    this.shows = shows;
+    this.profiles = profiles;
     this.booked = new DirectBookings(auditLog);
     this.holders = holders;
   }

@@ -1,63 +1,95 @@
 package io.seatkeeper.server.api.tickets;
 
+import io.seatkeeper.server.api.context.EventAuditLog;
+import io.seatkeeper.server.api.orders.OrderService;
+import io.seatkeeper.server.api.shows.EventCancellationStore;
+import io.seatkeeper.server.api.shows.EventDetailsStore;
+import io.seatkeeper.server.api.shows.OrganiserProfileStore;
 import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.wiring.ApiFeature;
-import io.seatkeeper.server.api.context.EventAuditLog;
-import io.seatkeeper.server.api.orders.OrdersFeature;
-import io.seatkeeper.server.api.shows.EventDetailsFeature;
-import io.seatkeeper.server.api.texts.CustomTextsFeature;
+import io.seatkeeper.server.ticketing.page.PageTexts;
 
 /** Tickets and check-in. */
 public final class TicketsFeature extends ApiFeature {
-  public final TicketPlaceLookup places;
-  public final ScanStore scans;
-  public final ImportedBarcodeStore barcodes;
-  public final TicketService tickets;
-  public final ResalePolicy resale;
-  public final TicketAccess access;
-  public final TicketHolders holders;
+  private final TicketPlaceLookup places;
+  private final ScanStore scans;
+  private final ImportedBarcodeStore barcodes;
+  private final TicketService tickets;
+  private final ResalePolicy resalePolicy;
+  private final TicketAccess ticketAccess;
+  private final TicketHolders holders;
 
   public TicketsFeature(
       ApiContext context,
-      EventDetailsFeature shows,
-      CustomTextsFeature texts,
-      OrdersFeature orders) {
+      EventDetailsStore eventDetails,
+      EventCancellationStore cancellations,
+      OrganiserProfileStore profiles,
+      PageTexts texts,
+      OrderService orders) {
     EventAuditLog auditLog = context.auditLog();
-    places = new TicketPlaceLookup(context);
+    places = new TicketPlaceLookup(context.archive(), context.auditLog(), context.restores());
     scans = new ScanStore(context.shards(), context.dispatcher());
-    resale = new ResalePolicy(context, shows);
-    access = new TicketAccess(orders.orders, resale);
+    resalePolicy = new ResalePolicy(context.stores(), context.time(), eventDetails, cancellations);
+    ticketAccess = new TicketAccess(orders, resalePolicy);
     holders = new TicketHolders(places, context.archive(), context.personalData());
     addRoutes(
-        new TicketHolderEndpoint(orders.orders, context.archive(), places, holders, access)
-            .route());
+        new TicketHolderEndpoint(orders, context.archive(), places, holders, ticketAccess).route());
     tickets =
         new TicketService(
-            orders.orders,
+            orders,
             context.archive(),
-            shows,
+            eventDetails,
+            profiles,
             auditLog,
             holders,
-            access,
+            ticketAccess,
             context.personalData(),
             context.time());
-    barcodes = new ImportedBarcodeStore(context, places);
+    barcodes = new ImportedBarcodeStore(context.stores(), places);
     addRoutes(
         new CheckInEndpoints(
                 new ScannerKeys(
                     context.catalogue(), context.stores(), context.restores(), context.time()),
                 context.events(),
-                shows.book,
+                eventDetails,
                 scans,
                 new CheckInListCache(
                     context.events(),
-                    new CheckInNames(context.personalData(), shows.book, context.time()),
+                    new CheckInNames(context.personalData(), eventDetails, context.time()),
                     places,
                     holders,
                     barcodes,
                     context.time()),
                 context.time())
             .routes());
-    addRoutes(new TicketEndpoints(tickets, context.shards(), texts.texts.pages()).routes());
+    addRoutes(new TicketEndpoints(tickets, context.shards(), texts).routes());
+  }
+
+  public TicketPlaceLookup places() {
+    return places;
+  }
+
+  public ScanStore scans() {
+    return scans;
+  }
+
+  public ImportedBarcodeStore barcodes() {
+    return barcodes;
+  }
+
+  public TicketService tickets() {
+    return tickets;
+  }
+
+  public ResalePolicy resalePolicy() {
+    return resalePolicy;
+  }
+
+  public TicketAccess ticketAccess() {
+    return ticketAccess;
+  }
+
+  public TicketHolders holders() {
+    return holders;
   }
 }

@@ -1,6 +1,5 @@
 package io.seatkeeper.server.api.waitingroom;
 
-import io.seatkeeper.server.problem.Problems;
 import static io.seatkeeper.server.route.RouteAccess.OPEN;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.EVENT;
@@ -8,22 +7,26 @@ import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
 import static java.util.Objects.requireNonNullElse;
 
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.server.api.wiring.ApiContext;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.context.CommandDispatcher;
-import io.seatkeeper.server.api.documents.DocumentStore;
+import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.documents.DocumentStore;
 import io.seatkeeper.server.api.shows.EventCancellationStore;
 import io.seatkeeper.server.auth.FailedAttemptLimiter;
 import io.seatkeeper.server.auth.SignedPromoCodes;
+import io.seatkeeper.server.exchange.AllowedOrigins;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.ClientConnection;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.TrustedProxies;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.Base64Url;
 import io.seatkeeper.server.json.ResponseSchema;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.text.NormalizedText;
 import io.seatkeeper.server.ticketing.page.ShopPageUrl;
 import io.seatkeeper.server.ticketing.waitingroom.QueueRegistrationSecrets;
@@ -50,7 +53,10 @@ public final class QueueRegistrationEndpoints {
   /** So many links and wrong codes in a minute: many phones share one address of their network. */
   static final int MAX_TRIES = 60;
 
-  private final ApiContext context;
+  private final EventDirectory events;
+  private final TrustedProxies proxies;
+  private final AllowedOrigins origins;
+  private final TimeSource time;
   private final EventCancellationStore cancelled;
   private final QueueSupplementalSettingsStore store;
   private final QueueSigningKeys keys;
@@ -59,13 +65,19 @@ public final class QueueRegistrationEndpoints {
   private final FailedAttemptLimiter limiter = new FailedAttemptLimiter(MAX_TRIES);
 
   QueueRegistrationEndpoints(
-      ApiContext context,
+      EventDirectory events,
+      TrustedProxies proxies,
+      AllowedOrigins origins,
+      TimeSource time,
       EventCancellationStore cancelled,
       QueueSupplementalSettingsStore store,
       QueueSigningKeys keys,
       RegistrationLinkSender links,
       WebhookUrlPolicy webhookUrlPolicy) {
-    this.context = context;
+    this.events = events;
+    this.proxies = proxies;
+    this.origins = origins;
+    this.time = time;
     this.cancelled = cancelled;
     this.store = store;
     this.keys = keys;
@@ -190,14 +202,15 @@ public final class QueueRegistrationEndpoints {
   private static QueueSupplementalSettings withCodes(QueueSupplementalSettings was, int more) {
     int left = SignedPromoCodes.NUMBERS - was.codes();
     if (more > left) {
-      throw Problems.invalidValue("/count", "This queue can have at most " + left + " more codes. Request fewer.");
+      throw Problems.invalidValue(
+          "/count", "This queue can have at most " + left + " more codes. Request fewer.");
     }
     return new QueueSupplementalSettings(
         was.message(), was.byMail(), was.smsUrl(), was.byCode(), was.codes() + more);
   }
 
   private EventMetadata own(Exchange exchange) {
-    EventMetadata metadata = context.events().find(exchange);
+    EventMetadata metadata = events.find(exchange);
     return metadata;
   }
 
@@ -219,7 +232,7 @@ public final class QueueRegistrationEndpoints {
           .at("/mail")
           .thrown();
     }
-    EventMetadata metadata = context.events().find(exchange);
+    EventMetadata metadata = events.find(exchange);
     if (cancelled.of(metadata.workspace(), metadata.key()) != null) {
       throw Problem.of(Rejection.SALE_CLOSED, metadata.key()).thrown();
     }
@@ -239,13 +252,13 @@ public final class QueueRegistrationEndpoints {
     if (person.code() != null) {
       return registered(Base64Url.of(ofCode(person.code(), notes, registrations, caller)));
     }
-    limiter.wrong(caller, context.time().nanos());
+    limiter.wrong(caller, time.nanos());
     String pages = links.requirePages();
     RegistrationLinkSender.Link link =
         new RegistrationLinkSender.Link(
             metadata,
             pages,
-            ShopPageUrl.forLink(requireNonNullElse(person.shop(), ""), context.origins(), pages),
+            ShopPageUrl.forLink(requireNonNullElse(person.shop(), ""), origins, pages),
             requireNonNullElse(person.language(), ""));
     if (person.mail() != null) {
       String mail = NormalizedText.clean(person.mail());
@@ -262,9 +275,9 @@ public final class QueueRegistrationEndpoints {
   }
 
   private String callerOf(Exchange exchange) {
-    ClientConnection connection = context.proxies().connection(exchange.request());
+    ClientConnection connection = proxies.connection(exchange.request());
     String caller = connection == null ? "nobody" : Long.toHexString(connection.network());
-    int waitSeconds = limiter.waitSeconds(caller, context.time().nanos());
+    int waitSeconds = limiter.waitSeconds(caller, time.nanos());
     if (waitSeconds > 0) {
       throw Problem.of(
               ProblemCode.TOO_MANY_REQUESTS,
@@ -285,7 +298,7 @@ public final class QueueRegistrationEndpoints {
     String plain = NormalizedText.fold(typed).replaceAll("[- ]", "");
     int number = SignedPromoCodes.number(plain);
     if (number < 0 || number >= notes.codes() || !registrations.codes().isCode(plain)) {
-      limiter.wrong(caller, context.time().nanos());
+      limiter.wrong(caller, time.nanos());
       throw Problem.of(ProblemCode.CODE_UNKNOWN, "This queue has no such code. Check the spelling.")
           .at("/code")
           .thrown();
@@ -312,7 +325,8 @@ public final class QueueRegistrationEndpoints {
             .replaceAll("[- ./()]", "")
             .replaceFirst("^00", "+");
     if (!PHONE.matcher(phone).matches()) {
-      throw Problems.invalidValue("/phone", "Enter the number with its country code, such as +49 170 1234567.");
+      throw Problems.invalidValue(
+          "/phone", "Enter the number with its country code, such as +49 170 1234567.");
     }
     return phone;
   }

@@ -1,14 +1,12 @@
 package io.seatkeeper.server.api.waitingroom;
 
-import io.seatkeeper.server.problem.Problems;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.avaje.jsonb.Json;
 import io.seatkeeper.server.auth.BuyerSignatures;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
-import io.seatkeeper.server.problem.Problem;
-import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.ticketing.waitingroom.ProofOfWork;
 import java.util.Base64;
 import java.util.List;
@@ -32,7 +30,8 @@ public final class QueueRequests {
     try {
       return Base64.getUrlDecoder().decode(text.getBytes(UTF_8));
     } catch (IllegalArgumentException e) {
-      throw Problems.invalidValue(at, "The value is not valid base64url. Send it exactly as you received it.");
+      throw Problems.invalidValue(
+          at, "The value is not valid base64url. Send it exactly as you received it.");
     }
   }
 

@@ -1,8 +1,8 @@
 package io.seatkeeper.server.api.waitingroom;
 
-import io.seatkeeper.server.api.wiring.ApiContext;
-import io.seatkeeper.server.api.documents.DocumentStore;
 import io.seatkeeper.server.api.context.EventMetadata;
+import io.seatkeeper.server.api.documents.DocumentStore;
+import io.seatkeeper.server.api.documents.DocumentStores;
 import io.seatkeeper.server.lifecycle.DocumentKind;
 import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
 import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
@@ -31,8 +31,8 @@ public final class QueueSupplementalSettingsStore {
 
   private final DocumentStore<QueueSupplementalSettings> documents;
 
-  QueueSupplementalSettingsStore(ApiContext context) {
-    this.documents = context.stores().of(KIND);
+  QueueSupplementalSettingsStore(DocumentStores stores) {
+    this.documents = stores.of(KIND);
   }
 
   QueueSupplementalSettings of(EventMetadata metadata) {

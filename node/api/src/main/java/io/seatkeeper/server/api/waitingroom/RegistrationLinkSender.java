@@ -10,7 +10,6 @@ import io.seatkeeper.replication.peer.PeerUnreachableException;
 import io.seatkeeper.replication.peer.PeerWriter;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.context.EventDirectory;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.WorkspaceScope;
@@ -69,15 +68,18 @@ final class RegistrationLinkSender implements AutoCloseable {
   private @Nullable SmtpClient client;
 
   RegistrationLinkSender(
-      ApiContext context,
+      ActiveMailServer activeMailServer,
+      EventDirectory events,
+      WorkerPool workers,
+      TimeSource time,
       WebhookClient webhookClient,
       QueueSigningKeys keys,
       PageTexts texts,
       OrganiserProfileStore profiles) {
-    this.time = context.time();
-    this.workers = context.workers();
-    this.events = context.events();
-    this.activeMailServer = context.mail();
+    this.time = time;
+    this.workers = workers;
+    this.events = events;
+    this.activeMailServer = activeMailServer;
     this.webhookClient = webhookClient;
     this.keys = keys;
     this.texts = texts;
@@ -236,7 +238,8 @@ final class RegistrationLinkSender implements AutoCloseable {
   }
 
   static RuntimeException noAddress() {
-    return Problems.invalidValue("/mail", "Email cannot be delivered to this address. Check the spelling.");
+    return Problems.invalidValue(
+        "/mail", "Email cannot be delivered to this address. Check the spelling.");
   }
 
   /** Who has got the link lately is answered like everybody else, and gets nothing. */

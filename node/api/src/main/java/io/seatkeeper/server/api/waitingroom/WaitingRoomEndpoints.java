@@ -31,8 +31,6 @@ import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.ResponseSchema;
 import io.seatkeeper.server.metrics.WaitingRoomStatistics;
-import io.seatkeeper.server.problem.Problem;
-import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.text.NormalizedText;
 import io.seatkeeper.server.ticketing.waitingroom.DrandBeacon;
@@ -239,8 +237,10 @@ public final class WaitingRoomEndpoints {
             or(wish.genesisSeconds(), usual.genesisSeconds()),
             Objects.requireNonNullElse(wish.periodSeconds(), usual.periodSeconds()));
     if (!beacon.hasKey()) {
-      throw Problems.invalidValue("/beacon/publicKey", "This is not a valid public key for such a drand network. Use public_key from its"
-                  + " /info.");
+      throw Problems.invalidValue(
+          "/beacon/publicKey",
+          "This is not a valid public key for such a drand network. Use public_key from its"
+              + " /info.");
     }
     return beacon;
   }

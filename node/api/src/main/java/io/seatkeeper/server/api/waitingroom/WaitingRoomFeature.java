@@ -5,14 +5,15 @@ import io.seatkeeper.core.command.RoomCommand;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.context.WorkspaceScope;
-import io.seatkeeper.server.api.salesrules.SalesRulesFeature;
+import io.seatkeeper.server.api.salesrules.PromoCodeStore;
 import io.seatkeeper.server.api.shows.EventCancellationBodies.CalledOff;
-import io.seatkeeper.server.api.shows.EventDetailsFeature;
-import io.seatkeeper.server.api.texts.CustomTextsFeature;
+import io.seatkeeper.server.api.shows.EventCancellationStore;
+import io.seatkeeper.server.api.shows.OrganiserProfileStore;
 import io.seatkeeper.server.api.wiring.ApiContext;
 import io.seatkeeper.server.api.wiring.ApiFeature;
 import io.seatkeeper.server.metrics.CommandRates;
 import io.seatkeeper.server.scheduling.PeriodicTask;
+import io.seatkeeper.server.ticketing.page.PageTexts;
 import io.seatkeeper.server.ticketing.waitingroom.DrandClient;
 import io.seatkeeper.server.ticketing.waitingroom.QueueJoinBatcher;
 import io.seatkeeper.server.ticketing.waitingroom.RecentJoins;
@@ -28,13 +29,14 @@ public final class WaitingRoomFeature extends ApiFeature {
 
   public WaitingRoomFeature(
       ApiContext context,
-      SalesRulesFeature terms,
-      EventDetailsFeature shows,
-      CustomTextsFeature texts,
+      PromoCodeStore promoCodes,
+      EventCancellationStore cancellations,
+      OrganiserProfileStore profiles,
+      PageTexts texts,
       WebhookUrlPolicy webhookUrlPolicy) {
     QueueSigningKeys keys =
         new QueueSigningKeys(context.events(), context.catalogue(), context.time());
-    QueueSupplementalSettingsStore store = new QueueSupplementalSettingsStore(context);
+    QueueSupplementalSettingsStore store = new QueueSupplementalSettingsStore(context.stores());
     QueueJoinBatcher slips =
         new QueueJoinBatcher(
             (event, command) -> logged(context, event, command), keys::sign, context.time());
@@ -47,7 +49,14 @@ public final class WaitingRoomFeature extends ApiFeature {
     onClose(webhookClient::close);
     RegistrationLinkSender links =
         new RegistrationLinkSender(
-            context, webhookClient, keys, texts.texts.pages(), shows.profiles);
+            context.mail(),
+            context.events(),
+            context.workers(),
+            context.time(),
+            webhookClient,
+            keys,
+            texts,
+            profiles);
     context.workers().handle(RegistrationLinkSender.KIND, links::sendForPeer);
     onClose(links::close);
 
@@ -55,9 +64,9 @@ public final class WaitingRoomFeature extends ApiFeature {
         new QueueStatusCache(
             context.events(),
             event -> {
-              CalledOff off = shows.calledOff.of(event.workspace(), event.key());
+              CalledOff off = cancellations.of(event.workspace(), event.key());
               return new QueueBodies.Beside(
-                  terms.codes.of(event).hidden(), store.of(event), off == null ? null : off.note());
+                  promoCodes.of(event).hidden(), store.of(event), off == null ? null : off.note());
             },
             keys,
             context.time());
@@ -83,7 +92,15 @@ public final class WaitingRoomFeature extends ApiFeature {
             .routes());
     addRoutes(
         new QueueRegistrationEndpoints(
-                context, shows.calledOff, store, keys, links, webhookUrlPolicy)
+                context.events(),
+                context.proxies(),
+                context.origins(),
+                context.time(),
+                cancellations,
+                store,
+                keys,
+                links,
+                webhookUrlPolicy)
             .routes());
     addRoutes(new QueueDrawEndpoints(context.events(), keys, context.time()).routes());
 

@@ -10,8 +10,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * The routes and tasks that one package adds to a node. A feature wires itself on construction, and
- * exposes in its fields what dependent features need.
+ * The routes and tasks that one package adds to a node. A feature wires its package on
+ * construction. Only {@code FeatureGraph} holds features: it passes their services on one by one.
  */
 public abstract class ApiFeature implements AutoCloseable {
   private final List<Route> routes = new ArrayList<>();

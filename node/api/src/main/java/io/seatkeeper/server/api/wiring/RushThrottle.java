@@ -1,7 +1,9 @@
 package io.seatkeeper.server.api.wiring;
 
 import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.metrics.MetricRegistry;
 import io.seatkeeper.server.route.RouteTrait;
 import io.seatkeeper.server.scheduling.BackgroundBudget;
 
@@ -11,14 +13,11 @@ public final class RushThrottle implements AutoCloseable {
   private final Shard.Subscription subscription;
   private final BackgroundBudget.Share reports;
 
-  public RushThrottle(ApiContext context) {
-    BackgroundBudget budget = context.background();
-    subscription =
-        context.shards().subscribe(_ -> (_, _, _, changes) -> budget.count(changes.size()));
+  public RushThrottle(ShardRouter shards, MetricRegistry metrics, BackgroundBudget budget) {
+    subscription = shards.subscribe(_ -> (_, _, _, changes) -> budget.count(changes.size()));
     reports = budget.share("report");
-    context
-        .metrics()
-        .gauge("reports.waiting", "Reports and exports that wait during a rush", reports::waiting);
+    metrics.gauge(
+        "reports.waiting", "Reports and exports that wait during a rush", reports::waiting);
   }
 
   public Route around(Route route) {

@@ -1,8 +1,8 @@
 package io.seatkeeper.server.ticketing.page;
 
-import io.seatkeeper.server.text.Languages;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.seatkeeper.server.text.Languages;
 import io.seatkeeper.server.ticketing.page.files.PageFile;
 import java.util.HashMap;
 import java.util.List;

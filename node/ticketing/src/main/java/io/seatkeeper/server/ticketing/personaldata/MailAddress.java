@@ -1,8 +1,6 @@
 package io.seatkeeper.server.ticketing.personaldata;
 
 import io.seatkeeper.server.problem.Problems;
-import io.seatkeeper.server.problem.Problem;
-import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.text.NormalizedText;
 import java.util.Locale;
 import java.util.regex.Pattern;

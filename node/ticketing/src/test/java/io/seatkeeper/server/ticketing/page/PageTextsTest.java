@@ -1,12 +1,12 @@
 package io.seatkeeper.server.ticketing.page;
 
-import io.seatkeeper.server.text.Languages;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.text.Languages;
 import io.seatkeeper.server.ticketing.page.files.PageFile;
 import io.seatkeeper.testsupport.Repository;
 import java.io.IOException;
@@ -247,9 +247,12 @@ class PageTextsTest {
 
   @Test
   void shouldOfferExactlyTheSupportedLanguagesOnThePages() throws IOException {
-    String script = Files.readString(Repository.path("web/pages/src/main/resources/page/text/language.js"));
-    String list = script.lines().filter(line -> line.contains("const LANGUAGES")).findFirst().orElseThrow();
+    String script =
+        Files.readString(Repository.path("web/pages/src/main/resources/page/text/language.js"));
+    String list =
+        script.lines().filter(line -> line.contains("const LANGUAGES")).findFirst().orElseThrow();
 
-    assertThat(Pattern.compile("(\\w+): '").matcher(list).results().map(each -> each.group(1))).containsExactlyElementsOf(Languages.SUPPORTED);
+    assertThat(Pattern.compile("(\\w+): '").matcher(list).results().map(each -> each.group(1)))
+        .containsExactlyElementsOf(Languages.SUPPORTED);
   }
 }

@@ -7,8 +7,7 @@ import io.seatkeeper.core.engine.Limits;
 import io.seatkeeper.server.api.context.CommandDispatcher;
 import io.seatkeeper.server.api.context.EventMetadata;
 import io.seatkeeper.server.api.documents.DocumentStore;
-import io.seatkeeper.server.api.wiring.ApiContext;
-import io.seatkeeper.server.api.wiring.ApiFeature;
+import io.seatkeeper.server.api.documents.DocumentStores;
 import io.seatkeeper.server.lifecycle.DocumentKind;
 import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
 import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
@@ -25,11 +24,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
-/**
- * Stores and edits the channels, for-sale configuration and categories of events. It is a feature
- * of its own, so that its documents are copied and deleted with their events.
- */
-public final class SeatsioConfigFeature extends ApiFeature {
+/** Stores and edits the channels, for-sale configuration and categories of events. */
+public final class SeatsioConfigStore {
 
   public static final DocumentKind<SeatsioEventConfig> KIND =
       new DocumentKind<>(
@@ -54,9 +50,9 @@ public final class SeatsioConfigFeature extends ApiFeature {
     SeatsioEventConfig apply(SeatsioEventConfig config, SeatsioInventory inventory);
   }
 
-  public SeatsioConfigFeature(ApiContext context) {
-    dispatcher = context.dispatcher();
-    documents = context.stores().of(KIND);
+  public SeatsioConfigStore(CommandDispatcher dispatcher, DocumentStores stores) {
+    this.dispatcher = dispatcher;
+    this.documents = stores.of(KIND);
   }
 
   SeatsioEventConfig of(EventMetadata event) {

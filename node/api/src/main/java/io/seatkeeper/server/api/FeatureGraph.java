@@ -1,0 +1,288 @@
+package io.seatkeeper.server.api;
+
+import io.seatkeeper.server.api.analytics.AnalyticsFeature;
+import io.seatkeeper.server.api.archive.ArchiveFeature;
+import io.seatkeeper.server.api.buyers.BuyersFeature;
+import io.seatkeeper.server.api.changes.ChangesFeature;
+import io.seatkeeper.server.api.charts.ChartsFeature;
+import io.seatkeeper.server.api.checkout.CheckoutFeature;
+import io.seatkeeper.server.api.events.EventsFeature;
+import io.seatkeeper.server.api.health.NodeCondition;
+import io.seatkeeper.server.api.imports.ListImportsFeature;
+import io.seatkeeper.server.api.kinds.StoredData;
+import io.seatkeeper.server.api.mails.MailsFeature;
+import io.seatkeeper.server.api.messages.MessagesFeature;
+import io.seatkeeper.server.api.orders.OrdersFeature;
+import io.seatkeeper.server.api.payments.PaymentMethods;
+import io.seatkeeper.server.api.payments.PaymentsFeature;
+import io.seatkeeper.server.api.prices.PricesFeature;
+import io.seatkeeper.server.api.receipts.ReceiptsFeature;
+import io.seatkeeper.server.api.resale.ResaleFeature;
+import io.seatkeeper.server.api.restore.RestoreFeature;
+import io.seatkeeper.server.api.salesrules.SalesRulesFeature;
+import io.seatkeeper.server.api.seats.SeatsFeature;
+import io.seatkeeper.server.api.seatsio.SeatsioFeature;
+import io.seatkeeper.server.api.settlements.SettlementsFeature;
+import io.seatkeeper.server.api.setup.IntegrationFileSettings;
+import io.seatkeeper.server.api.setup.SetupFeature;
+import io.seatkeeper.server.api.shows.EventDetailsFeature;
+import io.seatkeeper.server.api.shows.EventListingCache;
+import io.seatkeeper.server.api.staff.StaffFeature;
+import io.seatkeeper.server.api.texts.CustomTextStore;
+import io.seatkeeper.server.api.texts.CustomTextsFeature;
+import io.seatkeeper.server.api.tickets.TicketsFeature;
+import io.seatkeeper.server.api.waitingroom.WaitingRoomFeature;
+import io.seatkeeper.server.api.wiring.ApiContext;
+import io.seatkeeper.server.api.wiring.ApiFeature;
+import io.seatkeeper.server.auth.ApiKeyCache;
+import io.seatkeeper.server.ticketing.page.PageTexts;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Creates the features in dependency order, and passes each the services of earlier ones. */
+final class FeatureGraph {
+
+  private final EventDetailsFeature details;
+  private final CustomTextsFeature texts;
+  private final PaymentsFeature payments;
+  private final SetupFeature setup;
+  private final List<ApiFeature> features = new ArrayList<>();
+
+  FeatureGraph(
+      ApiContext context,
+      ApiKeyCache keys,
+      NodeCondition condition,
+      IntegrationFileSettings outside,
+      Duration handover) {
+    // The inventory layer.
+    SalesRulesFeature salesRules = with(new SalesRulesFeature(context));
+    with(
+        new SeatsFeature(
+            context,
+            salesRules.codeValidator(),
+            salesRules.saleRequests(),
+            salesRules.onlineSale()));
+    ChartsFeature charts = with(new ChartsFeature(context));
+    details =
+        with(
+            new EventDetailsFeature(
+                context, salesRules.promoCodes(), salesRules.onlineSale(), StoredData.KINDS));
+    with(new PricesFeature(context, salesRules.promoCodes(), salesRules.codeValidator()));
+    texts = with(new CustomTextsFeature(context));
+    PageTexts pageTexts = texts.texts().pages();
+    with(
+        new WaitingRoomFeature(
+            context,
+            salesRules.promoCodes(),
+            details.cancellations(),
+            details.profiles(),
+            pageTexts,
+            outside.webhooks()));
+
+    // The shop layer.
+    OrdersFeature orders =
+        with(new OrdersFeature(context, salesRules.codeValidator(), details.eventDetails()));
+    ReceiptsFeature receipts =
+        with(
+            new ReceiptsFeature(
+                context, details.eventDetails(), pageTexts, orders.orders(), orders.retention()));
+    TicketsFeature tickets =
+        with(
+            new TicketsFeature(
+                context,
+                details.eventDetails(),
+                details.cancellations(),
+                details.profiles(),
+                pageTexts,
+                orders.orders()));
+    CheckoutFeature checkout =
+        with(
+            new CheckoutFeature(
+                context,
+                salesRules.checkoutSettings(),
+                details.eventDetails(),
+                details.profiles(),
+                pageTexts,
+                orders.orders(),
+                orders.retention(),
+                receipts.sellers(),
+                tickets.holders()));
+    payments =
+        with(
+            new PaymentsFeature(
+                context,
+                salesRules.checkoutSettings(),
+                salesRules.onlineSale(),
+                details.eventDetails(),
+                details.cancellations(),
+                orders.orders(),
+                orders.paymentProcessor(),
+                orders.operations(),
+                orders.requiredDetails(),
+                receipts.sellers(),
+                checkout.checkoutGuard(),
+                tickets.resalePolicy()));
+    with(
+        new SettlementsFeature(
+            context,
+            details.profiles(),
+            pageTexts,
+            receipts.receipts(),
+            receipts.paidOrders(),
+            payments.tills()));
+
+    ChangesFeature changes = with(new ChangesFeature(context, outside.webhooks()));
+    MailsFeature mails =
+        with(
+            new MailsFeature(
+                context,
+                details.eventDetails(),
+                details.eventSchedule(),
+                details.cancellations(),
+                details.profiles(),
+                pageTexts,
+                orders.orders(),
+                orders.orderSearch(),
+                orders.unpaidSearch(),
+                orders.retention(),
+                receipts.sellers(),
+                payments.paymentMethods(),
+                tickets.places(),
+                tickets.tickets(),
+                keys,
+                handover));
+    with(
+        new MessagesFeature(
+            context,
+            mails.notifications(),
+            mails.messages(),
+            mails.contactMails(),
+            details.cancellations()));
+    with(
+        new ResaleFeature(
+            context,
+            details.eventDetails(),
+            details.cancellations(),
+            pageTexts,
+            orders.orders(),
+            orders.operations(),
+            orders.retention(),
+            payments.paymentMethods(),
+            payments.disputes(),
+            tickets.places(),
+            tickets.scans(),
+            tickets.tickets(),
+            tickets.resalePolicy(),
+            tickets.ticketAccess(),
+            tickets.holders(),
+            mails.notifications(),
+            mails.mailGuard(),
+            mails.messages(),
+            mails.contactMails(),
+            checkout.checkoutGuard(),
+            salesRules.promoCodes()));
+    with(
+        new BuyersFeature(
+            context,
+            orders.orders(),
+            orders.retention(),
+            receipts.receipts(),
+            tickets.scans(),
+            mails.notifications(),
+            mails.mailGuard(),
+            mails.linkRecovery(),
+            checkout.checkoutForm(),
+            checkout.checkoutGuard(),
+            checkout.consents()));
+
+    // The admin layer.
+    with(
+        new ListImportsFeature(
+            context,
+            salesRules.promoCodes(),
+            charts.importLimiter(),
+            details.eventDetails(),
+            orders.orders(),
+            orders.operations(),
+            orders.retention(),
+            tickets.barcodes(),
+            mails.notifications()));
+    EventsFeature events =
+        with(
+            new EventsFeature(
+                context,
+                salesRules.saleBodies(),
+                salesRules.promoCodes(),
+                salesRules.checkoutSettings(),
+                salesRules.onlineSale(),
+                details.eventDetails(),
+                details.cancellations(),
+                details.pictures(),
+                details.profiles(),
+                details.listings(),
+                orders.orders(),
+                orders.requiredDetails(),
+                receipts.taxes(),
+                receipts.sellers(),
+                receipts.wordingArchive(),
+                tickets.resalePolicy(),
+                payments.tills(),
+                StoredData.KINDS));
+    with(new ArchiveFeature(context, details.eventDetails(), StoredData.KINDS));
+    with(new AnalyticsFeature(context, details.eventDetails(), payments.tills(), tickets.scans()));
+    with(
+        new SeatsioFeature(
+            context,
+            charts.charts(),
+            charts.drawings(),
+            charts.chartDetails(),
+            events.deletedDocuments()));
+    setup =
+        with(
+            new SetupFeature(
+                context,
+                pageTexts,
+                details.profiles(),
+                orders.orders(),
+                orders.operations(),
+                receipts.taxes(),
+                events.copier(),
+                events.deletedDocuments(),
+                keys,
+                outside,
+                changes::carryOver,
+                StoredData.KINDS));
+    with(
+        new RestoreFeature(
+            context, orders.orders(), mails.notifications(), mails.abandonedMails()));
+    StaffFeature staff =
+        with(new StaffFeature(context, details.profiles(), pageTexts, keys, mails.mailGuard()));
+    with(new NodeFeature(context, keys, condition, staff.login()));
+  }
+
+  private <T extends ApiFeature> T with(T feature) {
+    features.add(feature);
+    return feature;
+  }
+
+  List<ApiFeature> all() {
+    return List.copyOf(features);
+  }
+
+  SetupFeature setup() {
+    return setup;
+  }
+
+  EventListingCache listings() {
+    return details.listings();
+  }
+
+  CustomTextStore texts() {
+    return texts.texts();
+  }
+
+  PaymentMethods paymentMethods() {
+    return payments.paymentMethods();
+  }
+}
