@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.seatkeeper.server.api.context.CommonRequests.ObjectRef;
-import io.seatkeeper.server.api.seats.SeatRequests;
+import io.seatkeeper.server.api.inventory.context.CommonRequests.ObjectRef;
+import io.seatkeeper.server.api.inventory.seats.SeatRequests;
 import io.seatkeeper.server.json.InvalidJsonException.Kind;
 import java.util.List;
 import org.junit.jupiter.api.Test;

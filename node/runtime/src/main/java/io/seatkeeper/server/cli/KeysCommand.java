@@ -1,9 +1,9 @@
 package io.seatkeeper.server.cli;
 
-import io.seatkeeper.server.api.access.KeyRequests.NewKey;
-import io.seatkeeper.server.api.access.KeyResponses.AccessKey;
-import io.seatkeeper.server.api.access.KeyResponses.AccessKeys;
-import io.seatkeeper.server.api.access.KeyResponses.NewAccessKey;
+import io.seatkeeper.server.api.admin.access.KeyRequests.NewKey;
+import io.seatkeeper.server.api.admin.access.KeyResponses.AccessKey;
+import io.seatkeeper.server.api.admin.access.KeyResponses.AccessKeys;
+import io.seatkeeper.server.api.admin.access.KeyResponses.NewAccessKey;
 import io.seatkeeper.server.json.Json;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

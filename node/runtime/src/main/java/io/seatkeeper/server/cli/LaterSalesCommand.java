@@ -1,6 +1,6 @@
 package io.seatkeeper.server.cli;
 
-import io.seatkeeper.server.api.restore.LaterSalesReport;
+import io.seatkeeper.server.api.admin.restore.LaterSalesReport;
 import io.seatkeeper.server.payment.stripe.StripeKeys;
 import io.seatkeeper.server.payment.stripe.StripeSettings;
 import io.seatkeeper.server.payment.stripe.StripeStatement;

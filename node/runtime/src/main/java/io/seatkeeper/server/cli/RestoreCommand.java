@@ -3,7 +3,7 @@ package io.seatkeeper.server.cli;
 import io.seatkeeper.replication.backup.BackupCondition;
 import io.seatkeeper.replication.backup.RestorePoint;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.restore.ClusterRestore;
+import io.seatkeeper.server.api.admin.restore.ClusterRestore;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,12 +2,12 @@ package io.seatkeeper.server.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.seatkeeper.server.api.restore.RestoreBodies.PendingSale;
-import io.seatkeeper.server.api.restore.RestoreBodies.PendingSalePage;
-import io.seatkeeper.server.api.restore.RestoreBodies.ReconciliationRequest;
-import io.seatkeeper.server.api.restore.RestoreBodies.ReconciliationResult;
-import io.seatkeeper.server.api.restore.RestoreBodies.RestoreStatus;
-import io.seatkeeper.server.api.restore.RestoreBodies.SaleConflict;
+import io.seatkeeper.server.api.admin.restore.RestoreBodies.PendingSale;
+import io.seatkeeper.server.api.admin.restore.RestoreBodies.PendingSalePage;
+import io.seatkeeper.server.api.admin.restore.RestoreBodies.ReconciliationRequest;
+import io.seatkeeper.server.api.admin.restore.RestoreBodies.ReconciliationResult;
+import io.seatkeeper.server.api.admin.restore.RestoreBodies.RestoreStatus;
+import io.seatkeeper.server.api.admin.restore.RestoreBodies.SaleConflict;
 import io.seatkeeper.server.json.Json;
 import java.net.URLEncoder;
 import java.time.Duration;

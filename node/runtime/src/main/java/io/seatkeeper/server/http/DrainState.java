@@ -3,8 +3,8 @@ package io.seatkeeper.server.http;
 import io.seatkeeper.replication.cluster.ClusterParticipant;
 import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.storage.Stop;
-import io.seatkeeper.server.api.cluster.Readiness;
-import io.seatkeeper.server.api.health.NodeCondition;
+import io.seatkeeper.server.api.admin.cluster.Readiness;
+import io.seatkeeper.server.api.admin.health.NodeCondition;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 

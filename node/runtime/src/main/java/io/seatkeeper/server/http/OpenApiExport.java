@@ -1,7 +1,7 @@
 package io.seatkeeper.server.http;
 
 import io.seatkeeper.replication.storage.DurableFiles;
-import io.seatkeeper.server.api.openapi.OpenApiDocument;
+import io.seatkeeper.server.api.admin.openapi.OpenApiDocument;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;

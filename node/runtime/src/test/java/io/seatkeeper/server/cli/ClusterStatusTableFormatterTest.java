@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.NodeBuildInfo;
 import io.seatkeeper.replication.cluster.PeerStatus;
-import io.seatkeeper.server.api.cluster.ClusterResponses.Cluster;
-import io.seatkeeper.server.api.cluster.ClusterResponses.ClusterNode;
-import io.seatkeeper.server.api.cluster.ClusterResponses.ClusterReplica;
-import io.seatkeeper.server.api.cluster.ClusterResponses.ClusterShard;
+import io.seatkeeper.server.api.admin.cluster.ClusterResponses.Cluster;
+import io.seatkeeper.server.api.admin.cluster.ClusterResponses.ClusterNode;
+import io.seatkeeper.server.api.admin.cluster.ClusterResponses.ClusterReplica;
+import io.seatkeeper.server.api.admin.cluster.ClusterResponses.ClusterShard;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;

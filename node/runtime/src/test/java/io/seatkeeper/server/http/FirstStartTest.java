@@ -3,7 +3,7 @@ package io.seatkeeper.server.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.peer.FreePort;
-import io.seatkeeper.server.api.setup.IntegrationFileSettings;
+import io.seatkeeper.server.api.admin.setup.IntegrationFileSettings;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.payment.PaymentSettings;
 import java.io.IOException;

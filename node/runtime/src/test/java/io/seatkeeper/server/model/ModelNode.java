@@ -16,7 +16,7 @@ import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.replication.storage.DurableFiles;
 import io.seatkeeper.replication.time.AdjustableTime;
-import io.seatkeeper.server.api.restore.ClusterRestore;
+import io.seatkeeper.server.api.admin.restore.ClusterRestore;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.http.ServerConfig;
 import io.seatkeeper.server.http.TestPost;

@@ -1,7 +1,7 @@
 package io.seatkeeper.server.model;
 
 import io.seatkeeper.replication.state.ClusterDocuments;
-import io.seatkeeper.server.api.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.http.TestServer;
 import java.time.Duration;
 

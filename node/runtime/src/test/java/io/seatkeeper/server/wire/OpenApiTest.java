@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.server.api.openapi.OpenApiDocument;
+import io.seatkeeper.server.api.admin.openapi.OpenApiDocument;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.http.TestPost;
 import io.seatkeeper.server.http.TestServer;

@@ -1,0 +1,212 @@
+package io.seatkeeper.server.api.admin.access;
+
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+import static io.seatkeeper.server.route.RouteTrait.ALLOWED_IN_QUARANTINE;
+import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.Command.AddKey;
+import io.seatkeeper.core.command.Command.RevokeKey;
+import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.KeyRole;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.core.workspace.WorkspaceKey;
+import io.seatkeeper.core.workspace.WorkspaceView;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.server.api.admin.access.KeyResponses.AccessKey;
+import io.seatkeeper.server.api.admin.access.KeyResponses.AccessKeys;
+import io.seatkeeper.server.api.admin.access.KeyResponses.NewAccessKey;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.auth.ApiKeyCache;
+import io.seatkeeper.server.auth.Credential;
+import io.seatkeeper.server.auth.KeyRoleNames;
+import io.seatkeeper.server.auth.WorkspaceKeys;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.OnGoLive;
+import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.route.RouteAccess;
+import java.time.Instant;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Endpoints that manage a workspace's API keys. Several can be valid at once, so a key can be
+ * rotated during a sale.
+ */
+public final class KeyEndpoints {
+
+  /** The names of revoked keys, by their hashes. */
+  public static final DocumentKind<Bytes> REVOKED =
+      new DocumentKind<>(
+          "revoked/",
+          Bytes.class,
+          Bytes.EMPTY,
+          new DocumentOwner.Workspace(),
+          OnGoLive.SKIP_KEYS,
+          OnRestore.KEEP_LATEST,
+          Archiving.NEVER,
+          QuotaClass.ESSENTIAL);
+
+  private static final Logger LOG = LoggerFactory.getLogger(KeyEndpoints.class);
+  private static final String SECRET = "secret";
+  private static final String PUBLIC = "public";
+
+  private final ShardRouter shards;
+  private final CommandDispatcher dispatcher;
+  private final ApiKeyCache keys;
+
+  public KeyEndpoints(ShardRouter shards, CommandDispatcher dispatcher, ApiKeyCache keys) {
+    this.shards = shards;
+    this.dispatcher = dispatcher;
+    this.keys = keys;
+  }
+
+  public List<Route> routes() {
+    return List.of(
+        Route.read("/v1/keys", WORKSPACE, RouteAccess.SECRET)
+            .allowing(READER, BOX_OFFICE)
+            .returning(200, AccessKeys.class)
+            .handle(this::list),
+        Route.post("/v1/keys", WORKSPACE, RouteAccess.SECRET)
+            .with(RETURNS_TOKEN, ALLOWED_IN_QUARANTINE)
+            .replaying(Route.Replay.BY_ENDPOINT)
+            .accepting(KeyRequests.NewKey.class)
+            .returning(201, NewAccessKey.class)
+            .handle(this::add),
+        Route.delete("/v1/keys/{name}", WORKSPACE, RouteAccess.SECRET)
+            .with(RETURNS_TOKEN, ALLOWED_IN_QUARANTINE)
+            .returning(204)
+            .handle(this::revoke));
+  }
+
+  private ApiResponse list(Exchange exchange) {
+    Credential shown = exchange.credential();
+    List<AccessKey> items =
+        workspace(shown).keys().stream().map(key -> describe(key, shown)).toList();
+    return ApiResponse.json(200, new AccessKeys(items));
+  }
+
+  private static AccessKey describe(WorkspaceKey key, Credential shown) {
+    return new AccessKey(
+        key.name(),
+        key.secret() ? SECRET : PUBLIC,
+        key.addedWallMillis() == 0 ? null : Instant.ofEpochMilli(key.addedWallMillis()).toString(),
+        key.hash().equals(shown.keyHash()),
+        key.secret() ? KeyRoleNames.word(key.role()) : null);
+  }
+
+  private WorkspaceView workspace(Credential shown) {
+    return shards
+        .catalogue()
+        .read(
+            view ->
+                view.workspaces().stream()
+                    .filter(workspace -> workspace.workspace().equals(shown.workspace()))
+                    .findFirst()
+                    .orElseThrow());
+  }
+
+  /**
+   * The key is made of the request's identity: asked again, the same one is told again. Once the
+   * log has forgotten the request, that would bring back a key that was revoked since: then the
+   * next one is made.
+   */
+  private ApiResponse add(Exchange exchange) throws InterruptedException {
+    KeyRequests.NewKey wanted = exchange.body(KeyRequests.NewKey.class);
+    boolean secret = isSecret(wanted);
+    KeyRole role = KeyRoleNames.of(wanted.role());
+    if (!secret && role != KeyRole.OWNER) {
+      throw Problems.invalidValue("/role", "Only secret keys have a role. Omit role or kind.");
+    }
+    WorkspaceView workspace = workspace(exchange.credential());
+    RequestKey asked = exchange.keys().privateRequestKey();
+    String before = derived(workspace, secret, asked);
+    String key = before;
+    for (RequestKey next = asked; isRevoked(workspace, key); next = after(next)) {
+      before = key;
+      key = derived(workspace, secret, after(next));
+    }
+    AddKey command =
+        new AddKey(workspace.workspace(), wanted.name(), secret, WorkspaceKeys.hash(key), role);
+    Reply reply = change(new Request(command, asked));
+    // The log may still know the request, and answer for the key that was revoked since.
+    String told = isKnown(workspace(exchange.credential()), key) ? key : before;
+    NewAccessKey added = new NewAccessKey(wanted.name(), secret ? SECRET : PUBLIC, told);
+    return CommandDispatcher.stamped(ApiResponse.json(201, added), reply)
+        .with("cache-control", "no-store");
+  }
+
+  private static String derived(WorkspaceView workspace, boolean secret, RequestKey asked) {
+    return WorkspaceKeys.derived(
+        workspace.mode(), secret, workspace.tokenSecret().toArray(), asked);
+  }
+
+  private static RequestKey after(RequestKey asked) {
+    return new RequestKey(
+        asked.identityHigh(), asked.identityLow(), asked.digestHigh(), asked.digestLow() + 1);
+  }
+
+  private boolean isRevoked(WorkspaceView workspace, String key) {
+    String paper = REVOKED.prefix() + WorkspaceKeys.hash(key);
+    return shards.catalogue().read(view -> view.paper(workspace.workspace(), paper)) != null;
+  }
+
+  private static boolean isKnown(WorkspaceView workspace, String key) {
+    String hash = WorkspaceKeys.hash(key);
+    return workspace.keys().stream().anyMatch(known -> known.hash().equals(hash));
+  }
+
+  private static boolean isSecret(KeyRequests.NewKey wanted) {
+    String kind = wanted.kind() == null ? SECRET : wanted.kind();
+    if (!kind.equals(SECRET) && !kind.equals(PUBLIC)) {
+      throw Problems.invalidValue("/kind", "The key's kind must be secret or public.");
+    }
+    return kind.equals(SECRET);
+  }
+
+  private ApiResponse revoke(Exchange exchange) throws InterruptedException {
+    WorkspaceView workspace = workspace(exchange.credential());
+    String name = exchange.param("name");
+    for (WorkspaceKey key : workspace.keys()) {
+      if (key.name().equals(name)) {
+        noteRevoked(workspace, key);
+      }
+    }
+    RevokeKey command = new RevokeKey(workspace.workspace(), name);
+    return CommandDispatcher.stamped(ApiResponse.empty(204), change(Request.unkeyed(command)));
+  }
+
+  private void noteRevoked(WorkspaceView workspace, WorkspaceKey key) throws InterruptedException {
+    Bytes name = Bytes.copyOf(key.name().getBytes(UTF_8));
+    StorePaper paper =
+        new StorePaper(
+            workspace.workspace(), REVOKED.prefix() + key.hash(), StorePaper.ANY_REVISION, name);
+    try {
+      change(Request.unkeyed(paper));
+    } catch (ProblemException e) {
+      // Clusters whose behaviour version is old have no papers. The key must end all the same.
+      LOG.warn("Could not record the revocation of key {}; revoking it anyway", key.name(), e);
+    }
+  }
+
+  /** This node knows the change before it answers; the others hear of it soon. */
+  private Reply change(Request request) throws InterruptedException {
+    Reply reply = dispatcher.submit(shards.catalogue(), request);
+    keys.refresh();
+    return reply;
+  }
+}

@@ -1,0 +1,231 @@
+package io.seatkeeper.server.api.admin.access;
+
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.DOOR;
+import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.OPEN;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+import static io.seatkeeper.server.route.RouteTrait.ALLOWED_IN_QUARANTINE;
+
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.StoredDocument;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.admin.access.KeyResponses.LoggedIn;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.admin.setup.GoLiveEndpoint;
+import io.seatkeeper.server.api.admin.staff.StaffLogin;
+import io.seatkeeper.server.auth.ApiKeyCache;
+import io.seatkeeper.server.auth.Credential;
+import io.seatkeeper.server.auth.FailedAttemptLimiter;
+import io.seatkeeper.server.auth.KeyRoleNames;
+import io.seatkeeper.server.auth.RevokedSessions;
+import io.seatkeeper.server.auth.Session;
+import io.seatkeeper.server.auth.StaffGrants;
+import io.seatkeeper.server.auth.WorkspaceKeys;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.SessionCookie;
+import io.seatkeeper.server.exchange.TrustedProxies;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.problem.Problems;
+import io.vertx.core.http.HttpServerRequest;
+import java.net.InetAddress;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Endpoints for logging in to the box office: a secret key or a password is exchanged for a session
+ * cookie.
+ */
+public final class SessionEndpoints {
+  private static final Logger LOG = LoggerFactory.getLogger(SessionEndpoints.class);
+  private static final String PATH = "/admin/session";
+  private static final String SET_COOKIE = "set-cookie";
+
+  private final TimeSource time;
+  private final Shard catalogue;
+  private final CommandDispatcher dispatcher;
+  private final ApiKeyCache keys;
+  private final StaffLogin staff;
+  private final TrustedProxies proxies;
+  private final FailedAttemptLimiter limiter = new FailedAttemptLimiter();
+  private final SecureRandom random = new SecureRandom();
+
+  /**
+   * Endpoints that know these keys, and note in the catalogue which sessions were ended.
+   *
+   * @param proxies whose word is taken for the address behind them
+   */
+  public SessionEndpoints(
+      Shard catalogue,
+      CommandDispatcher dispatcher,
+      ApiKeyCache keys,
+      StaffLogin staff,
+      TrustedProxies proxies,
+      TimeSource time) {
+    this.staff = staff;
+    this.time = time;
+    this.catalogue = catalogue;
+    this.dispatcher = dispatcher;
+    this.keys = keys;
+    this.proxies = proxies;
+  }
+
+  /** The three routes. */
+  public List<Route> routes() {
+    return List.of(
+        Route.postUnkeyed(PATH, WORKSPACE, OPEN)
+            .with(ALLOWED_IN_QUARANTINE)
+            .accepting(KeyRequests.LogIn.class)
+            .returning(200, LoggedIn.class)
+            .handle(this::begin),
+        Route.get(PATH, WORKSPACE, SECRET)
+            .allowing(READER, DOOR, BOX_OFFICE)
+            .returning(200, LoggedIn.class)
+            .handle(this::read),
+        Route.delete(PATH, WORKSPACE, SECRET)
+            .allowing(READER, DOOR, BOX_OFFICE)
+            .with(ALLOWED_IN_QUARANTINE)
+            .replaying(Route.Replay.BY_ENDPOINT)
+            .returning(204)
+            .handle(this::end));
+  }
+
+  private ApiResponse begin(Exchange exchange) throws InterruptedException {
+    HttpServerRequest request = exchange.request();
+    SessionCookie.refuseForeign(request);
+    KeyRequests.LogIn body = exchange.body(KeyRequests.LogIn.class);
+    String key = body.secretKey();
+    String mail = body.mail();
+    String password = body.password();
+    Credential credential;
+    if (key != null) {
+      credential = withKey(request, key);
+    } else if (mail != null && password != null) {
+      credential = staff.logIn(exchange, mail, password, body.code());
+    } else {
+      throw Problems.missingField("/secretKey", "Provide secretKey, or mail and password.");
+    }
+    Session session = keys.begin(credential, random, time.millis());
+    return described(credential, session)
+        .with(SET_COOKIE, SessionCookie.keep(request, session, ApiKeyCache.SESSION.toSeconds()));
+  }
+
+  private Credential withKey(HttpServerRequest request, String key) {
+    String address = caller(request);
+    int waitSeconds = limiter.waitSeconds(address, time.nanos());
+    if (waitSeconds > 0) {
+      throw Problem.of(
+              ProblemCode.TOO_MANY_REQUESTS,
+              "Too many invalid keys from your IP address. Check the key and try again in "
+                  + waitSeconds
+                  + " seconds.")
+          .retryAfter(waitSeconds)
+          .thrown();
+    }
+    Credential credential = credential(key.strip());
+    if (credential == null) {
+      limiter.wrong(address, time.nanos());
+      throw Problem.of(
+              ProblemCode.KEY_UNKNOWN, "Unknown or revoked key. Secret keys begin with sk_.")
+          .at("/secretKey")
+          .thrown();
+    }
+    if (!credential.secret()) {
+      throw Problem.of(
+              ProblemCode.SECRET_KEY_NEEDED,
+              "This is a public key. Log in to the box office with a secret key, which begins with"
+                  + " sk_.")
+          .at("/secretKey")
+          .thrown();
+    }
+    return credential;
+  }
+
+  /** An address; whoever has one IPv6 address has all that begin with the same 64 bits. */
+  private String caller(HttpServerRequest request) {
+    InetAddress address = proxies.client(request);
+    byte[] bytes = address == null ? new byte[0] : address.getAddress();
+    return HexFormat.of().formatHex(bytes, 0, Math.min(bytes.length, Long.BYTES));
+  }
+
+  private @Nullable Credential credential(String key) {
+    if (!WorkspaceKeys.isKey(key)) {
+      return null;
+    }
+    Credential known = keys.known(key);
+    if (known == null && keys.mayHaveMore()) {
+      keys.refresh();
+      return keys.known(key);
+    }
+    return known;
+  }
+
+  private ApiResponse read(Exchange exchange) {
+    String cookie = SessionCookie.of(exchange.request());
+    Session session = cookie == null ? null : keys.session(cookie, time.millis());
+    return described(exchange.credential(), session);
+  }
+
+  private ApiResponse end(Exchange exchange) throws InterruptedException {
+    String cookie = SessionCookie.of(exchange.request());
+    Session session = cookie == null ? null : keys.session(cookie, time.millis());
+    if (session != null) {
+      endCopies(session);
+    }
+    return ApiResponse.empty(204).with(SET_COOKIE, SessionCookie.forget(exchange.request()));
+  }
+
+  /** Whoever has copied the cookie cannot use it after this, at any node. */
+  private void endCopies(Session session) throws InterruptedException {
+    String workspace = session.credential().workspace();
+    boolean done = false;
+    while (!done) {
+      StoredDocument document =
+          catalogue.read(view -> view.paper(workspace, RevokedSessions.PAPER));
+      Bytes ended = RevokedSessions.of(document).with(session, time.millis());
+      long revision = document == null ? 0 : document.revision();
+      StorePaper store = new StorePaper(workspace, RevokedSessions.PAPER, revision, ended);
+      try {
+        dispatcher.submit(catalogue, Request.unkeyed(store));
+        done = true;
+      } catch (ProblemException refused) {
+        // Somebody else has logged out at the same moment; then once more.
+        done = !refused.problem().is(Rejection.PAPER_CHANGED);
+        if (done) {
+          LOG.warn(
+              "Could not revoke a session; copies of its cookie stay valid until it expires",
+              refused);
+        }
+      }
+    }
+    keys.refresh();
+  }
+
+  private ApiResponse described(Credential credential, @Nullable Session session) {
+    long remaining = session == null ? 0 : Math.max(0, session.untilMillis() - time.millis());
+    return ApiResponse.json(
+        200,
+        new LoggedIn(
+            credential.workspace(),
+            credential.mode().name().toLowerCase(Locale.ROOT),
+            session == null ? "" : session.csrf(),
+            remaining,
+            KeyRoleNames.word(credential.role()),
+            StaffGrants.accountOf(credential),
+            GoLiveEndpoint.isDone(catalogue, credential.workspace()) ? Boolean.TRUE : null));
+  }
+}

@@ -1,0 +1,74 @@
+package io.seatkeeper.server.api.admin.analytics;
+
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+
+import io.seatkeeper.server.api.inventory.export.TableDownload;
+import io.seatkeeper.server.api.shop.payments.TillStore;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
+import io.seatkeeper.server.api.shop.tickets.ScanStore;
+import io.seatkeeper.server.api.inventory.wiring.ApiContext;
+import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.readmodel.Sql;
+import io.seatkeeper.server.route.Content;
+import io.seatkeeper.server.scheduling.BackgroundBudget;
+import io.seatkeeper.server.scheduling.BackgroundBudget.SlicedWork;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+
+/** The download of a workspace's SQL snapshot. */
+public final class AnalyticsFeature extends ApiFeature {
+  private static final int RETRY_SECONDS = 10;
+
+  /** The previous download deletes its file after it has ended. */
+  private static final int WAIT_SECONDS = 3;
+
+  /** The download can keep its connection alive for 160 s. */
+  private static final Duration MAX_PAUSE = Duration.ofMinutes(1);
+
+  private final ApiContext context;
+  private final SqlSnapshot snapshot;
+  private final BackgroundBudget.Share budget;
+  private final Semaphore downloads = new Semaphore(1);
+
+  public AnalyticsFeature(
+      ApiContext context, EventDetailsStore eventDetails, TillStore tills, ScanStore scans) {
+    this.context = context;
+    this.snapshot =
+        new SqlSnapshot(
+            context.shards(), context.archive(), context.time(), eventDetails, tills, scans);
+    this.budget = context.background().share("snapshot");
+    addRoutes(
+        Route.read("/v1/sales.sqlite", WORKSPACE, SECRET)
+            .returning(200, Content.binary("application/vnd.sqlite3"))
+            .handleOnLoop(this::download));
+  }
+
+  private void download(Exchange exchange) {
+    String workspace = exchange.credential().workspace();
+    exchange.offload(
+        () -> {
+          if (!downloads.tryAcquire(WAIT_SECONDS, TimeUnit.SECONDS)) {
+            throw Problems.overloaded(RETRY_SECONDS).thrown();
+          }
+          return SqliteDownload.start(
+                  context.readModel().temporaryFolder(),
+                  sql -> write(workspace, sql),
+                  downloads::release)
+              .requireNoFailure();
+        },
+        file -> TableDownload.send(exchange, "sales", file, file::cancel));
+  }
+
+  private void write(String workspace, Sql sql) throws SQLException {
+    try (SlicedWork work = budget.beginSliced(MAX_PAUSE, () -> false)) {
+      sql.setCheckpoint(work::checkpoint);
+      snapshot.write(workspace, sql);
+    }
+  }
+}

@@ -1,0 +1,248 @@
+package io.seatkeeper.server.api.admin.analytics;
+
+import io.seatkeeper.core.chart.Venue;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.context.EventArchive;
+import io.seatkeeper.server.api.shop.orders.ExternallyPaidOrders;
+import io.seatkeeper.server.api.shop.orders.OrderBodies.Line;
+import io.seatkeeper.server.api.shop.orders.OrderMapper;
+import io.seatkeeper.server.api.shop.payments.TillStore;
+import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
+import io.seatkeeper.server.api.shop.tickets.ScanStore;
+import io.seatkeeper.server.readmodel.Sql;
+import io.seatkeeper.server.ticketing.ticket.PhoneScans;
+import io.seatkeeper.server.ticketing.ticket.Scan;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes a workspace's events, orders and scans, without personal data. Each event is read at one
+ * moment. Users' queries depend on the schema: add tables and columns, and change none.
+ */
+final class SqlSnapshot {
+  private static final String SCHEMA =
+      """
+      CREATE TABLE snapshot (workspace TEXT NOT NULL, created_at TEXT NOT NULL);
+      CREATE TABLE events (
+        id INTEGER PRIMARY KEY, key TEXT NOT NULL, name TEXT NOT NULL, status TEXT NOT NULL,
+        chart TEXT NOT NULL, seats INTEGER NOT NULL, booked INTEGER NOT NULL, starts_at TEXT,
+        time_zone TEXT, created_at TEXT NOT NULL);
+      CREATE TABLE orders (
+        id INTEGER PRIMARY KEY, reference TEXT NOT NULL, event_id INTEGER NOT NULL REFERENCES events,
+        state TEXT NOT NULL, currency TEXT NOT NULL, currency_digits INTEGER NOT NULL,
+        order_fee INTEGER NOT NULL, total INTEGER NOT NULL, paid INTEGER NOT NULL,
+        refunded INTEGER NOT NULL, refund_due INTEGER NOT NULL, payment_method TEXT,
+        promo_code TEXT, discount INTEGER NOT NULL, shop_reference TEXT, opened_at TEXT NOT NULL,
+        changed_at TEXT NOT NULL);
+      CREATE TABLE order_lines (
+        order_id INTEGER NOT NULL REFERENCES orders, event_id INTEGER NOT NULL REFERENCES events,
+        seat TEXT NOT NULL, section TEXT NOT NULL, category TEXT NOT NULL,
+        ticket_type TEXT NOT NULL, quantity INTEGER NOT NULL, price INTEGER NOT NULL,
+        fee INTEGER NOT NULL);
+      CREATE TABLE scans (
+        event_id INTEGER NOT NULL REFERENCES events, seat TEXT, action TEXT NOT NULL,
+        entrance TEXT NOT NULL, scanned_at TEXT NOT NULL);
+      """;
+
+  private final ShardRouter shards;
+  private final EventArchive archive;
+  private final TimeSource time;
+  private final EventDetailsStore shows;
+  private final TillStore tills;
+  private final ScanStore scans;
+
+  private enum Status {
+    ACTIVE,
+    DELETED,
+    PURGED
+  }
+
+  /** An event, copied under its shard's lock. */
+  private record Event(
+      int number,
+      String key,
+      String name,
+      String chart,
+      Venue venue,
+      long booked,
+      long createdWallMillis,
+      Status status) {
+    static Event of(EventView event, Status status) {
+      return new Event(
+          event.event(),
+          event.key(),
+          event.name(),
+          event.chart(),
+          event.venue(),
+          event.counts().booked(),
+          event.createdWallMillis(),
+          status);
+    }
+  }
+
+  private record Read(Event event, Stream<OrderView> orders) {}
+
+  SqlSnapshot(
+      ShardRouter shards,
+      EventArchive archive,
+      TimeSource time,
+      EventDetailsStore shows,
+      TillStore tills,
+      ScanStore scans) {
+    this.shards = shards;
+    this.archive = archive;
+    this.time = time;
+    this.shows = shows;
+    this.tills = tills;
+    this.scans = scans;
+  }
+
+  void write(String workspace, Sql sql) throws SQLException {
+    sql.script(SCHEMA);
+    sql.update("INSERT INTO snapshot VALUES (?, ?)", workspace, time(time.millis()));
+    for (int number : eventNumbers(workspace)) {
+      Read read = read(number);
+      if (read != null) {
+        writeEvent(sql, workspace, read.event);
+        OrderMapper mapper = new OrderMapper(archive, null);
+        for (Iterator<OrderView> each = read.orders.iterator(); each.hasNext(); ) {
+          OrderView order = each.next();
+          // An order for several dates is written with its first one.
+          if (order.event() == number) {
+            writeOrder(sql, order, mapper);
+          }
+        }
+      }
+    }
+  }
+
+  private SortedSet<Integer> eventNumbers(String workspace) {
+    SortedSet<Integer> numbers = new TreeSet<>();
+    for (Shard shard : shards.ofEvents()) {
+      numbers.addAll(
+          shard.<List<Integer>>read(
+              view -> view.events(workspace).stream().map(EventView::event).toList()));
+    }
+    archive.of(workspace).forEach(past -> numbers.add(past.name().number()));
+    return numbers;
+  }
+
+  /** Null if the event was purged meanwhile, and had no orders. */
+  private @Nullable Read read(int number) {
+    for (Shard shard : archive.homeFirst(number).toList()) {
+      Read read =
+          shard.read(
+              view -> {
+                EventView event = view.event(number);
+                return event == null
+                    ? null
+                    : new Read(
+                        Event.of(event, event.deleted() ? Status.DELETED : Status.ACTIVE),
+                        view.orders(number).stream());
+              });
+      if (read != null) {
+        return read;
+      }
+    }
+    EventArchive.Past past = archive.purged(number);
+    return past == null
+        ? null
+        : past.read(
+            (event, orders) ->
+                new Read(Event.of(event, Status.PURGED), orders.get().map(archive::latest)));
+  }
+
+  private void writeEvent(Sql sql, String workspace, Event event) throws SQLException {
+    boolean active = event.status == Status.ACTIVE;
+    Show show =
+        active ? shows.of(workspace, event.key).record() : shows.ofDeleted(workspace, event.number);
+    String startsAt = show.startsAt();
+    sql.update(
+        "INSERT INTO events VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+        event.number,
+        event.key,
+        event.name,
+        word(event.status),
+        event.chart,
+        event.venue.seatCount(),
+        event.booked,
+        startsAt == null ? null : time(Instant.parse(startsAt).toEpochMilli()),
+        show.timeZone(),
+        time(event.createdWallMillis));
+    for (PhoneScans phone :
+        active ? scans.of(workspace, event.key) : scans.ofDeleted(workspace, event.number)) {
+      for (Scan scan : phone.scans()) {
+        boolean known = scan.object() < event.venue.objectCount();
+        sql.update(
+            "INSERT INTO scans VALUES (?, ?, ?, ?, ?)",
+            event.number,
+            known ? event.venue.object(scan.object()).label() : null,
+            word(scan.step()),
+            phone.entrance(),
+            time(TimeUnit.SECONDS.toMillis(scan.seconds())));
+      }
+    }
+  }
+
+  private void writeOrder(Sql sql, OrderView order, OrderMapper mapper) throws SQLException {
+    boolean hasCode = ExternallyPaidOrders.hasOtherCode(order);
+    String shopReference = order.marks().note().reference();
+    long id =
+        sql.insert(
+            "INSERT INTO orders VALUES (NULL, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+            order.reference(),
+            order.event(),
+            OrderMapper.state(order.state()),
+            order.currency(),
+            PriceBodies.digits(order.currency()),
+            order.orderFee(),
+            order.total(),
+            order.paid(),
+            order.refunded(),
+            order.refundDue(),
+            order.payment().isEmpty() ? null : tills.paidBy(order),
+            hasCode ? order.code() : null,
+            hasCode ? order.saved() : 0,
+            shopReference.isEmpty() ? null : shopReference,
+            time(order.openedWallMillis()),
+            time(order.changedWallMillis()));
+    List<Line> lines = mapper.lines(order);
+    for (int at = 0; at < lines.size(); at++) {
+      Line line = lines.get(at);
+      sql.update(
+          "INSERT INTO order_lines VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)",
+          id,
+          order.lines().get(at).event(),
+          line.label(),
+          line.section(),
+          line.categoryName(),
+          line.ticketTypeName(),
+          line.quantity(),
+          line.price(),
+          line.fee());
+    }
+  }
+
+  private static String word(Enum<?> value) {
+    return value.name().toLowerCase(Locale.ROOT);
+  }
+
+  /** In whole seconds, so that times sort as text. */
+  private static String time(long wallMillis) {
+    return Instant.ofEpochSecond(Math.floorDiv(wallMillis, 1000)).toString();
+  }
+}

@@ -1,0 +1,179 @@
+package io.seatkeeper.server.api.admin.analytics;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import io.seatkeeper.replication.storage.DurableFiles;
+import io.seatkeeper.server.api.inventory.export.Download;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.readmodel.Sql;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Writes an SQLite file on a thread of its own, sends it and deletes it. */
+final class SqliteDownload implements Download {
+  private static final Logger LOG = LoggerFactory.getLogger(SqliteDownload.class);
+
+  /**
+   * Every SQLite file begins with these bytes. While the file is being written they are sent one by
+   * one, so that no proxy closes the idle connection.
+   */
+  private static final byte[] MAGIC = "SQLite format 3\0".getBytes(US_ASCII);
+
+  private static final long KEEP_ALIVE_SECONDS = 10;
+  private static final int PART_BYTES = 256 << 10;
+
+  /** Left to the log, which shares the disk. */
+  private static final long RESERVED_DISK_BYTES = 256L << 20;
+
+  private final Path folder;
+  private final CompletableFuture<FileChannel> written = new CompletableFuture<>();
+  private final Runnable ended;
+  private volatile boolean cancelled;
+  private long sent;
+  private boolean finished;
+
+  /** Fills the database. */
+  @FunctionalInterface
+  interface Content {
+    void write(Sql sql) throws SQLException;
+  }
+
+  private SqliteDownload(Path folder, Runnable ended) {
+    this.folder = folder;
+    this.ended = ended;
+  }
+
+  /**
+   * Begins to write.
+   *
+   * @param folder for this download alone; what a killed node left there is deleted
+   * @param ended runs once, when the folder is free again
+   */
+  static SqliteDownload start(Path folder, Content content, Runnable ended) {
+    SqliteDownload download = new SqliteDownload(folder, ended);
+    Thread.ofPlatform().daemon().name("sql-snapshot").start(() -> download.write(content));
+    return download;
+  }
+
+  private void write(Content content) {
+    Path file = folder.resolve("download.db");
+    try {
+      DurableFiles.deleteTree(folder);
+      Files.createDirectories(folder);
+      long pages = (folder.toFile().getUsableSpace() - RESERVED_DISK_BYTES) / 4096;
+      List<String> pragmas =
+          List.of(
+              "page_size = 4096",
+              "max_page_count = " + Math.clamp(pages, 1, Integer.MAX_VALUE),
+              "journal_mode = OFF",
+              "synchronous = OFF");
+      try (Sql sql = Sql.open(file, pragmas, () -> cancelled)) {
+        content.write(sql);
+        sql.commit();
+      }
+      written.complete(FileChannel.open(file));
+    } catch (IOException | SQLException | RuntimeException e) {
+      written.completeExceptionally(e);
+    }
+  }
+
+  /**
+   * Waits a moment for the file, so that most failures can still be answered as errors.
+   *
+   * @throws ProblemException if the file cannot be written
+   */
+  SqliteDownload requireNoFailure() {
+    try {
+      var _ = await();
+      return this;
+    } catch (ProblemException e) {
+      cancel();
+      throw e;
+    }
+  }
+
+  /** The file; null if it is still being written. */
+  private @Nullable FileChannel await() {
+    try {
+      return written.get(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS);
+    } catch (TimeoutException _) {
+      return null;
+    } catch (ExecutionException | InterruptedException e) {
+      if (e.getCause() instanceof IOException || e.getCause() instanceof SQLException) {
+        LOG.warn("Could not write the SQL snapshot: {}", e.getCause().toString());
+        throw Problem.of(
+                ProblemCode.UNAVAILABLE,
+                "The node cannot write the snapshot. Check the free space on its disk.")
+            .thrown();
+      }
+      throw Problems.of(e).thrown();
+    }
+  }
+
+  @Override
+  public byte[] next() {
+    FileChannel file = sent == 0 && !written.isDone() ? null : await();
+    if (file == null) {
+      return sent < MAGIC.length ? new byte[] {MAGIC[(int) sent++]} : new byte[0];
+    }
+    try {
+      ByteBuffer part = ByteBuffer.allocate(PART_BYTES);
+      sent += Math.max(0, file.read(part, sent));
+      finished = sent >= file.size();
+      return Arrays.copyOf(part.array(), part.position());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public boolean isFinished() {
+    return finished;
+  }
+
+  @Override
+  public String type() {
+    return "application/vnd.sqlite3";
+  }
+
+  @Override
+  public String disposition(String fileName) {
+    return "attachment; filename=\"" + fileName + ".sqlite\"";
+  }
+
+  /** Stops writing, and deletes the file in the background. Call it once, also after success. */
+  void cancel() {
+    cancelled = true;
+    var _ = written.whenCompleteAsync((file, _) -> delete(file), Thread::startVirtualThread);
+  }
+
+  private void delete(@Nullable FileChannel file) {
+    try {
+      if (file != null) {
+        file.close();
+      }
+      DurableFiles.deleteTree(folder);
+    } catch (IOException e) {
+      LOG.warn("Could not delete {}: {}", folder, e.toString());
+    } finally {
+      ended.run();
+    }
+  }
+}

@@ -1,0 +1,72 @@
+package io.seatkeeper.server.api.admin.archive;
+
+import io.seatkeeper.core.command.ArchiveCommand.Drop;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.version.VersionedFeature;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
+import io.seatkeeper.server.api.inventory.wiring.ApiContext;
+import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
+import io.seatkeeper.server.lifecycle.DataKinds;
+import io.seatkeeper.server.metrics.HeapUsage;
+import io.seatkeeper.server.metrics.LimitUsage;
+import io.seatkeeper.server.scheduling.PeriodicTask;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Archives finished events, their documents and pictures (ADR 0059). It has no routes. */
+public final class ArchiveFeature extends ApiFeature {
+  private static final long EVERY_MILLIS = Duration.ofMinutes(1).toMillis();
+
+  /** Below the alerts, which fire at 80 %. */
+  private static final int PRESSURE_PERCENT = 70;
+
+  private final ApiContext context;
+  private final HeapUsage heap;
+  private final FinishedGroups groups;
+  private final FinishedDocuments documents;
+
+  public ArchiveFeature(ApiContext context, EventDetailsStore eventDetails, DataKinds kinds) {
+    this.context = context;
+    this.heap = new HeapUsage(context.shards());
+    this.groups = new FinishedGroups(eventDetails);
+    this.documents = new FinishedDocuments(context.shards(), kinds);
+    schedule(scheduler -> PeriodicTask.every(scheduler, EVERY_MILLIS, "archive", this::run));
+  }
+
+  private void run() throws InterruptedException {
+    ArchiveDelays delays = isUnderPressure() ? ArchiveDelays.UNDER_PRESSURE : ArchiveDelays.USUAL;
+    for (Shard shard : context.shards().ofEvents()) {
+      archive(shard, () -> groups.on(shard, delays, context.time().instant()));
+    }
+    archive(context.catalogue(), () -> documents.find(delays, context.time().instant()));
+    context.events().evictArchived();
+  }
+
+  private boolean isUnderPressure() {
+    return Stream.concat(
+            Stream.of(LimitUsage.of(heap)),
+            context.shards().shards().stream()
+                .flatMap(shard -> shard.<List<LimitUsage>>read(LimitUsage::of).stream()))
+        .anyMatch(
+            limit -> limit.archivable() && 100 * limit.used() >= PRESSURE_PERCENT * limit.max());
+  }
+
+  /** A failure ends the shard's round: a full disk or a lost majority would fail the rest too. */
+  private static void archive(Shard shard, Supplier<List<Drop>> due) throws InterruptedException {
+    if (shard.isLedHere()
+        && VersionedFeature.ARCHIVE.isIn(shard.read(ShardView::behaviourVersion))) {
+      PeriodicTask.attempt(
+          "archive",
+          () -> {
+            for (Drop command : due.get()) {
+              if (shard.isLedHere()) {
+                var _ = shard.archive(command);
+              }
+            }
+          });
+    }
+  }
+}

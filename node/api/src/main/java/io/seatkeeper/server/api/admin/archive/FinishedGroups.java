@@ -1,0 +1,101 @@
+package io.seatkeeper.server.api.admin.archive;
+
+import io.seatkeeper.core.command.ArchiveCommand;
+import io.seatkeeper.core.command.ArchiveCommand.Drop;
+import io.seatkeeper.core.command.SaleState;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.replication.AuditDamagedException;
+import io.seatkeeper.replication.AuditReader.About;
+import io.seatkeeper.replication.AuditReader.AuditQuery;
+import io.seatkeeper.replication.AuditReader.AuditRecord;
+import io.seatkeeper.replication.AuditReader.Direction;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
+import io.seatkeeper.server.api.inventory.shows.EventSchedule;
+import java.io.UncheckedIOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Finds the placement groups whose events are all over. The engine checks that nothing in them is
+ * held or unsettled. Used by one thread.
+ */
+final class FinishedGroups {
+  private final EventDetailsStore shows;
+
+  /**
+   * By shard. Saves reading the audit log of an event that has not changed since the last round.
+   */
+  private final Map<Shard, Map<Seen, Instant>> lastChanges = new HashMap<>();
+
+  private record Seen(int number, long version, String workspace, String key, boolean closed) {
+    static Seen of(EventView event) {
+      boolean closed = event.sale().state() == SaleState.CLOSED;
+      return new Seen(event.event(), event.version(), event.workspace(), event.key(), closed);
+    }
+  }
+
+  FinishedGroups(EventDetailsStore shows) {
+    this.shows = shows;
+  }
+
+  /** The commands that archive a shard's finished groups, the oldest first. */
+  List<Drop> on(Shard shard, ArchiveDelays delays, Instant now) {
+    List<Seen> events = shard.read(view -> view.residentEvents().stream().map(Seen::of).toList());
+    Map<Seen, Instant> known = lastChanges.computeIfAbsent(shard, _ -> new HashMap<>());
+    known.keySet().retainAll(new HashSet<>(events));
+    Function<Seen, Instant> lastChange =
+        event -> known.computeIfAbsent(event, _ -> lastChange(shard, event, now));
+    Map<String, List<Seen>> groups = new LinkedHashMap<>();
+    for (Seen event : events) {
+      groups.computeIfAbsent(EventDirectory.groupOf(event.key), _ -> new ArrayList<>()).add(event);
+    }
+    Instant endedBefore = now.minus(delays.afterEnd());
+    Instant changedBefore = now.minus(delays.afterChange());
+    List<Drop> due = new ArrayList<>();
+    groups.forEach(
+        (group, its) -> {
+          if (its.stream().allMatch(event -> end(event, lastChange).isBefore(endedBefore))
+              && its.stream().map(lastChange).allMatch(changedBefore::isAfter)) {
+            due.add(new ArchiveCommand.ArchiveGroup(group, 0));
+          }
+        });
+    return due;
+  }
+
+  private Instant end(Seen event, Function<Seen, Instant> lastChange) {
+    Show show = shows.of(event.workspace, event.key).record();
+    return end(show, event.closed, () -> lastChange.apply(event));
+  }
+
+  /** An event without a date ends with the last change of its closed sale. */
+  static Instant end(Show show, boolean closed, Supplier<Instant> lastChange) {
+    Instant end = EventSchedule.end(show);
+    if (end.equals(Instant.MAX)) {
+      return closed ? lastChange.get() : end;
+    }
+    // Sales are closed only in memory, and after a long downtime this task may run first.
+    return closed || show.saleEndsAt() == null ? end : Instant.MAX;
+  }
+
+  /** Without a readable audit log, the time counts from now. */
+  private static Instant lastChange(Shard shard, Seen event, Instant now) {
+    try {
+      AuditQuery newest =
+          new AuditQuery(event.number, Direction.NEWEST_FIRST, 0, 0, new About.Everything(), 1);
+      List<AuditRecord> last = shard.audit().read(newest).records();
+      return last.isEmpty() ? now : Instant.ofEpochMilli(last.getFirst().wallMillis());
+    } catch (AuditDamagedException | UncheckedIOException _) {
+      return now;
+    }
+  }
+}

@@ -1,0 +1,156 @@
+package io.seatkeeper.server.api.admin.cluster;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.avaje.json.JsonException;
+import io.avaje.jsonb.JsonType;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.admin.cluster.ClusterResponses.Alert;
+import io.seatkeeper.server.api.admin.cluster.ClusterResponses.Alerts;
+import io.seatkeeper.server.json.Json;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Fetches the firing alerts from an Alertmanager: on demand, at most once every few seconds, and
+ * with a timeout. Safe for concurrent use.
+ */
+final class Alertmanager implements AutoCloseable {
+  private static final Duration CONNECT = Duration.ofSeconds(1);
+  private static final Duration ANSWER = Duration.ofSeconds(2);
+  private static final long KEPT_NANOS = Duration.ofSeconds(3).toNanos();
+  private static final int MAX_BYTES = 1 << 20;
+  private static final int MAX_ALERTS = 100;
+  private static final int MAX_TEXT = 1_000;
+  private static final List<String> SEVERITIES = List.of("critical", "page", "error", "warning");
+  private static final JsonType<List<AlertmanagerAlert>> LIST =
+      Json.lenient(AlertmanagerAlert.class).list();
+
+  private final TimeSource time;
+  private final @Nullable URI address;
+  private final HttpClient client =
+      HttpClient.newBuilder()
+          .connectTimeout(CONNECT)
+          .followRedirects(HttpClient.Redirect.NEVER)
+          .build();
+  private List<Alert> alerts = List.of();
+  private int more;
+  private @Nullable String failure;
+  private @Nullable Long heardNanos;
+  private @Nullable Long askedNanos;
+
+  /**
+   * @param address where it is; null where none is configured
+   */
+  Alertmanager(@Nullable URI address, TimeSource time) {
+    this.time = time;
+    this.address = address;
+  }
+
+  /** What fires, as it was heard last. */
+  synchronized Alerts alerts() {
+    URI source = address;
+    if (source == null) {
+      return new Alerts(null, false, null, null, 0, List.of());
+    }
+    long now = time.nanos();
+    if (askedNanos == null || now - askedNanos > KEPT_NANOS) {
+      ask(source);
+      askedNanos = time.nanos();
+    }
+    return new Alerts(
+        source.toString(),
+        failure == null,
+        heardNanos == null ? null : (time.nanos() - heardNanos) / 1_000_000,
+        failure,
+        more,
+        alerts);
+  }
+
+  private void ask(URI source) {
+    String path = source.getPath() == null ? "" : source.getPath().replaceAll("/+$", "");
+    URI question =
+        source.resolve(path + "/api/v2/alerts?active=true&silenced=false&inhibited=false");
+    HttpRequest request = HttpRequest.newBuilder(question).timeout(ANSWER).build();
+    try {
+      HttpResponse<byte[]> response =
+          client.send(request, BodyHandlers.limiting(BodyHandlers.ofByteArray(), MAX_BYTES));
+      if (response.statusCode() == 200) {
+        hear(LIST.fromJson(new String(response.body(), UTF_8)));
+      } else {
+        failure = "It responded with status " + response.statusCode() + ".";
+      }
+    } catch (IOException e) {
+      failure = "It did not respond: " + reason(e) + ".";
+    } catch (JsonException | IllegalStateException e) {
+      failure = "Its response does not match Alertmanager's API v2.";
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      failure = "The node is stopping.";
+    }
+  }
+
+  private static String reason(IOException failure) {
+    String message = failure.getMessage();
+    return message == null || message.isEmpty() ? failure.getClass().getSimpleName() : message;
+  }
+
+  private void hear(List<AlertmanagerAlert> heard) {
+    List<Alert> read = new ArrayList<>();
+    heard.forEach(each -> read.add(worded(each)));
+    read.sort(
+        Comparator.comparingInt((Alert alert) -> rank(alert.severity()))
+            .thenComparing(Alert::since, Comparator.reverseOrder()));
+    alerts = List.copyOf(read.subList(0, Math.min(MAX_ALERTS, read.size())));
+    more = read.size() - alerts.size();
+    failure = null;
+    heardNanos = time.nanos();
+  }
+
+  private static int rank(String severity) {
+    int at = SEVERITIES.indexOf(severity);
+    return at < 0 ? SEVERITIES.size() : at;
+  }
+
+  private static Alert worded(AlertmanagerAlert alert) {
+    Map<String, String> labels = new TreeMap<>(alert.labels() == null ? Map.of() : alert.labels());
+    labels.keySet().removeAll(List.of("alertname", "severity"));
+    String runbook = alert.annotation("runbook_url");
+    return new Alert(
+        bounded(alert.label("alertname")),
+        bounded(alert.label("severity")),
+        bounded(alert.annotation("summary")),
+        bounded(alert.annotation("description")),
+        bounded(alert.startsAt() == null ? "" : alert.startsAt()),
+        isLink(runbook) ? bounded(runbook) : null,
+        labels.entrySet().stream()
+            .limit(20)
+            .map(label -> bounded(label.getKey() + "=" + label.getValue()))
+            .toList());
+  }
+
+  /** Pages link to nothing but web pages, whoever wrote the rule. */
+  private static boolean isLink(String text) {
+    return text.startsWith("https://") || text.startsWith("http://");
+  }
+
+  private static String bounded(String text) {
+    return text.length() <= MAX_TEXT ? text : text.substring(0, MAX_TEXT - 1) + "…";
+  }
+
+  @Override
+  public void close() {
+    client.shutdownNow();
+  }
+}

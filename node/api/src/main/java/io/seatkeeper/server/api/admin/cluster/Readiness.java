@@ -1,0 +1,110 @@
+package io.seatkeeper.server.api.admin.cluster;
+
+import io.seatkeeper.replication.QuorumStatus;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardStatus;
+import io.seatkeeper.replication.cluster.ClusterAdminClient.Seen;
+import io.seatkeeper.replication.cluster.PeerStatus;
+import io.seatkeeper.replication.node.Node;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A node's current readiness to serve requests.
+ *
+ * @param serving whether it can serve or forward something for buyers
+ * @param reason why nobody may count on it yet who stops or empties other nodes, in a sentence;
+ *     empty when it is ready
+ */
+public record Readiness(boolean serving, String reason) {
+  private static final String FOLLOWER = "follower";
+
+  /**
+   * How a log is here.
+   *
+   * @param takesRequests whether this node takes requests for it
+   * @param led whether somebody leads it, as far as this node hears
+   */
+  record Log(String shard, boolean takesRequests, boolean led) {}
+
+  /** How this node is. */
+  public static Readiness of(Node node, boolean draining) {
+    if (node.stop().isPresent()) {
+      return unfit("The node is shutting down: " + node.stop().get().reason().word() + ".");
+    }
+    if (draining) {
+      return unfit("The node is handing over its work: it was drained, or is about to stop.");
+    }
+    List<Log> logs = new ArrayList<>();
+    for (Shard shard : node.shards()) {
+      ShardStatus status = shard.status();
+      logs.add(
+          new Log(status.group(), status.ready(), status.ready() || isLed(node, status.group())));
+    }
+    Readiness readiness = of(logs, node.votes());
+    // A rolling upgrade must not continue past a node that has not rejoined every shard.
+    return node.shards().stream()
+        .filter(shard -> readiness.ready() && !shard.hasCaughtUp())
+        .findFirst()
+        .map(
+            shard ->
+                new Readiness(true, shard.name() + " has had no leader since this node started."))
+        .orElse(readiness);
+  }
+
+  /**
+   * A log that nobody leads keeps no node from selling what is in the others. One that somebody
+   * leads does, while this node lacks a part of it or does not reach the leader: others do better.
+   * A node that waits for a vote sells, too, but its cluster can spare no other one.
+   */
+  static Readiness of(List<Log> logs, List<QuorumStatus> votes) {
+    Optional<Log> lacking =
+        logs.stream().filter(log -> !log.takesRequests() && log.led()).findFirst();
+    if (lacking.isPresent()) {
+      return unfit(
+          "The node has not caught up with the leader of "
+              + lacking.get().shard()
+              + ", or cannot reach it.");
+    }
+    return logs.stream().anyMatch(Log::takesRequests)
+        ? new Readiness(true, awaited(votes))
+        : unfit("The node cannot reach the leader of any shard.");
+  }
+
+  private static String awaited(List<QuorumStatus> votes) {
+    for (QuorumStatus log : votes) {
+      if (log.voteAwaited() != null) {
+        return log.voteAwaited();
+      }
+    }
+    return "";
+  }
+
+  private static Readiness unfit(String reason) {
+    return new Readiness(false, reason);
+  }
+
+  /**
+   * Whether another node leads a log, or follows somebody else who does. Who misses its leader is a
+   * candidate, and does not count.
+   */
+  private static boolean isLed(Node node, String shard) {
+    String self = node.identity().node().toString();
+    return node.cluster().map(link -> link.operator().nodes()).orElse(List.of()).stream()
+        .filter(seen -> seen.answers() && !seen.self())
+        .map(Seen::hello)
+        .flatMap(hello -> hello.groups().stream())
+        .filter(log -> log.group().equals(shard))
+        .anyMatch(log -> log.leads() || follows(log, self));
+  }
+
+  private static boolean follows(PeerStatus.Log log, String self) {
+    return log.role().equals(FOLLOWER) && !log.leader().isEmpty() && !log.leader().equals(self);
+  }
+
+  /** Whether others can be stopped, as far as it is up to this node. */
+  public boolean ready() {
+    return reason.isEmpty();
+  }
+}

@@ -1,0 +1,143 @@
+package io.seatkeeper.server.api.admin.cluster;
+
+import io.seatkeeper.replication.QuorumStatus;
+import io.seatkeeper.server.api.admin.cluster.ClusterResponses.ClusterMember;
+import io.seatkeeper.server.api.admin.cluster.ClusterResponses.ClusterNode;
+import io.seatkeeper.server.api.admin.cluster.ClusterResponses.ClusterReplica;
+import io.seatkeeper.server.api.admin.cluster.ClusterResponses.ClusterShard;
+import io.seatkeeper.server.api.admin.cluster.ClusterState.Known;
+import io.seatkeeper.server.api.admin.cluster.NodeReport.ReplicaReport;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lists every shard with its replicas on all nodes.
+ *
+ * @param shards in the order in which the nodes have them
+ */
+record ShardReplicaListing(List<ClusterShard> shards) {
+  private static final String LEADER = "leader";
+
+  /**
+   * Puts together what the nodes said.
+   *
+   * @param own what this node said, which knows every shard
+   * @param votes who votes in each log
+   */
+  static ShardReplicaListing of(List<Known> nodes, NodeReport own, List<QuorumStatus> votes) {
+    List<ClusterShard> shards = new ArrayList<>();
+    for (ReplicaReport each : own.all()) {
+      String name = each.shard();
+      QuorumStatus ofShard =
+          votes.stream().filter(log -> log.shard().equals(name)).findFirst().orElse(null);
+      shards.add(shard(name, nodes, ofShard));
+    }
+    return new ShardReplicaListing(shards);
+  }
+
+  private static ClusterShard shard(String name, List<Known> nodes, @Nullable QuorumStatus votes) {
+    String leader = null;
+    ReplicaReport leading = null;
+    for (Known known : nodes) {
+      ReplicaReport replica = of(known, name);
+      if (replica != null
+          && known.node().alive()
+          && replica.role().equals(LEADER)
+          && (leading == null || replica.term() > leading.term())) {
+        leader = known.node().name();
+        leading = replica;
+      }
+    }
+    List<ClusterReplica> replicas = new ArrayList<>();
+    for (Known known : nodes) {
+      ReplicaReport replica = of(known, name);
+      if (replica != null) {
+        replicas.add(replica(known.node(), replica, leading));
+      }
+    }
+    return new ClusterShard(
+        name, leader, replicas, votes == null ? null : votes.lossesLeft(), members(votes));
+  }
+
+  private static List<ClusterMember> members(@Nullable QuorumStatus votes) {
+    List<ClusterMember> members = new ArrayList<>();
+    if (votes != null) {
+      votes.voters().forEach(member -> members.add(member(member, true)));
+      votes.followers().forEach(member -> members.add(member(member, false)));
+    }
+    return members;
+  }
+
+  private static ClusterMember member(QuorumStatus.Member member, boolean votes) {
+    String name = member.name().isEmpty() ? member.address() : member.name();
+    return new ClusterMember(name, member.id(), votes, member.heard());
+  }
+
+  private static @Nullable ReplicaReport of(Known known, String shard) {
+    for (ReplicaReport replica : known.replicas()) {
+      if (replica.shard().equals(shard)) {
+        return replica;
+      }
+    }
+    return null;
+  }
+
+  private static ClusterReplica replica(
+      ClusterNode node, ReplicaReport replica, @Nullable ReplicaReport leading) {
+    return new ClusterReplica(
+        node.name(),
+        node.alive(),
+        replica.role(),
+        replica.term(),
+        replica.appliedIndex(),
+        replica.stateHash(),
+        leading == null ? null : Math.max(0, leading.appliedIndex() - replica.appliedIndex()),
+        replica.voter(),
+        node.alive() ? replica.ready() : Boolean.FALSE,
+        replica.behaviour(),
+        replica.committedIndex(),
+        replica.lastIndex(),
+        replica.snapshotIndex(),
+        replica.snapshotAgeMillis(),
+        replica.queuedCommands(),
+        replica.queuedBytes(),
+        replica.entriesInFlight(),
+        replica.fencedEvents());
+  }
+
+  /** The names of the shards that a node leads. */
+  List<String> ledBy(String node) {
+    return shards.stream()
+        .filter(shard -> Objects.equals(shard.leader(), node))
+        .map(ClusterShard::shard)
+        .toList();
+  }
+
+  /** A node with what it leads. */
+  ClusterNode withLeads(ClusterNode node) {
+    return new ClusterNode(
+        node.id(),
+        node.name(),
+        node.region(),
+        node.zone(),
+        node.address(),
+        node.mayVote(),
+        node.self(),
+        node.alive(),
+        node.silentMillis(),
+        node.ready(),
+        node.draining(),
+        ledBy(node.name()),
+        node.clocks(),
+        node.version(),
+        node.behaviour(),
+        node.upMillis(),
+        node.clockTrusted(),
+        node.diskFreeBytes(),
+        node.diskSizeBytes(),
+        node.watchers(),
+        node.reason());
+  }
+}

@@ -1,0 +1,237 @@
+package io.seatkeeper.server.api.admin.events;
+
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+
+import io.seatkeeper.core.chart.ObjectKind;
+import io.seatkeeper.core.chart.VenueObject;
+import io.seatkeeper.core.command.OrderCommand.TicketAction;
+import io.seatkeeper.core.outcome.Change.EventChanged;
+import io.seatkeeper.core.outcome.Change.ObjectChanged;
+import io.seatkeeper.core.outcome.Change.OrderChanged;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.replication.AuditReader.About;
+import io.seatkeeper.replication.AuditReader.About.OneObject;
+import io.seatkeeper.replication.AuditReader.About.OneOrder;
+import io.seatkeeper.replication.AuditReader.AuditPage;
+import io.seatkeeper.replication.AuditReader.AuditQuery;
+import io.seatkeeper.replication.AuditReader.AuditRecord;
+import io.seatkeeper.replication.AuditReader.Direction;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.server.api.inventory.context.EventAuditLog;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
+import io.seatkeeper.server.api.admin.events.EventResponses.Audit;
+import io.seatkeeper.server.api.admin.events.EventResponses.AuditItem;
+import io.seatkeeper.server.api.inventory.export.CsvTable;
+import io.seatkeeper.server.api.inventory.export.TableDownload;
+import io.seatkeeper.server.api.inventory.export.TableExport;
+import io.seatkeeper.server.api.inventory.export.XlsxTable;
+import io.seatkeeper.server.api.inventory.salesrules.SaleBodies;
+import io.seatkeeper.server.api.inventory.seats.SeatDetailsEndpoints;
+import io.seatkeeper.server.auth.OrderKeys;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.route.Content;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Semaphore;
+import java.util.function.Function;
+
+/** Serves an event's audit log, the paginated history of all its changes. */
+public final class AuditEndpoint {
+  private static final int PAGE = 100;
+  private static final int LARGEST_PAGE = 1000;
+  private static final int MAX_DOWNLOADS = 4;
+
+  private final EventDirectory events;
+  private final EventAuditLog auditLog;
+  private final Semaphore downloads = new Semaphore(MAX_DOWNLOADS);
+
+  public AuditEndpoint(EventDirectory events, ShardRouter shards) {
+    this.events = events;
+    this.auditLog = new EventAuditLog(shards);
+  }
+
+  public List<Route> routes() {
+    return List.of(
+        Route.read("/v1/events/{event}/audit", EVENT, SECRET)
+            .allowing(READER, BOX_OFFICE)
+            .integerQuery("after", "limit")
+            .query("object", "order", "direction")
+            .returning(200, Audit.class)
+            .handle(this::audit),
+        Route.read("/v1/events/{event}/audit.csv", EVENT, SECRET)
+            .allowing(READER, BOX_OFFICE)
+            .query("object", "order", "direction")
+            .returning(200, Content.CSV)
+            .handleOnLoop(exchange -> table(exchange, _ -> new CsvTable())),
+        Route.read("/v1/events/{event}/audit.xlsx", EVENT, SECRET)
+            .allowing(READER, BOX_OFFICE)
+            .query("object", "order", "direction")
+            .returning(200, Content.XLSX)
+            .handleOnLoop(exchange -> table(exchange, zone -> new XlsxTable("History", zone))));
+  }
+
+  /**
+   * Sends the trail, or a part of it, as a table.
+   *
+   * @param format makes an empty one that tells times of a zone
+   */
+  private void table(Exchange exchange, Function<ZoneId, TableExport> format) {
+    exchange.offload(
+        () -> {
+          EventMetadata metadata =
+              events.findKept(WorkspaceScope.of(exchange), exchange.param("event"));
+          AuditQuery query =
+              new AuditQuery(
+                  metadata.number(),
+                  direction(exchange),
+                  0,
+                  0,
+                  about(metadata, exchange),
+                  LARGEST_PAGE);
+          TableExport empty = format.apply(timeZone(metadata));
+          if (!downloads.tryAcquire()) {
+            throw Problems.overloaded(2).thrown();
+          }
+          return new AuditLogRows(auditLog, query, entry -> describe(metadata, entry), empty);
+        },
+        rows ->
+            TableDownload.send(
+                exchange, "history-" + exchange.param("event"), rows, downloads::release));
+  }
+
+  private static ZoneId timeZone(EventMetadata metadata) {
+    return ZoneId.of(
+        metadata
+            .shard()
+            .read(
+                view -> {
+                  EventView seen = view.event(metadata.number());
+                  return seen == null
+                      ? SaleBodies.UTC
+                      : SaleBodies.timeZone(seen.sale().schedule());
+                }));
+  }
+
+  private ApiResponse audit(Exchange exchange) {
+    EventMetadata metadata = events.findKept(WorkspaceScope.of(exchange), exchange.param("event"));
+    int limit = (int) exchange.query("limit", 1, LARGEST_PAGE, PAGE);
+    long after = exchange.query(Route.AFTER, 0, Long.MAX_VALUE, 0);
+    AuditQuery query =
+        new AuditQuery(
+            metadata.number(), direction(exchange), after, 0, about(metadata, exchange), limit);
+    AuditPage page = auditLog.read(query);
+    List<AuditItem> items =
+        page.records().stream().map(entry -> describe(metadata, entry)).toList();
+    Long next = page.next() == 0 ? null : page.next();
+    return ApiResponse.json(200, new Audit(items, next));
+  }
+
+  private static About about(EventMetadata metadata, Exchange exchange) {
+    String label = exchange.query("object");
+    String order = exchange.query("order");
+    if (label != null && order != null) {
+      throw Problems.invalidQuery("order", "Filter by object or by order, not both.");
+    }
+    if (label != null) {
+      return new OneObject(metadata.object(label));
+    }
+    return order == null ? new About.Everything() : new OneOrder(reference(metadata, order));
+  }
+
+  /** Only orders that were opened here have references of one form; others keep their own. */
+  private static String reference(EventMetadata metadata, String typed) {
+    String reference = OrderKeys.reference(typed);
+    boolean known = metadata.shard().read(view -> view.order(metadata.number(), reference) != null);
+    return known ? reference : typed;
+  }
+
+  private static Direction direction(Exchange exchange) {
+    String direction = exchange.query("direction");
+    return switch (direction == null ? "oldest" : direction) {
+      case "oldest" -> Direction.OLDEST_FIRST;
+      case "newest" -> Direction.NEWEST_FIRST;
+      default ->
+          throw Problems.invalidQuery(
+              "direction", "The parameter direction must be oldest or newest.");
+    };
+  }
+
+  private static AuditItem describe(EventMetadata metadata, AuditRecord entry) {
+    String at = Instant.ofEpochMilli(entry.wallMillis()).toString();
+    String key = SeatDetailsEndpoints.orNull(entry.change().by());
+    return switch (entry.change()) {
+      case ObjectChanged change -> {
+        VenueObject drawn = metadata.venueWith(change.object()).object(change.object());
+        boolean area = drawn.kind() == ObjectKind.AREA;
+        yield new AuditItem(
+            change.eventVersion(),
+            entry.index(),
+            entry.logMillis(),
+            at,
+            change.reason().name().toLowerCase(Locale.ROOT),
+            drawn.label(),
+            area ? null : change.previousStatus(),
+            area ? null : change.status(),
+            change.forSale(),
+            change.blocked(),
+            change.quantity(),
+            area ? change.areaHeld() : null,
+            area ? change.areaBooked() : null,
+            SeatDetailsEndpoints.tokenText(change.token()),
+            SeatDetailsEndpoints.orNull(change.order()),
+            null,
+            key);
+      }
+      case EventChanged change ->
+          new AuditItem(
+              change.eventVersion(),
+              entry.index(),
+              entry.logMillis(),
+              at,
+              "event-" + change.fact().name().toLowerCase(Locale.ROOT),
+              null,
+              null,
+              null,
+              null,
+              null,
+              null,
+              null,
+              null,
+              null,
+              null,
+              change.detail(),
+              key);
+      case OrderChanged change ->
+          new AuditItem(
+              change.eventVersion(),
+              entry.index(),
+              entry.logMillis(),
+              at,
+              "order-" + change.state().name().toLowerCase(Locale.ROOT),
+              null,
+              null,
+              null,
+              null,
+              null,
+              null,
+              null,
+              null,
+              null,
+              change.order(),
+              change.action() == TicketAction.NONE
+                  ? null
+                  : change.action().name().toLowerCase(Locale.ROOT),
+              key);
+    };
+  }
+}

@@ -1,0 +1,215 @@
+package io.seatkeeper.server.api.admin.events;
+
+import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.command.Command.RemovePaper;
+import io.seatkeeper.core.command.Command.RenamePaper;
+import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.StoredDocument;
+import io.seatkeeper.core.version.VersionedFeature;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore;
+import io.seatkeeper.server.api.inventory.index.DocumentMirror;
+import io.seatkeeper.server.api.shop.payments.TillStore;
+import io.seatkeeper.server.lifecycle.DataKinds;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentOwner.OnDeletion;
+import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.scheduling.PeriodicTask;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Sets the documents of deleted events aside, because another event may reuse the key. */
+public final class DeletedEventDocuments {
+
+  private static final long EVERY_MILLIS = Duration.ofMinutes(10).toMillis();
+  private static final Duration CATCH_UP = Duration.ofSeconds(5);
+
+  private final ShardRouter shards;
+  private final Shard catalogue;
+  private final EventDirectory events;
+  private final CommandDispatcher dispatcher;
+  private final TillStore tills;
+  private final List<DocumentKind<?>> kinds;
+
+  public DeletedEventDocuments(
+      ShardRouter shards,
+      EventDirectory events,
+      CommandDispatcher dispatcher,
+      TillStore tills,
+      DataKinds kinds) {
+    this.shards = shards;
+    this.catalogue = shards.catalogue();
+    this.events = events;
+    this.dispatcher = dispatcher;
+    this.tills = tills;
+    this.kinds = kinds.ofEventKey(owner -> owner.onDeletion() == OnDeletion.DELETE);
+  }
+
+  public ScheduledTask start(Scheduler scheduler) {
+    return PeriodicTask.every(scheduler, EVERY_MILLIS, "deleted-papers", this::tidyUp);
+  }
+
+  /**
+   * Refuses to delete an event whose papers somebody still needs.
+   *
+   * @throws io.seatkeeper.server.problem.ProblemException when there is one
+   */
+  public void requireDone(EventMetadata event) {
+    tills.requireClosed(event);
+  }
+
+  /**
+   * Frees an event's key: sets its documents aside if it can be undeleted, or else removes them.
+   */
+  public void leave(EventMetadata event) throws InterruptedException {
+    boolean recoverable = EventDirectory.isDeleted(event);
+    for (DocumentKind<?> kind : kinds) {
+      String name = kind.prefix() + event.key();
+      for (StoredDocument document :
+          catalogue.read(view -> view.withParts(event.workspace(), name))) {
+        if (recoverable) {
+          String part = document.name().substring(name.length());
+          move(document, DocumentStore.nameAfterDeletion(kind, event.number()) + part);
+        } else {
+          forget(document);
+        }
+      }
+    }
+    if (!recoverable) {
+      tills.removeCollectedOrders(event);
+    }
+  }
+
+  /** A new event is to have none of the papers that one of its key had. */
+  public void makeWay(EventMetadata created) throws InterruptedException {
+    // A node that died while it deleted that one has left them.
+    List<EventMetadata> deleted = events.deleted(WorkspaceScope.of(created), created.key());
+    leave(deleted.isEmpty() ? created : deleted.getFirst());
+  }
+
+  /** Prepares to purge a deleted event, whose documents may have stayed under its key. */
+  public void beforePurge(EventMetadata event) throws InterruptedException {
+    CommandDispatcher.catchUp(shards.shards(), CATCH_UP);
+    boolean latest =
+        events.deleted(WorkspaceScope.of(event), event.key()).stream()
+            .limit(1)
+            .allMatch(last -> last.number() == event.number());
+    if (latest && shards.having(event.key()) == null) {
+      leave(event);
+    }
+  }
+
+  /** Frees the space of a purged event's documents. */
+  public void afterPurge(EventMetadata event) throws InterruptedException {
+    for (StoredDocument document : aside(event.workspace(), event.number())) {
+      forget(document);
+    }
+  }
+
+  /** An event was brought back: so is what there is about it. */
+  public void bringBack(EventMetadata event) throws InterruptedException {
+    for (StoredDocument document : aside(event.workspace(), event.number())) {
+      String name = document.name().substring(document.name().indexOf('.') + 1);
+      int end = name.indexOf('.');
+      String kind = end < 0 ? name : name.substring(0, end);
+      move(document, kind + "/" + event.key() + (end < 0 ? "" : name.substring(end)));
+    }
+  }
+
+  private List<StoredDocument> aside(String workspace, int event) {
+    return catalogue.read(
+        view -> view.papers(workspace, DocumentStore.DELETED.prefix() + event + "."));
+  }
+
+  private void move(StoredDocument document, String name) throws InterruptedException {
+    String workspace = document.workspace();
+    if (VersionedFeature.DOCUMENT_RESERVE.isIn(catalogue.read(ShardView::behaviourVersion))) {
+      send(new RenamePaper(workspace, document.name(), PaperCommand.ANY_REVISION, name));
+    } else {
+      send(new StorePaper(workspace, name, PaperCommand.ANY_REVISION, document.bytes()));
+      forget(document);
+    }
+  }
+
+  private void forget(StoredDocument document) throws InterruptedException {
+    send(new RemovePaper(document.workspace(), document.name(), PaperCommand.ANY_REVISION));
+  }
+
+  private void send(PaperCommand command) throws InterruptedException {
+    try {
+      dispatcher.submit(catalogue, Request.unkeyed(command));
+    } catch (ProblemException refused) {
+      // The periodic task or another node was faster.
+      if (!refused.problem().is(Rejection.PAPER_UNKNOWN)) {
+        throw refused;
+      }
+    }
+  }
+
+  /**
+   * Forgets the papers of events that are forgotten by now, and gives those back to their events
+   * that a node left here when it died.
+   */
+  private void tidyUp() throws InterruptedException {
+    if (!catalogue.status().leader()) {
+      return;
+    }
+    List<StoredDocument> all = DocumentMirror.list(catalogue, DocumentStore.DELETED.prefix());
+    if (all.isEmpty()) {
+      return;
+    }
+    catchUp();
+    for (StoredDocument document : all) {
+      int number =
+          Integer.parseInt(
+              document.name(),
+              DocumentStore.DELETED.prefix().length(),
+              document.name().indexOf('.'),
+              10);
+      String key = keyOf(number);
+      if (key == null) {
+        forget(document);
+      } else if (isRestored(document.workspace(), key, number)) {
+        bringBack(events.find(WorkspaceScope.of(document.workspace()), key));
+      }
+    }
+  }
+
+  private boolean isRestored(String workspace, String key, int number) {
+    EventMetadata event = events.findOrNull(WorkspaceScope.of(workspace), key);
+    return event != null && event.number() == number;
+  }
+
+  /** The key of the event with a number, deleted or not; null when it is forgotten. */
+  private @Nullable String keyOf(int event) {
+    for (Shard shard : shards.ofEvents()) {
+      String key =
+          shard.read(
+              view -> {
+                EventView seen = view.event(event);
+                return seen == null ? null : seen.key();
+              });
+      if (key != null) {
+        return key;
+      }
+    }
+    return null;
+  }
+
+  /** An event that moves may not be known yet where it comes. */
+  private void catchUp() {
+    CommandDispatcher.catchUp(shards.ofEvents(), CATCH_UP);
+  }
+}

@@ -1,0 +1,231 @@
+package io.seatkeeper.server.api.admin.events;
+
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
+
+import io.seatkeeper.core.command.Command.BringEventBack;
+import io.seatkeeper.core.command.Command.DeleteEvent;
+import io.seatkeeper.core.command.Command.EventCommand;
+import io.seatkeeper.core.command.Command.ForgetEvent;
+import io.seatkeeper.core.command.GroupState;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.CommandVersionGuard;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
+import io.seatkeeper.server.api.admin.events.DeletionBodies.DeletedEvent;
+import io.seatkeeper.server.api.admin.events.DeletionBodies.DeletedEvents;
+import io.seatkeeper.server.api.admin.events.DeletionBodies.Deletion;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
+import io.seatkeeper.server.api.inventory.shows.ShowTimeParser;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Endpoints that delete events, list deleted events and restore them. */
+public final class DeletionEndpoints {
+  private static final String DELETED = "/v1/deleted-events";
+
+  /** A header, because a new parameter would change the method's signature in generated clients. */
+  private static final String STRICT = "Seatkeeper-Strict";
+
+  private final TimeSource time;
+  private final ShardRouter shards;
+  private final EventDirectory events;
+  private final CommandDispatcher dispatcher;
+  private final EventDetailsStore shows;
+  private final DeletedEventDocuments documents;
+  private final EventDeleter deleter;
+
+  public DeletionEndpoints(
+      ShardRouter shards,
+      EventDirectory events,
+      CommandDispatcher dispatcher,
+      EventDetailsStore shows,
+      DeletedEventDocuments documents,
+      TimeSource time) {
+    this.time = time;
+    this.shards = shards;
+    this.events = events;
+    this.dispatcher = dispatcher;
+    this.shows = shows;
+    this.documents = documents;
+    this.deleter = new EventDeleter(dispatcher);
+  }
+
+  public List<Route> routes() {
+    return List.of(
+        Route.delete("/v1/events/{event}", EVENT, SECRET)
+            .with(RETURNS_TOKEN)
+            .booleanQuery("over")
+            .returning(204)
+            .handle(this::delete),
+        Route.read(DELETED, WORKSPACE, SECRET)
+            .allowing(READER, BOX_OFFICE)
+            .returning(200, DeletedEvents.class)
+            .handle(this::list),
+        Route.put(DELETED + "/{event}", EVENT, SECRET)
+            .with(RETURNS_TOKEN)
+            .accepting(Deletion.class)
+            .returning(204)
+            .handle(this::bringBack),
+        Route.delete(DELETED + "/{event}", EVENT, SECRET)
+            .with(RETURNS_TOKEN)
+            .returning(204)
+            .handle(this::forget));
+  }
+
+  private ApiResponse delete(Exchange exchange) throws InterruptedException {
+    boolean over = flag("over", exchange.query("over"), ProblemCode.QUERY_INVALID);
+    boolean strict = flag(STRICT, exchange.header(STRICT), ProblemCode.REQUEST_MALFORMED);
+    return dispatcher.whileMoving(
+        () -> {
+          EventMetadata event = events.find(exchange);
+          documents.requireDone(event);
+          Reply reply = strict ? deleteUnlessSelling(event, over) : deleter.delete(event, over);
+          documents.leave(event);
+          return CommandDispatcher.stamped(ApiResponse.empty(204), reply);
+        });
+  }
+
+  private static boolean flag(String name, @Nullable String value, ProblemCode invalid) {
+    if (value != null && !value.equals("true") && !value.equals("false")) {
+      throw Problem.of(invalid, "The value of " + name + " must be true or false.")
+          .about(name)
+          .thrown();
+    }
+    return "true".equals(value);
+  }
+
+  private Reply deleteUnlessSelling(EventMetadata event, boolean over) throws InterruptedException {
+    if (over
+        && event.shard().read(view -> CommandVersionGuard.hasPaidOrders(view, event.number()))) {
+      requireOver(event);
+    }
+    return send(event, new DeleteEvent(event.number(), over));
+  }
+
+  /** People who have paid for a show are not to lose it because somebody says that it is over. */
+  private void requireOver(EventMetadata event) throws InterruptedException {
+    ShowTimeParser parser = ShowTimeParser.of(shows.of(event.workspace(), event.key()).record());
+    Instant end = parser.ends() == null ? parser.starts() : parser.ends();
+    if (end == null) {
+      return;
+    }
+    if (end.isAfter(time.instant())) {
+      throw Problem.of(
+              ProblemCode.SHOW_TO_COME,
+              "Event %s has paid orders and does not end until %s. If it will not"
+                      .formatted(event.key(), end)
+                  + " take place, cancel it, which refunds the buyers. If only its date is wrong,"
+                  + " correct that first.")
+          .thrown();
+    }
+    // Nobody buys any more what is over, though nobody ended the sale.
+    deleter.pause(event);
+  }
+
+  private Reply send(EventMetadata event, EventCommand command) throws InterruptedException {
+    return dispatcher.submit(event, Request.unkeyed(command));
+  }
+
+  private ApiResponse list(Exchange exchange) {
+    String workspace = exchange.credential().workspace();
+    List<DeletedEvent> found = new ArrayList<>();
+    for (Shard shard : shards.ofEvents()) {
+      shard
+          .read(view -> deleted(view, workspace))
+          .forEach((number, event) -> found.add(event.of(shows.ofDeleted(workspace, number))));
+    }
+    found.sort(Comparator.comparing(DeletedEvent::deletedAt).reversed());
+    return ApiResponse.json(200, new DeletedEvents(found));
+  }
+
+  private static Map<Integer, DeletedEvent> deleted(ShardView view, String workspace) {
+    return view.deletedEvents().stream()
+        .filter(event -> event.workspace().equals(workspace))
+        .filter(event -> view.group(event.group()).state() == GroupState.ACTIVE)
+        .collect(Collectors.toMap(EventView::event, event -> document(view, event)));
+  }
+
+  private static DeletedEvent document(ShardView view, EventView event) {
+    long left = event.deletion().untilLogMillis() - view.logMillis();
+    return new DeletedEvent(
+        EventDirectory.nameOfDeleted(event.key(), event.event()),
+        event.key(),
+        event.name(),
+        view.eventByKey(event.key()) != null,
+        Instant.ofEpochMilli(event.deletion().wallMillis()).toString(),
+        Instant.ofEpochMilli(view.wallMillis() + left).toString(),
+        event.counts().booked(),
+        null,
+        null);
+  }
+
+  private ApiResponse bringBack(Exchange exchange) throws InterruptedException {
+    boolean stays = exchange.body(Deletion.class).deleted();
+    return dispatcher.whileMoving(
+        () -> {
+          EventMetadata event = find(exchange);
+          if (event != null && stays) {
+            return CommandDispatcher.stamped(
+                ApiResponse.empty(204), event.shard().status().token());
+          }
+          if (event == null) {
+            // Whoever asks again finds it where it was.
+            EventMetadata back =
+                events.find(
+                    WorkspaceScope.of(exchange), EventDirectory.keyOf(exchange.param("event")));
+            if (!EventDirectory.isNamed(exchange.param("event"), back.key(), back.number())) {
+              throw Problems.eventUnknown(exchange.param("event")).thrown();
+            }
+            return CommandDispatcher.stamped(ApiResponse.empty(204), back.shard().status().token());
+          }
+          Reply reply = send(event, new BringEventBack(event.number()));
+          documents.bringBack(event);
+          return CommandDispatcher.stamped(ApiResponse.empty(204), reply);
+        });
+  }
+
+  private ApiResponse forget(Exchange exchange) throws InterruptedException {
+    return dispatcher.whileMoving(
+        () -> {
+          EventMetadata event = find(exchange);
+          if (event == null) {
+            throw Problems.eventUnknown(exchange.param("event")).thrown();
+          }
+          documents.beforePurge(event);
+          Reply reply = send(event, new ForgetEvent(event.number()));
+          documents.afterPurge(event);
+          return CommandDispatcher.stamped(ApiResponse.empty(204), reply);
+        });
+  }
+
+  /** The deleted event that a path names; null when there is none. */
+  private @Nullable EventMetadata find(Exchange exchange) {
+    List<EventMetadata> deleted =
+        events.deleted(WorkspaceScope.of(exchange), exchange.param("event"));
+    return deleted.isEmpty() ? null : deleted.getFirst();
+  }
+}

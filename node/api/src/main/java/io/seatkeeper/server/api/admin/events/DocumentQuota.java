@@ -1,0 +1,46 @@
+package io.seatkeeper.server.api.admin.events;
+
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.engine.Limits;
+import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.StoredDocument;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.lifecycle.DataKinds;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Divides the document store, so that what can wait is refused first. Pictures and drawings leave
+ * room for check-in and tills; those leave room for deleting events, which frees space.
+ */
+record DocumentQuota(DataKinds kinds) implements CommandDispatcher.BeforeCommand {
+
+  private static final long RESERVED_BYTES = 8L << 20;
+  private static final int RESERVED_DOCUMENTS = 10_000;
+
+  @Override
+  public @Nullable Refused before(Shard shard, Command command) {
+    if (!(command instanceof StorePaper store)
+        || kinds.quotaOf(store.name()) == QuotaClass.ESSENTIAL) {
+      return null;
+    }
+    boolean bulky = kinds.quotaOf(store.name()) == QuotaClass.BULKY;
+    return shard.read(view -> fits(view, store, bulky))
+        ? null
+        : new Refused(Rejection.TOO_MUCH_STATE, bulky ? "pictures and drawings" : "documents");
+  }
+
+  private static boolean fits(ShardView view, StorePaper store, boolean bulky) {
+    ShardView.Usage usage = view.indexes().usage();
+    StoredDocument before = view.paper(store.workspace(), store.name());
+    int growth = store.bytes().length() - (before == null ? 0 : before.bytes().length());
+    // Bulky documents stop at the limit that the whole store had before version 18.
+    long maxBytes = bulky ? Limits.ALL_PAPER_BYTES : Limits.ALL_DOCUMENT_BYTES - RESERVED_BYTES;
+    return (growth <= 0 || usage.documentBytes() + growth <= maxBytes)
+        && (before != null || usage.documents() < Limits.DOCUMENTS - RESERVED_DOCUMENTS);
+  }
+}

@@ -1,0 +1,365 @@
+package io.seatkeeper.server.api.admin.events;
+
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.CreateEvent;
+import io.seatkeeper.core.command.Command.ScheduleSale;
+import io.seatkeeper.core.command.Command.SetPrices;
+import io.seatkeeper.core.command.Command.SetSaleState;
+import io.seatkeeper.core.command.Command.UpdateObjects;
+import io.seatkeeper.core.command.EventSettings;
+import io.seatkeeper.core.command.ObjectUpdate;
+import io.seatkeeper.core.command.ObjectUpdate.ChannelCapacity;
+import io.seatkeeper.core.command.Prices;
+import io.seatkeeper.core.command.Prices.TicketType;
+import io.seatkeeper.core.command.Prices.Tier;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.SaleSchedule;
+import io.seatkeeper.core.command.SaleState;
+import io.seatkeeper.core.engine.Limits;
+import io.seatkeeper.core.outcome.Outcome.EventCreated;
+import io.seatkeeper.core.state.EventSale;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.EventView.AllotmentView;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.SetupListener;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore;
+import io.seatkeeper.server.api.inventory.documents.DocumentStores;
+import io.seatkeeper.server.api.shop.receipts.TaxStore;
+import io.seatkeeper.server.api.inventory.salesrules.EventPromoCodes;
+import io.seatkeeper.server.api.inventory.salesrules.PromoCodeStore;
+import io.seatkeeper.server.api.inventory.salesrules.SaleScheduleBuilder;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Copied;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.CopiedEvent;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Copies;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.CopyDate;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
+import io.seatkeeper.server.api.inventory.shows.ShowTimeParser;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.lifecycle.DataKinds;
+import io.seatkeeper.server.lifecycle.DocumentOwner.OnNewDate;
+import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.rebalance.IdempotentCommandSender;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Copies an event to additional dates. Each step has its own idempotency key, derived from the
+ * request's, so retrying an interrupted request resumes where it stopped.
+ */
+public final class EventCopier {
+  private static final DateTimeFormatter DAY =
+      DateTimeFormatter.ofPattern("yyyy-MM-dd", Locale.ROOT);
+  private static final DateTimeFormatter MINUTE =
+      DateTimeFormatter.ofPattern("yyyy-MM-dd-HHmm", Locale.ROOT);
+
+  /** What a date adds to the key of the event that it was made of, after a dash or dot. */
+  private static final String DATE = "\\d{4}-\\d{2}-\\d{2}(-\\d{4})?";
+
+  /** So many steps one date may take: two million objects that are not as they were drawn. */
+  private static final int STEPS_A_DATE = 20_000;
+
+  private final EventShardAssigner assigner;
+  private final CommandDispatcher dispatcher;
+  private final SetupListener setups;
+  private final EventDetailsStore shows;
+  private final PromoCodeStore codes;
+  private final TaxStore taxes;
+  private final List<DocumentStore<?>> copiedUnchanged;
+
+  EventCopier(
+      EventShardAssigner assigner,
+      CommandDispatcher dispatcher,
+      SetupListener setups,
+      EventDetailsStore shows,
+      PromoCodeStore codes,
+      TaxStore taxes,
+      DocumentStores stores,
+      DataKinds kinds) {
+    this.assigner = assigner;
+    this.dispatcher = dispatcher;
+    this.setups = setups;
+    this.shows = shows;
+    this.codes = codes;
+    this.taxes = taxes;
+    this.copiedUnchanged =
+        kinds.ofEventKey(owner -> owner.onNewDate() == OnNewDate.COPY).stream()
+            .<DocumentStore<?>>map(stores::of)
+            .toList();
+  }
+
+  /** What is copied of an event. */
+  private record Original(
+      String workspace,
+      String key,
+      String name,
+      String chart,
+      int chartVersion,
+      EventSettings settings,
+      Prices prices,
+      EventSale sale,
+      List<ObjectUpdate> updates) {
+    static Original of(EventView event) {
+      return new Original(
+          event.workspace(),
+          event.key(),
+          event.name(),
+          event.chart(),
+          event.chartVersion(),
+          event.settings(),
+          event.prices(),
+          event.sale(),
+          changes(event));
+    }
+
+    /** The same with the dates of its tiers moved to another date of the event. */
+    Original movedBy(UnaryOperator<@Nullable String> moved) {
+      List<TicketType> types =
+          prices.ticketTypes().stream()
+              .map(
+                  type ->
+                      new TicketType(
+                          type.key(),
+                          type.name(),
+                          new Tier(
+                              type.tier().quantity(),
+                              moved(type.tier().fromWallMillis(), moved),
+                              moved(type.tier().untilWallMillis(), moved),
+                              type.tier().after())))
+              .toList();
+      return new Original(
+          workspace,
+          key,
+          name,
+          chart,
+          chartVersion,
+          settings,
+          prices.withTicketTypes(types),
+          sale,
+          updates);
+    }
+
+    private static long moved(long wallMillis, UnaryOperator<@Nullable String> moved) {
+      String time =
+          wallMillis == 0 ? null : moved.apply(Instant.ofEpochMilli(wallMillis).toString());
+      return time == null ? 0 : Instant.parse(time).toEpochMilli();
+    }
+
+    /** Whether it sells, or will: what was stopped for a reason does not go on elsewhere. */
+    boolean isSelling() {
+      return sale.state() != SaleState.PAUSED && sale.state() != SaleState.CLOSED;
+    }
+
+    /** What the organiser has decided about places since the event began. */
+    private static List<ObjectUpdate> changes(EventView event) {
+      List<ObjectUpdate> updates = new ArrayList<>();
+      for (int object = 0; object < event.venue().objectCount(); object++) {
+        Boolean forSale = event.forSale(object) ? null : Boolean.FALSE;
+        String reason = event.blockReason(object).isEmpty() ? null : event.blockReason(object);
+        String channel = event.channel(object).isEmpty() ? null : event.channel(object);
+        List<ChannelCapacity> parts =
+            event.venue().areaOf(object) < 0 ? null : parts(event.allotments(object));
+        if (forSale != null || reason != null || channel != null || parts != null) {
+          updates.add(new ObjectUpdate(object, forSale, reason, channel, parts, null));
+        }
+      }
+      return updates;
+    }
+
+    private static @Nullable List<ChannelCapacity> parts(List<AllotmentView> allotments) {
+      return allotments.size() < 2
+          ? null
+          : allotments.stream()
+              .skip(1)
+              .map(part -> new ChannelCapacity(part.channel(), part.capacity()))
+              .toList();
+    }
+  }
+
+  /**
+   * Makes an event of each date.
+   *
+   * @throws io.seatkeeper.server.problem.ProblemException when one is refused; those before it stay
+   */
+  Copied copy(Exchange exchange, EventMetadata event, Copies wanted) throws InterruptedException {
+    Original original =
+        event
+            .shard()
+            .read(
+                view -> {
+                  EventView seen = view.event(event.number());
+                  return seen == null ? null : Original.of(seen);
+                });
+    if (original == null) {
+      throw Problems.eventUnknown(event.key()).thrown();
+    }
+    ShowTimeParser parser = ShowTimeParser.of(shows.of(event.workspace(), event.key()).record());
+    boolean sameSale = Boolean.TRUE.equals(wanted.sameSale());
+    String base =
+        Boolean.TRUE.equals(wanted.sameGroup())
+            ? baseInGroup(event.key())
+            : event.key().replaceFirst("-" + DATE + "$", "") + "-";
+    Map<String, Instant> dates = keys(wanted.dates(), base, parser.zone());
+    List<CopiedEvent> copies = new ArrayList<>();
+    for (Map.Entry<String, Instant> date : dates.entrySet()) {
+      int firstStep = copies.size() * STEPS_A_DATE;
+      Steps steps = new Steps(exchange, EventDirectory.groupOf(date.getKey()), firstStep);
+      EventPromoCodes coded =
+          codes.of(event).forCopy(sameSale, time -> parser.moved(time, date.getValue()));
+      int number =
+          make(
+              steps,
+              original.movedBy(time -> parser.moved(time, date.getValue())),
+              date.getKey(),
+              coded,
+              sameSale && original.isSelling());
+      for (DocumentStore<?> store : copiedUnchanged) {
+        store.copy(event.workspace(), event.key(), date.getKey());
+      }
+      shows.copyToDate(event, date.getKey(), date.getValue());
+      taxes.hand(event.workspace(), event.number(), event.workspace(), number);
+      copies.add(new CopiedEvent(date.getKey(), date.getValue().toString()));
+    }
+    return new Copied(copies);
+  }
+
+  /**
+   * Makes a draft in another workspace of an event that was deleted, under the key that it had.
+   * Repeats harmlessly. That workspace has its chart and its papers already.
+   *
+   * @param known the number of the draft, where an earlier try has made it; otherwise 0
+   * @return the number of the draft
+   */
+  public int remake(Shard shard, int deleted, String workspace, int known)
+      throws InterruptedException {
+    Original original =
+        shard.read(view -> Original.of(Objects.requireNonNull(view.event(deleted))));
+    EventShardAssigner.Place place =
+        assigner.prepare(workspace, original.key, original.chart, original.chartVersion);
+    IdempotentCommandSender steps = assigner.asker();
+    int number = known == 0 ? create(steps, place, original, workspace, original.key) : known;
+    furnish(steps, place.shard(), original, number);
+    return number;
+  }
+
+  /** What the keys of all dates of a run have in common. */
+  static String runOf(String key) {
+    return key.replaceFirst("([.-]" + DATE + ")+$", "");
+  }
+
+  /** What the keys of further dates begin with that belong to the placement group of an event. */
+  private static String baseInGroup(String key) {
+    String group = EventDirectory.groupOf(key);
+    String run = runOf(key);
+    return run.length() > group.length() ? run + "-" : group + ".";
+  }
+
+  /** The dates by the keys of their events; two on one day are told apart by the time. */
+  private static Map<String, Instant> keys(List<CopyDate> dates, String base, ZoneId zone) {
+    Map<String, Instant> keys = new LinkedHashMap<>();
+    for (int at = 0; at < dates.size(); at++) {
+      CopyDate date = dates.get(at);
+      Instant starts =
+          Instant.ofEpochMilli(
+              SaleScheduleBuilder.millis(date.startsAt(), "/dates/" + at + "/startsAt"));
+      String day = base + DAY.format(starts.atZone(zone));
+      String key = date.key() != null ? date.key() : day;
+      if (date.key() == null && keys.containsKey(day)) {
+        key = base + MINUTE.format(starts.atZone(zone));
+      }
+      if (keys.putIfAbsent(key, starts) != null) {
+        throw Problems.invalidValue("/dates/" + at, "The date " + key + " is given twice.");
+      }
+    }
+    return keys;
+  }
+
+  /** The steps that make one event, each under a key of its own. */
+  private final class Steps implements IdempotentCommandSender {
+    private final Exchange exchange;
+    private final String group;
+    private int next;
+
+    Steps(Exchange exchange, String group, int first) {
+      this.exchange = exchange;
+      this.group = group;
+      this.next = first;
+    }
+
+    @Override
+    public Reply ask(Shard shard, Command command) throws InterruptedException {
+      Reply reply =
+          dispatcher.submit(
+              shard, new Request(command, exchange.keys().requestKey(group, null, next++)));
+      setups.carriedOut(command);
+      return reply;
+    }
+  }
+
+  private int make(
+      Steps steps, Original original, String key, EventPromoCodes coded, boolean sameSale)
+      throws InterruptedException {
+    EventShardAssigner.Place place =
+        assigner.prepare(original.workspace, key, original.chart, original.chartVersion);
+    Shard shard = place.shard();
+    int number = create(steps, place, original, original.workspace, key);
+    if (!coded.equals(EventPromoCodes.NONE)) {
+      // Before there are prices: not everybody is to see those for members.
+      codes.change(
+          original.workspace, key, kept -> kept.equals(EventPromoCodes.NONE) ? coded : kept);
+    }
+    furnish(steps, shard, original, number);
+    SaleSchedule schedule = original.sale.schedule();
+    if (sameSale && !schedule.equals(SaleSchedule.NONE)) {
+      steps.ask(shard, new ScheduleSale(number, schedule));
+    }
+    if (sameSale && original.sale.state() == SaleState.ON_SALE) {
+      steps.ask(shard, new SetSaleState(number, SaleState.ON_SALE));
+    }
+    return number;
+  }
+
+  private static int create(
+      IdempotentCommandSender steps,
+      EventShardAssigner.Place place,
+      Original original,
+      String workspace,
+      String key)
+      throws InterruptedException {
+    CreateEvent create =
+        new CreateEvent(
+            workspace,
+            key,
+            original.name,
+            original.chart,
+            place.chartVersion(),
+            original.settings,
+            true);
+    return ((EventCreated) steps.ask(place.shard(), create).outcome()).event();
+  }
+
+  /** Gives an event the prices of another, and what was decided about its places. */
+  private static void furnish(
+      IdempotentCommandSender steps, Shard shard, Original original, int number)
+      throws InterruptedException {
+    if (!original.prices.equals(Prices.FREE)) {
+      steps.ask(shard, new SetPrices(number, original.prices));
+    }
+    for (int from = 0; from < original.updates.size(); from += Limits.OBJECTS_PER_COMMAND) {
+      int to = Math.min(from + Limits.OBJECTS_PER_COMMAND, original.updates.size());
+      steps.ask(shard, new UpdateObjects(number, original.updates.subList(from, to)));
+    }
+  }
+}

@@ -1,0 +1,302 @@
+package io.seatkeeper.server.api.admin.events;
+
+import static io.seatkeeper.server.route.RouteAccess.OPEN;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
+
+import io.seatkeeper.core.chart.Venue;
+import io.seatkeeper.core.command.Command.CreateEvent;
+import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.command.Command.UpdateEvent;
+import io.seatkeeper.core.command.EventSettings;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.SaleState;
+import io.seatkeeper.core.outcome.Outcome.EventCreated;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.server.api.inventory.charts.EventChartUpdater;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.SetupListener;
+import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore;
+import io.seatkeeper.server.api.admin.events.EventResponses.Event;
+import io.seatkeeper.server.api.admin.events.EventResponses.EventRules;
+import io.seatkeeper.server.api.inventory.salesrules.SaleBodies;
+import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
+import io.seatkeeper.server.api.inventory.shows.ShowTimeParser;
+import io.seatkeeper.server.auth.Credential;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.metrics.DoubleSaleDetector;
+import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.AskedOfBuyers;
+import io.vertx.core.http.HttpMethod;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Endpoints that create, read, list and update events. */
+public final class EventEndpoints {
+  private static final Pattern KEY =
+      Pattern.compile("[a-z0-9][a-z0-9_-]{0,63}(\\.[a-z0-9][a-z0-9_-]{0,63})?");
+
+  private final ShardRouter shards;
+  private final EventDirectory events;
+  private final CommandDispatcher dispatcher;
+  private final EventShardAssigner assigner;
+  private final EventChartUpdater updater;
+  private final SetupListener setups;
+  private final DoubleSaleDetector detector;
+  private final DeletedEventDocuments documents;
+  private final DocumentStore<AskedOfBuyers> asked;
+  private final EventDetailsStore eventDetails;
+  private final EventCancellationStore cancellations;
+
+  public EventEndpoints(
+      ShardRouter shards,
+      EventDirectory events,
+      CommandDispatcher dispatcher,
+      SetupListener setups,
+      DoubleSaleDetector detector,
+      DeletedEventDocuments documents,
+      DocumentStore<AskedOfBuyers> asked,
+      EventDetailsStore eventDetails,
+      EventCancellationStore cancellations) {
+    this.eventDetails = eventDetails;
+    this.cancellations = cancellations;
+    this.documents = documents;
+    this.asked = asked;
+    this.shards = shards;
+    this.events = events;
+    this.dispatcher = dispatcher;
+    this.setups = setups;
+    this.detector = detector;
+    this.assigner = new EventShardAssigner(shards, events, dispatcher, setups);
+    this.updater = new EventChartUpdater(shards, dispatcher, setups);
+  }
+
+  public List<Route> routes() {
+    return List.of(
+        Route.post("/v1/events", WORKSPACE, SECRET)
+            .with(RETURNS_TOKEN)
+            .accepting(EventRequests.NewEvent.class)
+            .returning(201, Event.class)
+            .handle(this::create),
+        Route.read("/v1/events/{event}", EVENT, OPEN)
+            .returning(200, Event.class)
+            .handle(this::read),
+        Route.keyed(HttpMethod.PATCH, "/v1/events/{event}", EVENT, SECRET)
+            .with(RETURNS_TOKEN)
+            .accepting(EventRequests.EventPatch.class)
+            .returning(200, Event.class)
+            .handle(this::update));
+  }
+
+  private ApiResponse create(Exchange exchange) throws InterruptedException {
+    EventRequests.NewEvent body = exchange.body(EventRequests.NewEvent.class);
+    if (!KEY.matcher(body.key()).matches()) {
+      throw Problems.invalidValue(
+          "/key",
+          "An event key must be name or group.name. Each part has up to 64 lower-case letters,"
+              + " digits, _ and -, and begins with a letter or digit.");
+    }
+    EventSettings settings =
+        EventRequests.Settings.change(body.settings()).appliedTo(EventSettings.DEFAULT);
+    String group = EventDirectory.groupOf(body.key());
+    return dispatcher.whileMoving(() -> create(exchange, body, group, settings));
+  }
+
+  private ApiResponse create(
+      Exchange exchange, EventRequests.NewEvent body, String group, EventSettings settings)
+      throws InterruptedException {
+    EventShardAssigner.Place place =
+        assigner.prepare(
+            exchange.credential().workspace(),
+            body.key(),
+            body.chart(),
+            body.chartVersion() == null ? 0 : body.chartVersion());
+    CreateEvent command =
+        new CreateEvent(
+            exchange.credential().workspace(),
+            body.key(),
+            body.name() == null ? body.key() : body.name(),
+            body.chart(),
+            place.chartVersion(),
+            settings,
+            Boolean.TRUE.equals(body.draft()));
+    Shard shard = place.shard();
+    Reply reply =
+        dispatcher.submit(shard, new Request(command, exchange.keys().requestKey(group, null)));
+    setups.carriedOut(command);
+    if (!reply.repeated()) {
+      documents.makeWay(events.find(WorkspaceScope.of(exchange), body.key()));
+    }
+    String workspace = exchange.credential().workspace();
+    if (!reply.repeated() || asked.of(workspace, body.key()).revision() == 0) {
+      ask(workspace, body.key(), body.settings());
+    }
+    int number = ((EventCreated) reply.outcome()).event();
+    Event event =
+        described(seen(shard, number, body.key()), workspace, exchange.credential().mode());
+    return CommandDispatcher.stamped(ApiResponse.json(201, event), reply);
+  }
+
+  /** An event of a key's workspace; empty if it is gone. */
+  Optional<Event> describe(Credential caller, String key) {
+    WorkspaceScope scope = WorkspaceScope.of(caller);
+    // An event that moves is on two shards for a moment; where it came is later in its history.
+    return shards.ofEvents().stream()
+        .flatMap(shard -> Stream.ofNullable(shard.read(view -> Seen.of(scope.event(view, key)))))
+        .reduce(Seen::later)
+        .map(seen -> described(seen, caller.workspace(), caller.mode()));
+  }
+
+  private ApiResponse read(Exchange exchange) {
+    EventMetadata event = events.find(exchange);
+    Seen seen = seen(event.shard(), event.number(), event.key());
+    return ApiResponse.json(200, described(seen, event.workspace(), event.mode()));
+  }
+
+  private ApiResponse update(Exchange exchange) throws InterruptedException {
+    EventRequests.EventPatch body = exchange.body(EventRequests.EventPatch.class);
+    boolean describes = body.name() != null || body.settings() != null;
+    if (!describes && body.chartVersion() == null) {
+      throw Problems.missingField(
+          "/name", "The request changes nothing. Provide name, settings or chartVersion.");
+    }
+    if (describes && body.chartVersion() != null) {
+      throw Problems.invalidValue(
+          "/chartVersion",
+          "The chart must be changed in a separate request. Send name and settings in another"
+              + " one.");
+    }
+    return dispatcher.whileMoving(() -> update(exchange, body));
+  }
+
+  private ApiResponse update(Exchange exchange, EventRequests.EventPatch body)
+      throws InterruptedException {
+    EventMetadata event = events.find(exchange);
+    Shard shard = event.shard();
+    UpdateEvent command =
+        new UpdateEvent(
+            event.number(), body.name(), EventRequests.Settings.change(body.settings()));
+    Reply reply =
+        body.chartVersion() != null
+            ? updater.change(
+                exchange.keys().requestKey(event.group(), null), event, body.chartVersion())
+            : dispatcher.submit(
+                event, new Request(command, exchange.keys().requestKey(event.group(), null)));
+    ask(event.workspace(), event.key(), body.settings());
+    Event updated =
+        described(seen(shard, event.number(), event.key()), event.workspace(), event.mode());
+    return CommandDispatcher.stamped(ApiResponse.json(200, updated), reply);
+  }
+
+  /** Keeps what the event's page asks for; the sale itself need not know. */
+  private void ask(String workspace, String key, EventRequests.@Nullable Settings wanted)
+      throws InterruptedException {
+    if (wanted != null && wanted.mailOptional() != null) {
+      AskedOfBuyers asks = new AskedOfBuyers(wanted.mailOptional());
+      asked.store(workspace, key, PaperCommand.ANY_REVISION, asks);
+    }
+  }
+
+  private Event described(Seen seen, String workspace, Mode mode) {
+    return seen.described(
+        mode,
+        detector,
+        asked.of(workspace, seen.key()).record(),
+        ShowTimeParser.of(eventDetails.of(workspace, seen.key()).record()),
+        cancellations.of(workspace, seen.key()) != null);
+  }
+
+  private static Seen seen(Shard shard, int number, String key) {
+    Seen seen = shard.read(view -> Seen.of(view.event(number)));
+    if (seen == null) {
+      throw Problems.eventUnknown(key).thrown();
+    }
+    return seen;
+  }
+
+  /** An event as it was, copied; words and sums are made of it outside the shard's lock. */
+  private record Seen(
+      int number,
+      String key,
+      String name,
+      String chart,
+      int chartVersion,
+      String group,
+      long version,
+      Venue venue,
+      boolean fenced,
+      long createdWallMillis,
+      SaleState saleState,
+      boolean saleStopped,
+      EventSettings settings) {
+    static @Nullable Seen of(@Nullable EventView event) {
+      return event == null ? null : ofKnown(event);
+    }
+
+    Seen later(Seen other) {
+      return other.version > version ? other : this;
+    }
+
+    static Seen ofKnown(EventView event) {
+      return new Seen(
+          event.event(),
+          event.key(),
+          event.name(),
+          event.chart(),
+          event.chartVersion(),
+          event.group(),
+          event.version(),
+          event.venue(),
+          event.fenced(),
+          event.createdWallMillis(),
+          event.sale().state(),
+          event.sale().stopped(),
+          event.settings());
+    }
+
+    Event described(
+        Mode mode,
+        DoubleSaleDetector detector,
+        AskedOfBuyers asked,
+        ShowTimeParser parser,
+        boolean calledOff) {
+      Instant starts = parser.starts();
+      return new Event(
+          key,
+          name,
+          chart,
+          chartVersion,
+          group,
+          mode.name().toLowerCase(Locale.ROOT),
+          version,
+          venue.spotCount(),
+          venue.seatCount(),
+          fenced,
+          Instant.ofEpochMilli(createdWallMillis).toString(),
+          SaleBodies.word(saleState),
+          saleStopped,
+          detector.soldTwice(number),
+          EventRules.of(settings, asked.mailOptional()),
+          starts == null ? null : starts.toString(),
+          starts == null ? null : parser.zone().getId(),
+          calledOff ? true : null);
+    }
+  }
+}

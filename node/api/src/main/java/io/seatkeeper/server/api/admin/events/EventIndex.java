@@ -1,0 +1,219 @@
+package io.seatkeeper.server.api.admin.events;
+
+import io.seatkeeper.core.log.ChangeJournal.Changes;
+import io.seatkeeper.core.log.ChangeJournal.Cursor;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.server.api.inventory.index.DocumentMirror;
+import io.seatkeeper.server.api.inventory.index.DocumentProjection;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
+import io.seatkeeper.server.readmodel.Database;
+import io.seatkeeper.server.readmodel.Mirror;
+import io.seatkeeper.server.readmodel.ReadModel;
+import io.seatkeeper.server.readmodel.Sql;
+import io.seatkeeper.server.text.SearchText;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Lists and searches a workspace's events by key and by date. Not for event loops. */
+final class EventIndex implements Mirror {
+  /** The start of an event without a date, which sorts after all others. */
+  private static final long UNDATED = Long.MAX_VALUE;
+
+  private static final String DATES =
+      """
+      CREATE TABLE dates (
+        document_id INTEGER PRIMARY KEY REFERENCES documents ON DELETE CASCADE,
+        workspace TEXT, key TEXT, starts_at INTEGER, UNIQUE (workspace, key));
+      """;
+
+  private static final String EVENTS =
+      """
+      CREATE TABLE events (
+        shard TEXT, number INTEGER, workspace TEXT, key TEXT, name TEXT,
+        plain TEXT, shortened TEXT, starts_at INTEGER, PRIMARY KEY (shard, number));
+      CREATE INDEX by_key ON events (workspace, key);
+      CREATE INDEX by_start ON events (workspace, starts_at, key);
+      CREATE TRIGGER dated AFTER INSERT ON dates BEGIN
+        UPDATE events SET starts_at = new.starts_at WHERE workspace = new.workspace AND key = new.key;
+      END;
+      CREATE TRIGGER undated AFTER DELETE ON dates BEGIN
+        UPDATE events SET starts_at = %d WHERE workspace = old.workspace AND key = old.key;
+      END;
+      """
+          .formatted(UNDATED);
+
+  /** Staff work on an event for a while after it has begun. */
+  private static final Duration CURRENT = Duration.ofHours(12);
+
+  private static final String BY_START =
+      """
+      SELECT starts_at, key, plain, shortened FROM events INDEXED BY by_start
+      WHERE workspace = ? AND (starts_at, key) %1$s (?, ?) ORDER BY starts_at %2$s, key %2$s
+      """;
+
+  private final ShardRouter shards;
+  private final Database database;
+  private final Map<Shard, Cursor> cursors = new HashMap<>();
+
+  /** An event's place in the list by date. */
+  record Position(long startsAtMillis, String key) implements Comparable<Position> {
+    @Override
+    public int compareTo(Position other) {
+      int byStart = Long.compare(startsAtMillis, other.startsAtMillis);
+      return byStart == 0 ? key.compareTo(other.key) : byStart;
+    }
+  }
+
+  private record Row(int number, String workspace, String key, String name) {
+    static @Nullable Row of(@Nullable EventView event) {
+      return event == null || event.deleted()
+          ? null
+          : new Row(event.event(), event.workspace(), event.key(), event.name());
+    }
+  }
+
+  EventIndex(ShardRouter shards, ReadModel readModel, EventDetailsStore shows) {
+    this.shards = shards;
+    this.database = readModel.database("events");
+    DocumentMirror documents = new DocumentMirror(shards.catalogue());
+    documents.add(
+        new DocumentProjection(
+            EventDetailsStore.KIND.prefix(),
+            DATES,
+            (sql, id, key, document) -> {
+              String startsAt = shows.papers().parse(document).startsAt();
+              sql.update(
+                  "INSERT INTO dates VALUES (?, ?, ?, ?)",
+                  id,
+                  document.workspace(),
+                  key,
+                  startsAt == null ? UNDATED : Instant.parse(startsAt).toEpochMilli());
+            }));
+    database.add(documents);
+    database.add(this);
+  }
+
+  /** The keys that sort after one. A moving event is on two shards for a moment. */
+  List<String> keys(String workspace, String after, int limit) {
+    return database.query(
+        sql ->
+            sql.list(
+                "SELECT DISTINCT key FROM events WHERE workspace = ? AND key > ?"
+                    + " ORDER BY key LIMIT ?",
+                row -> row.getString(1),
+                workspace,
+                after,
+                limit));
+  }
+
+  /**
+   * A search by date.
+   *
+   * @param past whether it is for past events, the latest first, or for the others, the next first
+   * @param text words that the name or key must have
+   * @param after null for the first page
+   */
+  record Search(String workspace, boolean past, String text, @Nullable Position after) {}
+
+  List<Position> find(Search search, Instant now, int limit) {
+    Position border = new Position(now.minus(CURRENT).toEpochMilli(), "");
+    Position after = search.after;
+    Position from = after != null && (after.compareTo(border) < 0) == search.past ? after : border;
+    List<SearchText> words = SearchText.words(search.text);
+    return database.query(
+        sql -> {
+          Set<Position> found = new LinkedHashSet<>();
+          sql.scan(
+              search.past ? BY_START.formatted("<", "DESC") : BY_START.formatted(">", "ASC"),
+              row -> {
+                if (words.stream()
+                    .allMatch(new SearchText(row.getString(3), row.getString(4))::has)) {
+                  found.add(new Position(row.getLong(1), row.getString(2)));
+                }
+                return found.size() < limit;
+              },
+              search.workspace,
+              from.startsAtMillis,
+              from.key);
+          return List.copyOf(found);
+        });
+  }
+
+  @Override
+  public String schema() {
+    return EVENTS;
+  }
+
+  @Override
+  public void reset() {
+    cursors.clear();
+  }
+
+  @Override
+  public void catchUp(Sql sql) throws SQLException {
+    for (Shard shard : shards.ofEvents()) {
+      Changes<Integer> changes =
+          shard.read(view -> view.indexes().changedEvents(cursors.get(shard)));
+      List<Integer> changed = changes.keys();
+      for (int number : changed == null ? differences(sql, shard) : new TreeSet<>(changed)) {
+        update(sql, shard, number);
+      }
+      cursors.put(shard, changes.next());
+    }
+  }
+
+  private static Set<Integer> differences(Sql sql, Shard shard) throws SQLException {
+    Set<Row> missing =
+        new HashSet<>(
+            shard.<List<Row>>read(
+                view ->
+                    view.events().stream()
+                        .flatMap(event -> Stream.ofNullable(Row.of(event)))
+                        .toList()));
+    Set<Integer> numbers = new TreeSet<>();
+    for (Row stored :
+        sql.list(
+            "SELECT number, workspace, key, name FROM events WHERE shard = ?",
+            row -> new Row(row.getInt(1), row.getString(2), row.getString(3), row.getString(4)),
+            shard.name())) {
+      if (!missing.remove(stored)) {
+        numbers.add(stored.number);
+      }
+    }
+    missing.forEach(row -> numbers.add(row.number));
+    return numbers;
+  }
+
+  private static void update(Sql sql, Shard shard, int number) throws SQLException {
+    Row row = shard.read(view -> Row.of(view.event(number)));
+    sql.update("DELETE FROM events WHERE shard = ? AND number = ?", shard.name(), number);
+    if (row != null) {
+      SearchText text = SearchText.of(row.name + " " + row.key);
+      sql.update(
+          """
+          INSERT INTO events VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7,
+            ifnull((SELECT starts_at FROM dates WHERE workspace = ?3 AND key = ?4), ?8))
+          """,
+          shard.name(),
+          number,
+          row.workspace,
+          row.key,
+          row.name,
+          text.plain(),
+          text.shortened(),
+          UNDATED);
+    }
+  }
+}

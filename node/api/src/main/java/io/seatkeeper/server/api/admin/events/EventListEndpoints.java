@@ -1,0 +1,112 @@
+package io.seatkeeper.server.api.admin.events;
+
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.DOOR;
+import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.admin.events.EventIndex.Position;
+import io.seatkeeper.server.api.admin.events.EventIndex.Search;
+import io.seatkeeper.server.api.admin.events.EventResponses.Event;
+import io.seatkeeper.server.api.admin.events.EventResponses.Events;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.problem.Problems;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Endpoints that list a workspace's events by key or by date, and search them. */
+final class EventListEndpoints {
+  private static final int PAGE = 100;
+  private static final int LARGEST_PAGE = 1000;
+  private static final int MAX_TEXT = 200;
+  private static final Pattern CURSOR = Pattern.compile("(-?\\d{1,19})/(.+)");
+
+  private final EventIndex index;
+  private final EventEndpoints events;
+  private final TimeSource time;
+
+  EventListEndpoints(EventIndex index, EventEndpoints events, TimeSource time) {
+    this.index = index;
+    this.events = events;
+    this.time = time;
+  }
+
+  List<Route> routes() {
+    return List.of(
+        Route.read("/v1/events", WORKSPACE, SECRET)
+            .allowing(READER, DOOR, BOX_OFFICE)
+            .integerQuery("limit")
+            .query("after")
+            .returning(200, Events.class)
+            .handle(this::byKey),
+        Route.read("/v1/upcoming-events", WORKSPACE, SECRET)
+            .allowing(READER, DOOR, BOX_OFFICE)
+            .query("search", "after")
+            .integerQuery("limit")
+            .returning(200, Events.class)
+            .handle(exchange -> byDate(exchange, false)),
+        Route.read("/v1/past-events", WORKSPACE, SECRET)
+            .allowing(READER, DOOR, BOX_OFFICE)
+            .query("search", "after")
+            .integerQuery("limit")
+            .returning(200, Events.class)
+            .handle(exchange -> byDate(exchange, true)));
+  }
+
+  private ApiResponse byKey(Exchange exchange) {
+    int limit = limit(exchange);
+    String after = Objects.requireNonNullElse(exchange.query(Route.AFTER), "");
+    List<String> keys = index.keys(exchange.credential().workspace(), after, limit + 1);
+    return page(
+        exchange, keys.stream().limit(limit), keys.size() > limit ? keys.get(limit - 1) : null);
+  }
+
+  private ApiResponse byDate(Exchange exchange, boolean past) {
+    int limit = limit(exchange);
+    String text = Objects.requireNonNullElse(exchange.query("search"), "");
+    if (text.length() > MAX_TEXT) {
+      throw Problems.invalidQuery(
+          "search", "The search text must have at most " + MAX_TEXT + " characters.");
+    }
+    Search search =
+        new Search(
+            exchange.credential().workspace(), past, text, position(exchange.query(Route.AFTER)));
+    List<Position> found = index.find(search, time.instant(), limit + 1);
+    Position last = found.size() > limit ? found.get(limit - 1) : null;
+    return page(
+        exchange,
+        found.stream().limit(limit).map(Position::key),
+        last == null ? null : last.startsAtMillis() + "/" + last.key());
+  }
+
+  private static int limit(Exchange exchange) {
+    return (int) exchange.query("limit", 1, LARGEST_PAGE, PAGE);
+  }
+
+  private static @Nullable Position position(@Nullable String cursor) {
+    if (cursor == null) {
+      return null;
+    }
+    Matcher parts = CURSOR.matcher(cursor);
+    if (!parts.matches() || new BigInteger(parts.group(1)).bitLength() >= Long.SIZE) {
+      throw Problems.invalidQuery(
+          Route.AFTER, "Invalid cursor. Send the value of next from the previous page.");
+    }
+    return new Position(Long.parseLong(parts.group(1)), parts.group(2));
+  }
+
+  private ApiResponse page(Exchange exchange, Stream<String> keys, @Nullable String next) {
+    List<Event> items =
+        keys.flatMap(key -> events.describe(exchange.credential(), key).stream()).toList();
+    return ApiResponse.json(200, new Events(items, next));
+  }
+}

@@ -1,0 +1,151 @@
+package io.seatkeeper.server.api.admin.events;
+
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.core.command.Command.PlaceGroup;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.engine.Limits;
+import io.seatkeeper.core.outcome.Outcome.GroupPlaced;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.ChartView;
+import io.seatkeeper.core.state.ShardPlacementView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.replication.coordination.AddedShards;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.SetupListener;
+import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.rebalance.IdempotentCommandSender;
+import io.seatkeeper.server.rebalance.ShardProvisioner;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Assigns a shard to a placement group and copies there what its events need. Every step is
+ * idempotent, and an event whose creation fails leaves nothing visible behind.
+ */
+public final class EventShardAssigner {
+  private static final Duration CATCH_UP = Duration.ofSeconds(2);
+
+  private static final long CREATION_MILLIS = 10_000;
+
+  private final ShardRouter shards;
+  private final EventDirectory events;
+  private final IdempotentCommandSender commandSender;
+  private final ShardProvisioner provisioner;
+
+  /** The events that this node is still creating, so that simultaneous ones are spread. */
+  private final List<Assignment> assigned = new ArrayList<>();
+
+  private record Assignment(String key, Shard shard, long logMillis) {}
+
+  public EventShardAssigner(
+      ShardRouter shards,
+      EventDirectory events,
+      CommandDispatcher dispatcher,
+      SetupListener setups) {
+    this.shards = shards;
+    this.events = events;
+    this.commandSender = (shard, command) -> send(dispatcher, setups, shard, command);
+    this.provisioner = new ShardProvisioner(commandSender);
+  }
+
+  /** Sends commands that repeat harmlessly. */
+  IdempotentCommandSender asker() {
+    return commandSender;
+  }
+
+  /** Where an event is to be created, pinned to a version of its chart. */
+  public record Place(Shard shard, int chartVersion) {}
+
+  /**
+   * The place for a new event with a key; its shard has workspace and chart from now on.
+   *
+   * @param version the chart's version; 0 for the newest
+   * @throws io.seatkeeper.server.problem.ProblemException when the chart is unknown, or the key is
+   *     reserved
+   */
+  public Place prepare(String workspace, String key, String chart, int version)
+      throws InterruptedException {
+    // The engine checks this only after the group has been placed.
+    if (!Limits.EVENT_KEY.matcher(key).matches()) {
+      throw Problem.of(Rejection.MALFORMED_COMMAND, "key").thrown();
+    }
+    // A deleted live event needs its key to be restored.
+    if (events.deleted(WorkspaceScope.any(), key).stream()
+        .anyMatch(event -> event.mode() == Mode.LIVE && !event.workspace().equals(workspace))) {
+      throw Problem.of(Rejection.EVENT_EXISTS, key).thrown();
+    }
+    Function<ShardView, @Nullable ChartView> find = view -> view.chart(workspace, chart, version);
+    if (shards.catalogue().read(find) == null) {
+      CommandDispatcher.catchUp(List.of(shards.catalogue()), CATCH_UP);
+    }
+    ChartView wanted = shards.catalogue().read(find);
+    if (wanted == null) {
+      throw Problem.of(Rejection.CHART_UNKNOWN, chart).thrown();
+    }
+    // Recorded with one shard too: another node may already know of a second.
+    Shard shard = place(key);
+    if (shard.equals(shards.catalogue())) {
+      return new Place(shard, version);
+    }
+    provisioner.workspace(shards.catalogue(), shard, workspace);
+    provisioner.chart(shard, wanted);
+    return new Place(shard, wanted.version());
+  }
+
+  /** The shard of an event's group; a new group is assigned one. */
+  private Shard place(String key) throws InterruptedException {
+    String group = EventDirectory.groupOf(key);
+    ShardPlacementView placed = shards.catalogue().read(view -> view.placement(group));
+    String name = placed == null ? null : placed.shard();
+    if (name == null) {
+      Reply reply = commandSender.ask(shards.catalogue(), new PlaceGroup(group, emptiest(key)));
+      name = ((GroupPlaced) reply.outcome()).shard();
+    }
+    Shard shard = shards.named(name);
+    if (shard == null) {
+      throw EventDirectory.notCaughtUp();
+    }
+    return shard;
+  }
+
+  /** Archived events cause no load. Placements break ties, because they precede their events. */
+  private synchronized String emptiest(String key) {
+    long now = shards.catalogue().logMillis();
+    assigned.removeIf(
+        each ->
+            now - each.logMillis > CREATION_MILLIS || ShardRouter.isActiveOn(each.shard, each.key));
+    Comparator<Shard> load =
+        Comparator.comparingLong(this::eventsOn)
+            .thenComparingInt(
+                shard ->
+                    shards.catalogue().read(view -> view.indexes().placementsOn(shard.name())));
+    Shard emptiest = Collections.min(AddedShards.acceptingEvents(shards), load);
+    assigned.add(new Assignment(key, emptiest, now));
+    return emptiest.name();
+  }
+
+  private long eventsOn(Shard shard) {
+    return shard.read(ShardView::eventCount)
+        + assigned.stream().filter(each -> each.shard.equals(shard)).count();
+  }
+
+  /** These commands repeat harmlessly by nature; they have no keys. */
+  private static Reply send(
+      CommandDispatcher dispatcher, SetupListener setups, Shard shard, Command command)
+      throws InterruptedException {
+    Reply reply = dispatcher.submit(shard, Request.unkeyed(command));
+    setups.carriedOut(command);
+    return reply;
+  }
+}

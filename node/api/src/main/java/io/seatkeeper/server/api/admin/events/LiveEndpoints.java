@@ -1,0 +1,159 @@
+package io.seatkeeper.server.api.admin.events;
+
+import static io.seatkeeper.server.route.RouteAccess.OPEN;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+
+import io.seatkeeper.replication.CausalToken;
+import io.seatkeeper.replication.CausalTokenException;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.seats.SeatResponses.AreaState;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.CausalReads;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.RequestPipeline;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.live.EncodedSeatMap;
+import io.seatkeeper.server.live.EncodedSeatMapCache;
+import io.seatkeeper.server.live.EncodedSeatMapCache.Reading;
+import io.seatkeeper.server.live.EventUnknownException;
+import io.seatkeeper.server.live.LiveFeed;
+import io.seatkeeper.server.live.TooManyWatchersException;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.route.Content;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpMethod;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/** Endpoints for an event's full seat map and its live updates. */
+public final class LiveEndpoints {
+  private static final int WATCHERS_RETRY_SECONDS = 5;
+
+  private final TimeSource time;
+  private final EncodedSeatMapCache cache;
+  private final LiveFeed feed;
+  private final Executor executor;
+
+  /**
+   * Endpoints over these maps and this feed.
+   *
+   * @param executor where maps are put together and compressed, off the event loops
+   */
+  public LiveEndpoints(
+      EncodedSeatMapCache cache, LiveFeed feed, Executor executor, TimeSource time) {
+    this.time = time;
+    this.cache = cache;
+    this.feed = feed;
+    this.executor = executor;
+  }
+
+  /** The two routes. */
+  public List<Route> routes() {
+    return List.of(
+        Route.read("/v1/events/{event}/objects", EVENT, OPEN)
+            .header("If-None-Match")
+            .returning(200, Content.schema("ObjectMap", AreaState.class))
+            .returning(304)
+            .handleOnLoop(this::map),
+        Route.get("/v1/events/{event}/changes", EVENT, OPEN)
+            .header("Last-Event-ID")
+            .returning(200, Content.EVENT_STREAM)
+            .handleOnLoop(this::changes));
+  }
+
+  private void map(Exchange exchange) {
+    String ifNoneMatch = exchange.header(HttpHeaders.IF_NONE_MATCH);
+    String accepted = exchange.header(HttpHeaders.ACCEPT_ENCODING);
+    boolean gzip = accepted != null && accepted.contains("gzip");
+    var _ =
+        reading(exchange)
+            .thenApplyAsync(
+                reading -> {
+                  long age = feed.ageMillis(exchange.param("event"));
+                  return answer(reading, age, ifNoneMatch, gzip);
+                },
+                executor)
+            .whenComplete(
+                (response, failure) ->
+                    exchange
+                        .loop()
+                        .post(
+                            () -> {
+                              if (failure == null) {
+                                exchange.answer(response);
+                              } else {
+                                exchange.refuse(problem(exchange, failure));
+                              }
+                            }));
+  }
+
+  private CompletableFuture<Reading> reading(Exchange exchange) {
+    String event = exchange.param("event");
+    return CausalReads.isLinearizable(exchange)
+        ? cache.readFresh(event)
+        : cache.read(event, seen(exchange));
+  }
+
+  /** The front has waited for the token's index; the map must show it too. */
+  private static @Nullable CausalToken seen(Exchange exchange) {
+    String inQuery = exchange.query(Route.AFTER);
+    String text = inQuery == null ? exchange.header(RequestPipeline.SEATKEEPER_TOKEN) : inQuery;
+    try {
+      return text == null ? null : CausalToken.parse(text);
+    } catch (CausalTokenException e) {
+      throw new IllegalStateException("a malformed token passed request validation", e);
+    }
+  }
+
+  private ApiResponse answer(
+      Reading reading, long leastAgeMillis, @Nullable String ifNoneMatch, boolean gzip) {
+    EncodedSeatMap map = reading.map();
+    long ageMillis = Math.max(leastAgeMillis, reading.ageMillis(time.nanos()));
+    ApiResponse response;
+    if (map.isNamedBy(ifNoneMatch)) {
+      response = ApiResponse.empty(304);
+    } else if (gzip) {
+      response = json(map.gzip(ageMillis)).with("content-encoding", "gzip");
+    } else {
+      response = json(map.json(ageMillis));
+    }
+    return response
+        .with("etag", map.etag())
+        .with("cache-control", "no-cache")
+        .with("vary", "accept-encoding")
+        .with(RequestPipeline.SEATKEEPER_TOKEN.toString(), map.token().toString());
+  }
+
+  private static ApiResponse json(byte[] body) {
+    return new ApiResponse(200, ApiResponse.JSON, Buffer.buffer(body), List.of());
+  }
+
+  private void changes(Exchange exchange) {
+    if (exchange.request().method().equals(HttpMethod.HEAD)) {
+      exchange.answer(ApiResponse.of(200, "text/event-stream", new byte[0]));
+      return;
+    }
+    String event = exchange.param("event");
+    String lastEventId = exchange.header("last-event-id");
+    var _ =
+        feed.watch(event, lastEventId, exchange.request(), exchange::stream)
+            .onFailure(failure -> exchange.refuse(problem(exchange, failure)));
+  }
+
+  private static Problem problem(Exchange exchange, Throwable failure) {
+    Throwable cause = failure;
+    while (cause instanceof CompletionException && cause.getCause() != null) {
+      cause = cause.getCause();
+    }
+    return switch (cause) {
+      case EventUnknownException _ -> Problems.eventUnknown(exchange.param("event"));
+      case TooManyWatchersException _ -> Problems.overloaded(WATCHERS_RETRY_SECONDS);
+      default -> Problems.of(cause);
+    };
+  }
+}

@@ -1,0 +1,95 @@
+package io.seatkeeper.server.api.admin.events;
+
+import static io.seatkeeper.server.api.inventory.context.CommandDispatcher.allowRejection;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+
+import io.seatkeeper.core.command.Command.RemoveChartVersion;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.ChartView;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.shop.receipts.ReceiptWordingArchive;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.problem.Problem;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Deletes the versions of a chart that nothing needs, which frees the limits on charts. */
+final class UnusedChartVersionsEndpoint {
+  private static final Duration CATCH_UP = Duration.ofSeconds(5);
+
+  private final ShardRouter shards;
+  private final CommandDispatcher dispatcher;
+  private final ReceiptWordingArchive wordingArchive;
+
+  UnusedChartVersionsEndpoint(
+      ShardRouter shards, CommandDispatcher dispatcher, ReceiptWordingArchive wordingArchive) {
+    this.wordingArchive = wordingArchive;
+    this.shards = shards;
+    this.dispatcher = dispatcher;
+  }
+
+  Route route() {
+    return Route.delete("/v1/charts/{chart}/unused-versions", WORKSPACE, SECRET)
+        .returning(204)
+        .handle(this::delete);
+  }
+
+  private ApiResponse delete(Exchange exchange) throws InterruptedException {
+    String workspace = exchange.credential().workspace();
+    String chart = exchange.param("chart");
+    CommandDispatcher.catchUp(shards.shards(), CATCH_UP);
+    ChartView newest = shards.catalogue().read(view -> view.chart(workspace, chart));
+    if (newest == null) {
+      throw Problem.of(Rejection.CHART_UNKNOWN, chart).thrown();
+    }
+    Set<Integer> used = used(workspace, chart);
+    // Each shard of events has its own copies. The catalogue comes last, as their source.
+    for (Shard shard : shards.shards().reversed()) {
+      for (ChartView version : shard.read(view -> view.chartVersions(workspace, chart))) {
+        if (version.version() < newest.version() && !used.contains(version.version())) {
+          remove(shard, new RemoveChartVersion(workspace, chart, version.version()));
+        }
+      }
+    }
+    return CommandDispatcher.stamped(ApiResponse.empty(204), shards.catalogue().status().token());
+  }
+
+  /** Events come first: one that changes its chart meanwhile has stored its receipts' before. */
+  private Set<Integer> used(String workspace, String chart) {
+    Set<Integer> used = new HashSet<>();
+    for (Shard shard : shards.ofEvents()) {
+      used.addAll(
+          shard.<List<Integer>>read(
+              view ->
+                  Stream.concat(view.events().stream(), view.deletedEvents().stream())
+                      .filter(
+                          each -> each.workspace().equals(workspace) && each.chart().equals(chart))
+                      .map(EventView::chartVersion)
+                      .toList()));
+    }
+    CommandDispatcher.catchUp(List.of(shards.catalogue()), CATCH_UP);
+    used.addAll(wordingArchive.chartVersions(workspace, chart));
+    return used;
+  }
+
+  /** A version may have come into use, or have been removed by another request. */
+  private void remove(Shard shard, RemoveChartVersion command) throws InterruptedException {
+    if (allowRejection(() -> dispatcher.submit(shard, Request.unkeyed(command))).outcome()
+            instanceof Refused refused
+        && refused.rejection() != Rejection.CHART_VERSION_IN_USE
+        && refused.rejection() != Rejection.CHART_UNKNOWN) {
+      throw Problem.of(refused).thrown();
+    }
+  }
+}

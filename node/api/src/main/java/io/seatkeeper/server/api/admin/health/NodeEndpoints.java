@@ -1,0 +1,152 @@
+package io.seatkeeper.server.api.admin.health;
+
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.INSIDE;
+import static io.seatkeeper.server.route.RouteAccess.OPEN;
+import static io.seatkeeper.server.route.RouteScope.NODE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.avaje.json.JsonWriter;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.replication.ShardStatus;
+import io.seatkeeper.replication.storage.Stop;
+import io.seatkeeper.server.api.admin.cluster.Readiness;
+import io.seatkeeper.server.api.inventory.quarantine.Restores;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.metrics.MetricRegistry;
+import io.seatkeeper.server.route.Content;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Endpoints for a node's health and metrics. */
+public final class NodeEndpoints {
+  private static final String PROMETHEUS = "text/plain; version=0.0.4; charset=utf-8";
+
+  private final ShardRouter shards;
+  private final MetricRegistry metricRegistry;
+  private final NodeCondition condition;
+  private final Restores restores;
+
+  public NodeEndpoints(
+      ShardRouter shards,
+      MetricRegistry metricRegistry,
+      NodeCondition condition,
+      Restores restores) {
+    this.restores = restores;
+    this.shards = shards;
+    this.condition = condition;
+    this.metricRegistry = metricRegistry;
+  }
+
+  public List<Route> routes() {
+    return List.of(
+        Route.get("/health/live", NODE, OPEN)
+            .returning(200, Content.schema("Live"))
+            .returning(503, Content.schema("Live"))
+            .handleOnLoop(exchange -> exchange.answer(live())),
+        Route.get("/health/ready", NODE, OPEN)
+            .returning(200, Content.schema("Ready"))
+            .returning(503, Content.schema("Ready"))
+            .handleOnLoop(exchange -> exchange.answer(ready())),
+        Route.get("/health/serving", NODE, OPEN)
+            .returning(200, Content.schema("Serving"))
+            .returning(503, Content.schema("Serving"))
+            .handleOnLoop(exchange -> exchange.answer(serving())),
+        Route.get("/metrics", NODE, INSIDE)
+            .allowing(READER, BOX_OFFICE)
+            .returning(200, Content.text("text/plain"))
+            .handle(this::scrape));
+  }
+
+  /** The line that says more is in the log: whoever asks for health may be anybody. */
+  private ApiResponse live() {
+    Optional<Stop> stop = condition.stop();
+    return ApiResponse.json(
+        stop.isEmpty() ? 200 : 503,
+        Json.write(
+            64,
+            writer -> {
+              writer.beginObject();
+              writer.name("live");
+              writer.value(stop.isEmpty());
+              reason(writer, stop.map(why -> why.reason().word()).orElse(""));
+              writer.endObject();
+            }));
+  }
+
+  /** For whoever stops, empties or replaces nodes. */
+  private ApiResponse ready() {
+    List<ShardStatus> statuses = shards.shards().stream().map(Shard::status).toList();
+    Readiness readiness = condition.readiness();
+    // A node that ends itself says why in one word, as it does where it is asked whether it lives.
+    String reason = condition.stop().map(stop -> stop.reason().word()).orElse(readiness.reason());
+    return health(
+        readiness.ready(),
+        writer -> {
+          writer.name("ready");
+          writer.value(readiness.ready());
+          reason(writer, reason);
+          writer.name("shards");
+          writer.beginArray();
+          for (ShardStatus status : statuses) {
+            writer.beginObject();
+            writer.name("shard");
+            writer.value(status.group());
+            writer.name("ready");
+            writer.value(status.ready());
+            writer.name("leader");
+            writer.value(status.leader());
+            writer.name("index");
+            writer.value(status.index());
+            writer.endObject();
+          }
+          writer.endArray();
+        });
+  }
+
+  /** For whoever sends buyers. */
+  private ApiResponse serving() {
+    Readiness readiness = condition.readiness();
+    return health(
+        readiness.serving(),
+        writer -> {
+          writer.name("serving");
+          writer.value(readiness.serving());
+          reason(writer, readiness.serving() ? "" : readiness.reason());
+        });
+  }
+
+  private static void reason(JsonWriter writer, String reason) {
+    if (!reason.isEmpty()) {
+      writer.name("reason");
+      writer.value(reason);
+    }
+  }
+
+  private ApiResponse health(boolean well, Consumer<JsonWriter> fields) {
+    byte[] body =
+        Json.write(
+            256,
+            writer -> {
+              writer.beginObject();
+              fields.accept(writer);
+              if (restores.wasQuarantined()) {
+                writer.name("quarantined");
+                writer.value(true);
+              }
+              writer.endObject();
+            });
+    ApiResponse response = ApiResponse.json(well ? 200 : 503, body);
+    return well ? response : response.with("retry-after", "1");
+  }
+
+  private ApiResponse scrape(Exchange exchange) {
+    return ApiResponse.of(200, PROMETHEUS, metricRegistry.scrape().getBytes(UTF_8));
+  }
+}

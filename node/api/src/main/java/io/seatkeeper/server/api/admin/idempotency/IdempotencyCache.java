@@ -1,0 +1,295 @@
+package io.seatkeeper.server.api.admin.idempotency;
+
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.command.Command.RemovePaper;
+import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.StoredDocument;
+import io.seatkeeper.core.version.VersionedFeature;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardException;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
+import io.seatkeeper.server.api.inventory.index.DocumentMirror;
+import io.seatkeeper.server.auth.Credential;
+import io.seatkeeper.server.auth.RequestFingerprint;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Endpoint;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.Route.Replay;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.OnGoLive;
+import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.scheduling.PeriodicTask;
+import io.seatkeeper.server.seatsio.SeatsioWire;
+import io.vertx.core.http.HttpMethod;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.function.BiConsumer;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Replays the first response to a request that is retried with the same idempotency key, on any
+ * node and without running the endpoint again. Responses are stored as documents in the catalogue,
+ * or for a step of a purchase in the event's shard (ADR 0056).
+ */
+public final class IdempotencyCache {
+
+  public static final DocumentKind<Bytes> KIND =
+      new DocumentKind<>(
+          "response/",
+          Bytes.class,
+          Bytes.EMPTY,
+          new DocumentOwner.Workspace(),
+          OnGoLive.SKIP,
+          OnRestore.ROLL_BACK,
+          Archiving.NEVER,
+          QuotaClass.NORMAL);
+
+  private static final Logger LOG = LoggerFactory.getLogger(IdempotencyCache.class);
+  private static final Duration CATCH_UP = Duration.ofSeconds(2);
+  private static final long EVICT_EVERY_MILLIS = 10_000;
+  private static final int EVICTED_AT_ONCE = 200;
+
+  /** A fifth of the papers that the catalogue holds, and an eighth of their bytes. */
+  static final Bounds BOUNDS = new Bounds(20_000, 32 << 20);
+
+  record Bounds(int responses, long bytes) {}
+
+  private final ShardRouter shards;
+  private final EventDirectory events;
+  private final CommandDispatcher dispatcher;
+  private final TimeSource time;
+  private final Shard catalogue;
+
+  public IdempotencyCache(
+      ShardRouter shards, EventDirectory events, CommandDispatcher dispatcher, TimeSource time) {
+    this.shards = shards;
+    this.events = events;
+    this.dispatcher = dispatcher;
+    this.time = time;
+    this.catalogue = shards.catalogue();
+  }
+
+  /**
+   * Where a request's response is stored.
+   *
+   * @param secret encrypts it
+   */
+  private record Slot(Shard shard, String workspace, String name, Bytes secret) {}
+
+  /**
+   * What the cache knows of a request.
+   *
+   * @param first null when the request is new
+   * @param slot null when its response cannot be stored
+   */
+  private record Lookup(@Nullable ApiResponse first, @Nullable Slot slot) {
+    static final Lookup BYPASS = new Lookup(null, null);
+  }
+
+  /** The routes with the cache in front of those that use it. */
+  public List<Route> around(List<Route> routes) {
+    return routes.stream()
+        .map(
+            route ->
+                switch (route.replay()) {
+                  case BY_ENDPOINT -> route;
+                  case CACHED ->
+                      cached(route, (exchange, first) -> exchange.answer(repeated(first)));
+                  case CURRENT_STATE -> {
+                    Endpoint read = readOf(route, routes);
+                    yield cached(route, (exchange, _) -> reread(exchange, read));
+                  }
+                })
+        .toList();
+  }
+
+  private static Endpoint readOf(Route change, List<Route> routes) {
+    return routes.stream()
+        .filter(
+            each ->
+                each.method().equals(HttpMethod.GET) && each.template().equals(change.template()))
+        .findFirst()
+        .orElseThrow()
+        .endpoint();
+  }
+
+  private static void reread(Exchange exchange, Endpoint read) {
+    exchange.beforeAnswer(response -> exchange.answer(repeated(response)));
+    read.handle(exchange);
+  }
+
+  private Route cached(Route route, BiConsumer<Exchange, ApiResponse> replay) {
+    return route.withEndpoint(
+        exchange -> {
+          Credential caller = exchange.credentialOrNull();
+          // Browsers share one public key, so their idempotency keys are no names of requests.
+          if (caller == null || !caller.secret() || exchange.header("idempotency-key") == null) {
+            route.endpoint().handle(exchange);
+            return;
+          }
+          exchange.offload(
+              // A body that cannot be digested is for the endpoint to refuse.
+              () ->
+                  exchange.body().isReadable(route.bodyBytes())
+                      ? look(exchange, caller, shardFor(exchange, route))
+                      : Lookup.BYPASS,
+              lookup -> {
+                if (lookup.first != null) {
+                  replay.accept(exchange, lookup.first);
+                  return;
+                }
+                Slot slot = lookup.slot;
+                if (slot != null) {
+                  exchange.beforeAnswer(
+                      response ->
+                          exchange.finish(() -> store(slot, route, response), exchange::answer));
+                }
+                route.endpoint().handle(exchange);
+              });
+        });
+  }
+
+  private Shard shardFor(Exchange exchange, Route route) {
+    EventMetadata event =
+        route.replay() == Replay.CURRENT_STATE
+            ? events.findOrNull(WorkspaceScope.of(exchange), exchange.param("event"))
+            : null;
+    return event == null ? catalogue : event.shard();
+  }
+
+  private Lookup look(Exchange exchange, Credential caller, Shard shard)
+      throws IOException, GeneralSecurityException, InterruptedException {
+    boolean current = catchUp(shard);
+    // A role sees only its own responses, and a restored cluster none of the lost history.
+    String context =
+        caller.retryHash() + " " + caller.role() + " " + catalogue.status().incarnation();
+    RequestFingerprint keys = exchange.keys().fingerprint();
+    Slot slot =
+        new Slot(
+            shard,
+            caller.workspace(),
+            KIND.prefix() + HexFormat.of().formatHex(keys.derive(context + " name"), 0, 16),
+            Bytes.copyOf(keys.derive(context + " secret")));
+    // A response stays where it is when its event moves.
+    StoredDocument stored =
+        shards.shards().stream()
+            .flatMap(
+                each -> each.read(view -> Stream.ofNullable(view.paper(slot.workspace, slot.name))))
+            .max(Comparator.comparingLong(StoredDocument::storedWallMillis))
+            .orElse(null);
+    ApiResponse first =
+        stored == null || stored.storedWallMillis() < oldestWallMillis()
+            ? null
+            : EncryptedResponse.open(stored.bytes().toArray(), slot.secret.toArray());
+    boolean writable =
+        current && VersionedFeature.PAPERS.isIn(shard.read(ShardView::behaviourVersion));
+    return new Lookup(first, writable ? slot : null);
+  }
+
+  /** Events on other shards go on selling while the catalogue has no leader. */
+  private static boolean catchUp(Shard shard) throws InterruptedException {
+    try {
+      shard.awaitLatest(CATCH_UP).get();
+      return true;
+    } catch (ExecutionException _) {
+      return false;
+    }
+  }
+
+  private long oldestWallMillis() {
+    return time.millis() - catalogue.read(ShardView::requestWindowMillis);
+  }
+
+  /** The request has had its effect, so its caller gets the answer whatever becomes of this. */
+  private ApiResponse store(Slot slot, Route route, ApiResponse response)
+      throws IOException, GeneralSecurityException, InterruptedException {
+    ApiResponse kept =
+        route.replay() == Replay.CACHED ? response : ApiResponse.empty(response.status());
+    Bytes sealed = Bytes.copyOf(EncryptedResponse.seal(kept, slot.secret.toArray()));
+    try {
+      dispatcher.submit(
+          slot.shard,
+          Request.unkeyed(
+              new StorePaper(slot.workspace, slot.name, PaperCommand.ANY_REVISION, sealed)));
+    } catch (ProblemException | ShardException e) {
+      LOG.warn("The response of {} was not cached: {}", route.template(), e.getMessage());
+    }
+    return response;
+  }
+
+  private static ApiResponse repeated(ApiResponse first) {
+    ApiResponse response = first.replacing(CommandDispatcher.REPEATED_HEADER, "true");
+    return first.headers().contains(SeatsioWire.KEY_STATUS)
+        ? response.replacing(SeatsioWire.KEY_STATUS, "replayed")
+        : response;
+  }
+
+  public ScheduledTask start(Scheduler scheduler) {
+    return PeriodicTask.every(scheduler, EVICT_EVERY_MILLIS, "idempotency-cache", this::evict);
+  }
+
+  private void evict() {
+    shards.shards().stream().filter(Shard::isLedHere).forEach(this::evictFrom);
+  }
+
+  private void evictFrom(Shard shard) {
+    List<StoredDocument> all = DocumentMirror.list(shard, KIND.prefix());
+    for (List<StoredDocument> some :
+        evicted(all, oldestWallMillis(), BOUNDS).stream()
+            .gather(Gatherers.windowFixed(EVICTED_AT_ONCE))
+            .toList()) {
+      // What fails is still there in the next round.
+      some.stream()
+          .map(
+              document ->
+                  new RemovePaper(document.workspace(), document.name(), document.revision()))
+          .map(remove -> shard.submit(Request.unkeyed(remove)).handle((_, _) -> true))
+          .toList()
+          .forEach(CompletableFuture::join);
+    }
+  }
+
+  /** The responses that have expired, and the oldest of those that exceed the bounds. */
+  static List<StoredDocument> evicted(
+      List<StoredDocument> all, long oldestWallMillis, Bounds bounds) {
+    List<StoredDocument> newestFirst =
+        all.stream().sorted(Comparator.comparingLong(StoredDocument::revision).reversed()).toList();
+    int kept = 0;
+    long bytes = 0;
+    for (StoredDocument document : newestFirst) {
+      bytes += document.bytes().length();
+      if (kept == bounds.responses
+          || bytes > bounds.bytes
+          || document.storedWallMillis() < oldestWallMillis) {
+        break;
+      }
+      kept++;
+    }
+    return newestFirst.subList(kept, newestFirst.size());
+  }
+}

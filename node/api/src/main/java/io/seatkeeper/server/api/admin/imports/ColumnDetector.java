@@ -1,0 +1,287 @@
+package io.seatkeeper.server.api.admin.imports;
+
+import static io.seatkeeper.server.api.admin.imports.ImportColumnKind.CANCELLED;
+import static io.seatkeeper.server.api.admin.imports.ImportColumnKind.CODE;
+import static io.seatkeeper.server.api.admin.imports.ImportColumnKind.COUNT;
+import static io.seatkeeper.server.api.admin.imports.ImportColumnKind.FIRST_SEAT;
+import static io.seatkeeper.server.api.admin.imports.ImportColumnKind.MAIL;
+import static io.seatkeeper.server.api.admin.imports.ImportColumnKind.MEMBER;
+import static io.seatkeeper.server.api.admin.imports.ImportColumnKind.ROW;
+import static io.seatkeeper.server.api.admin.imports.ImportColumnKind.SEAT;
+import static io.seatkeeper.server.api.admin.imports.ImportColumnKind.SHOW;
+import static io.seatkeeper.server.api.admin.imports.ImportColumnKind.SHOW_DATE;
+import static io.seatkeeper.server.api.admin.imports.ImportColumnKind.STATUS;
+import static io.seatkeeper.server.api.admin.imports.ImportColumnKind.USED;
+import static io.seatkeeper.server.api.admin.imports.ImportColumnKind.USES;
+
+import io.seatkeeper.server.cells.ExampleCollector;
+import io.seatkeeper.server.cells.SheetRow;
+import io.seatkeeper.server.question.SeatListImportQuestion.Code;
+import io.seatkeeper.server.ticketing.personaldata.MailAddress;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Maps the columns of a list of guests or codes by their headers, and checks the result against
+ * their values. A column that may change who gets what is never ignored: it raises a question.
+ */
+final class ColumnDetector {
+  private static final Pattern ENDING =
+      Pattern.compile(
+          "cancel|refund|void|delet|blocked|revoked|transferred|storn|erstatt|annul|rembours|anula|reembols|rimbors");
+  private static final Pattern HOW_MANY =
+      Pattern.compile(
+          "quantit|qty|tickets|guests|people|persons|party|pax|plus|admit|seats|places|adults|children|attendees|anzahl|karten|personen|platze|billets|entradas|biglietti");
+  private static final Pattern WHEN =
+      Pattern.compile(
+          "date|day|when|time|session|occurrence|slot|night|start|begin|event|show|performance|datum|wann|^tag$|termin|vorstellung|veranstaltung|jour|seance|fecha|^data|sesion");
+  private static final Pattern NOT_THE_EVENT =
+      Pattern.compile(
+          "order|purchas|creat|updat|regist|birth|paid|pay|check|sale|sold|book|follow|modif|chang|opened|scan|sent|valid|^end|eventend|consent|terms|zone|complet|added|sign|attended|stamp|hear|fee|cancel|refund|geburt|bestell|kauf|buch|zahl|achat|command|naissance|compra|nacimiento|acquist|nascita");
+  private static final Pattern USAGE =
+      Pattern.compile(
+          "use[sd]|usage|redeem|redempt|limit|remaining|left|max|avail|balance|spent|einl|eingel|nutz|utilis|utilizz|usos|canje");
+  private static final Pattern SPENT =
+      Pattern.compile("used|usedup|redeemed|spent|eingelost|verbraucht");
+  private static final Set<String> SEATS_OR_COUNT =
+      Set.of("seats", "places", "platze", "sitze", "sitzplatze", "sieges", "asientos", "posti");
+  private static final Pattern NUMBER = Pattern.compile("\\d{1,6}");
+  private static final Pattern AMOUNT = Pattern.compile("\\D{0,4}\\d+([.,]\\d\\d?)?\\D{0,4}");
+
+  private final SheetRow headers;
+  private final List<SheetRow> lines;
+  private final List<ImportColumnKind> kinds;
+  private final ExportFormat format;
+  final ImportColumns columns;
+
+  /**
+   * Columns whose meaning a person must confirm. The mapping has the proposal by then.
+   *
+   * @param about counted from 0
+   */
+  record Doubt(Code code, List<Integer> about, String message) {}
+
+  ColumnDetector(
+      SheetRow headers, List<SheetRow> lines, List<ImportColumnKind> kinds, ExportFormat format) {
+    this.headers = headers;
+    this.lines = lines;
+    this.kinds = kinds;
+    this.format = format;
+    this.columns = new ImportColumns(headers);
+    for (int column = 0; column < headers.width(); column++) {
+      columns.set(column, meaning(column));
+    }
+    for (ImportColumnKind kind : columns.kinds()) {
+      List<Integer> filled =
+          columns.of(kind).stream().filter(column -> values(column).findAny().isPresent()).toList();
+      int best = filled.isEmpty() ? Integer.MAX_VALUE : columns.rank(filled.getFirst());
+      columns.of(kind).stream()
+          .filter(column -> !kind.isOfPerson() && columns.rank(column) > best)
+          .forEach(column -> columns.set(column, null));
+    }
+    if (columns.has(CODE)) {
+      columns.of(MEMBER).forEach(column -> columns.set(column, null));
+    }
+  }
+
+  /** Whether a status of a code says that it was used up. */
+  static boolean isSpent(String cell) {
+    return SPENT.matcher(RowStatus.word(cell)).matches();
+  }
+
+  private @Nullable ImportColumnKind meaning(int column) {
+    String header = headers.cell(column);
+    ImportColumnKind own = format.column(header);
+    if (own != null && kinds.contains(own) && !(format.isComplete && columns.has(own))) {
+      return own;
+    }
+    if (format.isComplete) {
+      return null;
+    }
+    ImportColumnKind kind = ImportColumnKind.of(header, kinds);
+    if (kind == null) {
+      return RowStatus.word(header).equals("state")
+              && any(column, _ -> true)
+              && all(column, cell -> RowStatus.of(cell) != RowStatus.UNKNOWN)
+          ? STATUS
+          : null;
+    }
+    return switch (kind) {
+      case FIRST_SEAT, LAST_SEAT -> all(column, NUMBER.asMatchPredicate()) ? kind : null;
+      case NAME ->
+          any(column, _ -> true) && all(column, cell -> cell.length() > 1 && isFlag(cell))
+              ? null
+              : kind;
+      case CANCELLED ->
+          all(column, cell -> isFlag(cell) || !AMOUNT.matcher(cell).matches()) ? kind : null;
+      case ACTIVE -> all(column, ColumnDetector::isFlag) ? kind : STATUS;
+      default -> kind;
+    };
+  }
+
+  private static boolean isFlag(String cell) {
+    return RowStatus.isYes(cell) || RowStatus.isNo(cell);
+  }
+
+  private Stream<String> values(int column) {
+    return lines.stream()
+        .map(row -> ImportColumns.value(row, column))
+        .filter(cell -> !cell.isEmpty());
+  }
+
+  private boolean all(int column, Predicate<String> test) {
+    return values(column).allMatch(test);
+  }
+
+  private boolean any(int column, Predicate<String> test) {
+    return values(column).distinct().anyMatch(test);
+  }
+
+  private String named(int column) {
+    return "column "
+        + (column + 1)
+        + (headers.cell(column).isEmpty()
+            ? ""
+            : " (" + ExampleCollector.cut(headers.cell(column)) + ")");
+  }
+
+  /** All doubts as one question, so that one answer settles them; null for none. */
+  @Nullable Doubt doubt(int width) {
+    List<Doubt> doubts = new ArrayList<>();
+    for (ImportColumnKind kind : columns.kinds()) {
+      addRivals(kind, doubts);
+    }
+    for (int column : columns.of(SEAT)) {
+      if (SEATS_OR_COUNT.contains(RowStatus.word(headers.cell(column)))
+          && !columns.has(COUNT)
+          && any(column, _ -> true)
+          && all(column, NUMBER.asMatchPredicate())) {
+        columns.set(column, columns.has(ROW) && !columns.has(FIRST_SEAT) ? SEAT : COUNT);
+        doubts.add(
+            new Doubt(
+                Code.NAME_OR_COUNT,
+                List.of(column),
+                "It is not clear whether " + named(column) + " has seat numbers or quantities."));
+      }
+    }
+    Set<Integer> asked =
+        doubts.stream().flatMap(doubt -> doubt.about.stream()).collect(Collectors.toSet());
+    for (int column = 0; column < width && !format.isComplete; column++) {
+      ImportColumnKind likely =
+          columns.kindOf(column) == null && !asked.contains(column) ? suspected(column) : null;
+      if (likely != null) {
+        columns.set(column, likely);
+        doubts.add(
+            new Doubt(
+                Code.UNKNOWN_COLUMN,
+                List.of(column),
+                "The values in "
+                    + named(column)
+                    + " may change what is imported, and look like "
+                    + likely.word()
+                    + "."));
+      }
+    }
+    return doubts.isEmpty()
+        ? null
+        : new Doubt(
+            doubts.getFirst().code,
+            doubts.stream().flatMap(doubt -> doubt.about.stream()).distinct().sorted().toList(),
+            doubts.stream().limit(3).map(Doubt::message).collect(Collectors.joining(" ")));
+  }
+
+  /** "Uses" beside "Max uses" is how often a code was used, even where both are equal. */
+  private void addRivals(ImportColumnKind kind, List<Doubt> doubts) {
+    List<Integer> its = columns.of(kind);
+    for (int at = 1; at < its.size() && !kind.addsUp(); at++) {
+      int other = its.get(at);
+      for (int first : its.subList(0, at)) {
+        if (columns.kindOf(first) == kind
+            && columns.rank(first) == columns.rank(other)
+            && (kind == USES || differ(first, other))) {
+          doubts.add(
+              new Doubt(
+                  Code.TWO_COLUMNS,
+                  List.of(first, other),
+                  "Both "
+                      + named(first)
+                      + " and "
+                      + named(other)
+                      + " could be "
+                      + kind.word()
+                      + "."));
+          boolean firstCounts =
+              kind == USES && headers.cell(first).length() < headers.cell(other).length();
+          columns.set(firstCounts ? first : other, kind == USES ? USED : null);
+          break;
+        }
+      }
+    }
+  }
+
+  private boolean differ(int one, int other) {
+    return lines.stream()
+        .anyMatch(
+            row -> {
+              String first = ImportColumns.value(row, one);
+              String second = ImportColumns.value(row, other);
+              return !first.isEmpty() && !second.isEmpty() && !first.equalsIgnoreCase(second);
+            });
+  }
+
+  /** The likely kind of an unmapped column; null if it cannot affect the import. */
+  private @Nullable ImportColumnKind suspected(int column) {
+    String header = RowStatus.word(headers.cell(column));
+    boolean ofCodes = kinds.contains(CODE);
+    if (any(column, cell -> RowStatus.of(cell) == RowStatus.ENDED || (ofCodes && isSpent(cell)))) {
+      return STATUS;
+    }
+    if (ENDING.matcher(header).find() && any(column, cell -> !RowStatus.isNo(cell))) {
+      return CANCELLED;
+    }
+    boolean counts =
+        any(column, _ -> true)
+            && all(column, cell -> NUMBER.matcher(cell).matches() || isFlag(cell));
+    if (ofCodes) {
+      return counts && USAGE.matcher(header).find() ? (columns.has(USES) ? USED : USES) : null;
+    }
+    if (counts
+        && !columns.has(COUNT)
+        && HOW_MANY.matcher(header).find()
+        && any(column, cell -> !cell.equals("1") && !RowStatus.isNo(cell))) {
+      return COUNT;
+    }
+    if (!columns.has(MAIL) && any(column, _ -> true) && all(column, MailAddress::isOne)) {
+      return MAIL;
+    }
+    return WHEN.matcher(header).find()
+            && !NOT_THE_EVENT.matcher(header).find()
+            && !all(column, ColumnDetector::isFlag)
+            && splitsAnEvent(column)
+        ? SHOW_DATE
+        : null;
+  }
+
+  /** Whether rows that are taken for one event differ in a column. */
+  private boolean splitsAnEvent(int column) {
+    Map<List<List<String>>, String> seen = new HashMap<>();
+    return lines.stream()
+        .anyMatch(
+            row -> {
+              String cell = ImportColumns.value(row, column);
+              return !cell.isEmpty()
+                  && !seen.computeIfAbsent(
+                          List.of(columns.cells(row, SHOW), columns.cells(row, SHOW_DATE)),
+                          _ -> cell)
+                      .equals(cell);
+            });
+  }
+}

@@ -1,0 +1,253 @@
+package io.seatkeeper.server.api.admin.imports;
+
+import static io.seatkeeper.server.api.inventory.context.CommandDispatcher.allowRejection;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.seatkeeper.core.command.Caller;
+import io.seatkeeper.core.command.ChannelAccess;
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.HoldObjects;
+import io.seatkeeper.core.command.OrderCommand.OpenOrder;
+import io.seatkeeper.core.command.OrderCommand.ShopNote;
+import io.seatkeeper.core.command.OrderItem;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.core.command.Selection;
+import io.seatkeeper.core.command.TokenLease;
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.personaldata.PersonalDataChange;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.admin.imports.ImportedOrders.Imported;
+import io.seatkeeper.server.api.shop.mails.NotificationService;
+import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
+import io.seatkeeper.server.api.shop.orders.ExternallyPaidOrders;
+import io.seatkeeper.server.api.shop.orders.OrderOperations;
+import io.seatkeeper.server.api.shop.orders.OrderService;
+import io.seatkeeper.server.auth.OrderKeys;
+import io.seatkeeper.server.auth.WorkspaceKeys;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.text.NormalizedText;
+import io.seatkeeper.server.ticketing.personaldata.Buyer;
+import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+import java.nio.ByteBuffer;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Books one party's order, using the same steps as a buyer. The order reference is derived from the
+ * party's identity and location but not its size, so importing a list again books only what is
+ * missing. Not for event loops.
+ */
+final class GuestBooker {
+  private static final long HOLD_MILLIS = 120_000;
+  private static final int MAX_ATTEMPTS = 50;
+
+  private final TimeSource time;
+  private final CommandDispatcher dispatcher;
+  private final PersonalDataStore people;
+  private final OrderService orders;
+  private final OrderOperations operations;
+  private final BuyerRetentionPolicy times;
+  private final NotificationService service;
+  private final SecureRandom random = new SecureRandom();
+
+  GuestBooker(
+      PersonalDataStore people,
+      CommandDispatcher dispatcher,
+      TimeSource time,
+      OrderService orders,
+      OrderOperations operations,
+      BuyerRetentionPolicy times,
+      NotificationService service) {
+    this.time = time;
+    this.dispatcher = dispatcher;
+    this.people = people;
+    this.orders = orders;
+    this.operations = operations;
+    this.times = times;
+    this.service = service;
+  }
+
+  /**
+   * A party with its order.
+   *
+   * @param state null where there is none yet
+   */
+  record Listed(GuestParty party, OrderKeys.Naming naming, @Nullable OrderState state) {
+    /** Whether it is still to be booked; an open one was cut off half way. */
+    boolean isMissing() {
+      return state == null || state == OrderState.OPEN;
+    }
+  }
+
+  /**
+   * Finds what has become of a party. One whose order ran out gets the next reference.
+   *
+   * @param twin tells it from other parts of its party in the same area
+   */
+  Listed look(EventMetadata metadata, GuestParty party, int twin) {
+    String who =
+        party.reference().isEmpty()
+            ? NormalizedText.fold(party.name() + "\n" + party.mail())
+            : party.reference();
+    String whole = metadata.key() + "\n" + who + "\n" + party.peopleByObject().keySet() + twin;
+    ByteBuffer hash = ByteBuffer.wrap(WorkspaceKeys.sha256().digest(whole.getBytes(UTF_8)));
+    RequestKey identity = new RequestKey(hash.getLong(), hash.getLong(), 0, 0);
+    for (int attempt = 0; ; attempt++) {
+      OrderKeys.Naming naming = orders.keysOf(metadata).naming(metadata.group(), identity, attempt);
+      OrderView order =
+          metadata.shard().read(view -> view.order(metadata.number(), naming.reference()));
+      boolean isTaken =
+          order != null
+              && (order.state() == OrderState.EXPIRED
+                  || !order.idempotencyId().equals(naming.idempotencyId()));
+      if (!isTaken || attempt == MAX_ATTEMPTS) {
+        return new Listed(party, naming, order == null || isTaken ? null : order.state());
+      }
+    }
+  }
+
+  /**
+   * Books a party that is missing.
+   *
+   * @param mails whether it gets its tickets by mail
+   * @param longestMillis how long the event lets places be held
+   * @return why it could not be booked; null when it is
+   */
+  @Nullable Problem book(EventMetadata metadata, Listed listed, boolean mails, long longestMillis)
+      throws InterruptedException {
+    String reference = listed.naming().reference();
+    Refused refused =
+        listed.state() == null
+            ? open(metadata, listed, Math.min(HOLD_MILLIS, longestMillis))
+            : null;
+    if (refused != null) {
+      return Problem.of(refused);
+    }
+    // Before it is booked: whoever sends mails looks at the order then.
+    keep(metadata, listed, mails);
+    try {
+      operations.confirm(orders.find(metadata, reference), "", null);
+      return null;
+    } catch (ProblemException e) {
+      if (e.problem().number() == null) {
+        throw e;
+      }
+      return e.problem();
+    }
+  }
+
+  private @Nullable Refused open(EventMetadata metadata, Listed listed, long holdMillis)
+      throws InterruptedException {
+    GuestParty party = listed.party();
+    long token = random.nextLong() | 1;
+    SortedMap<Integer, Integer> wanted = party.peopleByObject();
+    int[] objects = wanted.keySet().stream().mapToInt(Integer::intValue).toArray();
+    int[] quantities = wanted.values().stream().mapToInt(Integer::intValue).toArray();
+    Refused refused =
+        refusal(
+            metadata,
+            at ->
+                new HoldObjects(
+                    new TokenLease(
+                        token, at.workspace(), at.shard().leastLogMillis() + holdMillis, ""),
+                    List.of(Selection.withQuantities(at.number(), objects, quantities)),
+                    ChannelAccess.EVERY));
+    return refused != null
+        ? refused
+        : refusal(
+            metadata,
+            at ->
+                new OpenOrder(
+                    at.number(),
+                    listed.naming().reference(),
+                    token,
+                    party.items(at.number()),
+                    at.shard().leastLogMillis() + holdMillis,
+                    listed.naming().idempotencyId(),
+                    Caller.ORGANISER,
+                    ExternallyPaidOrders.CODE,
+                    true,
+                    new ShopNote(party.reference(), "", "")));
+  }
+
+  private @Nullable Refused refusal(
+      EventMetadata metadata, Function<EventMetadata, Command> command)
+      throws InterruptedException {
+    Reply reply =
+        allowRejection(() -> dispatcher.submit(metadata, at -> Request.unkeyed(command.apply(at))));
+    return reply.outcome() instanceof Refused refused ? refused : null;
+  }
+
+  private void keep(EventMetadata metadata, Listed listed, boolean mails)
+      throws InterruptedException {
+    GuestParty party = listed.party();
+    if (party.name().isEmpty() && party.mail().isEmpty()) {
+      return;
+    }
+    List<BuyerMail> before =
+        mails || party.mail().isEmpty()
+            ? List.of()
+            : List.of(NotificationService.ticketsHeldBack(time.instant()));
+    people.keep(
+        metadata.workspace(),
+        metadata.group(),
+        PersonalDataChange.ANY_REVISION,
+        times.endWallMillis(metadata.workspace(), metadata.key(), true),
+        new Buyer(
+            metadata.key(),
+            listed.naming().reference(),
+            party.name(),
+            party.mail(),
+            party.language(),
+            true,
+            before,
+            false,
+            null,
+            null,
+            null));
+  }
+
+  /** Removes the places of an existing order that the list no longer has. */
+  void reduce(EventMetadata event, Imported imported) throws InterruptedException {
+    List<OrderItem> places =
+        imported.unclaimed.entrySet().stream()
+            .map(each -> new OrderItem(event.number(), each.getKey(), each.getValue(), ""))
+            .toList();
+    var _ = operations.giveBack(orders.find(event, imported.order.reference()), places);
+  }
+
+  /** A new address has had no tickets yet, and gets them only on request. */
+  Buyer renamed(Imported imported, Buyer next) {
+    boolean moved =
+        !next.mail().equalsIgnoreCase(Objects.requireNonNull(imported.buyer).buyer().mail());
+    return moved
+        ? next.withMails(List.of(NotificationService.ticketsHeldBack(time.instant())))
+        : next;
+  }
+
+  void rename(EventMetadata event, Imported imported, Buyer next) throws InterruptedException {
+    PersonalDataStore.Kept before = Objects.requireNonNull(imported.buyer);
+    people.keep(
+        event.workspace(),
+        event.group(),
+        before.revision(),
+        before.endsWallMillis(),
+        renamed(imported, next));
+  }
+
+  void sendTickets(EventMetadata metadata, Imported imported) throws InterruptedException {
+    service.sendTickets(orders.find(metadata, imported.order.reference()));
+  }
+}

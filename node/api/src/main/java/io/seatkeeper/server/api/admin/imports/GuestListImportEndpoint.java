@@ -1,0 +1,371 @@
+package io.seatkeeper.server.api.admin.imports;
+
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+
+import io.seatkeeper.core.command.EventSettings;
+import io.seatkeeper.core.engine.Limits;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.version.VersionedFeature;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.charts.ImportLimiter;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.CommandVersionGuard;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.export.SeatListQuery;
+import io.seatkeeper.server.api.admin.imports.GuestBooker.Listed;
+import io.seatkeeper.server.api.admin.imports.ImportedOrders.Imported;
+import io.seatkeeper.server.api.admin.imports.ListImportBodies.BroughtGuests;
+import io.seatkeeper.server.api.admin.imports.ListImportBodies.ImportPreview;
+import io.seatkeeper.server.api.shop.mails.NotificationService;
+import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
+import io.seatkeeper.server.api.shop.orders.OrderOperations;
+import io.seatkeeper.server.api.shop.orders.OrderService;
+import io.seatkeeper.server.api.shop.tickets.ImportedBarcodeStore;
+import io.seatkeeper.server.auth.CurrentApiKey;
+import io.seatkeeper.server.cells.ExampleCollector;
+import io.seatkeeper.server.charts.ImportError;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.route.Content;
+import io.seatkeeper.server.sheets.TableFile;
+import io.seatkeeper.server.text.Languages;
+import io.seatkeeper.server.ticketing.personaldata.Buyer;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Imports a list of buyers and guests and books their seats. If any row has an error, nothing is
+ * booked.
+ */
+final class GuestListImportEndpoint {
+  private static final String MAILS = "mails";
+  private static final String LANGUAGE = "language";
+  private static final String UPDATE = "update";
+  private static final String BARCODES = "barcodes";
+
+  /** So many orders are on their way at once: the log takes them in one entry. */
+  private static final int AT_ONCE = 256;
+
+  private static final Duration CATCH_UP = Duration.ofSeconds(2);
+
+  private final Shard catalogue;
+  private final PersonalDataStore personalData;
+  private final EventDirectory events;
+  private final ImportedBarcodeStore barcodes;
+  private final GuestBooker booker;
+  private final NotificationService service;
+  private final ImportLimiter importLimiter;
+
+  GuestListImportEndpoint(
+      Shard catalogue,
+      PersonalDataStore personalData,
+      EventDirectory events,
+      CommandDispatcher dispatcher,
+      TimeSource time,
+      OrderService orders,
+      OrderOperations operations,
+      BuyerRetentionPolicy retention,
+      NotificationService service,
+      ImportedBarcodeStore barcodes,
+      ImportLimiter importLimiter) {
+    this.catalogue = catalogue;
+    this.personalData = personalData;
+    this.events = events;
+    this.barcodes = barcodes;
+    this.booker =
+        new GuestBooker(personalData, dispatcher, time, orders, operations, retention, service);
+    this.service = service;
+    this.importLimiter = importLimiter;
+  }
+
+  Route route(String path) {
+    return Route.postUnkeyed(path, EVENT, SECRET)
+        .booleanQuery(UploadedSpreadsheetRows.CHECK, MAILS)
+        .query(LANGUAGE, GuestListReader.WHICH_SHOW)
+        .booleanQuery(UPDATE, BARCODES)
+        .query(GuestListReader.UNPAID, GuestListDifference.SIMILAR, UploadedSpreadsheetRows.COLUMNS)
+        .booleanQuery(UploadedSpreadsheetRows.ASK)
+        .query(UploadedSpreadsheetRows.SHEET, UploadedSpreadsheetRows.ENCODING)
+        .acceptingUpload(Content.binary("text/csv"), TableFile.MAX_BYTES)
+        .returning(200, BroughtGuests.class)
+        .handle(this::take);
+  }
+
+  /** A list that can be imported. */
+  private record Checked(
+      GuestListDifference difference, Set<String> endedBarcodes, ImportPreview preview) {}
+
+  private ApiResponse take(Exchange exchange) throws InterruptedException, ExecutionException {
+    EventMetadata event = events.find(exchange);
+    boolean checks = SeatListQuery.flag(exchange, UploadedSpreadsheetRows.CHECK, false);
+    boolean mails = SeatListQuery.flag(exchange, MAILS, false);
+    if (mails) {
+      service.requireServer();
+    }
+    CommandDispatcher.catchUp(List.of(event.shard(), catalogue), CATCH_UP);
+    personalData.catchUp(event.workspace());
+    ListImportReport report = new ListImportReport();
+    EventSettings settings = read(event, EventView::settings);
+    Checked checked =
+        importLimiter.readTable(
+            exchange.body().bytes(), () -> check(exchange, event, settings, report));
+    GuestListDifference difference = checked.difference;
+    List<Imported> unsent =
+        difference.known().stream()
+            .filter(each -> mails && awaitsTickets(difference, each))
+            .toList();
+    Map<Listed, Problem> failed = Collections.synchronizedMap(new IdentityHashMap<>());
+    if (!checks) {
+      together(difference.reduced, each -> booker.reduce(event, each));
+      together(
+          List.copyOf(difference.renamed.entrySet()),
+          each -> booker.rename(event, each.getKey(), each.getValue()));
+      together(
+          difference.missing,
+          each -> {
+            Problem refused = booker.book(event, each, mails, settings.maxHoldMillis());
+            if (refused != null) {
+              failed.put(each, refused);
+            }
+          });
+    }
+    List<Listed> booked =
+        difference.missing.stream().filter(each -> !failed.containsKey(each)).toList();
+    List<ImportedBarcodeStore.Wanted> wanted = new ArrayList<>(difference.barcodes);
+    booked.forEach(
+        each ->
+            each.party()
+                .places()
+                .forEach(
+                    place ->
+                        wanted.addAll(
+                            GuestListDifference.wanted(each.naming().reference(), place))));
+    if (!checks) {
+      barcodes.update(event, wanted, checked.endedBarcodes);
+      together(unsent, each -> booker.sendTickets(event, each));
+    }
+    difference.tell(report);
+    ExampleCollector refused = new ExampleCollector();
+    difference.missing.stream()
+        .filter(failed::containsKey)
+        .forEach(
+            each ->
+                refused.add(
+                    () ->
+                        "line "
+                            + each.party().line()
+                            + " ("
+                            + Objects.requireNonNull(failed.get(each)).title()
+                            + ")"));
+    refused.note(report::note, "These orders were not booked; import the list again to see why");
+    long mailed = booked.stream().filter(each -> mails && !each.party().mail().isEmpty()).count();
+    return ApiResponse.json(
+        200,
+        new BroughtGuests(
+            booked.size(),
+            booked.stream().mapToInt(each -> each.party().people()).sum(),
+            difference.known().size(),
+            (int) mailed + unsent.size(),
+            failed.size(),
+            report.notes(),
+            difference.changed(),
+            difference.outdated(),
+            wanted.size(),
+            checked.preview));
+  }
+
+  /** Whether an order keeps tickets, which its address has not been sent. */
+  private boolean awaitsTickets(GuestListDifference difference, Imported order) {
+    Buyer renamed = difference.renamed.get(order);
+    return order.isBooked()
+        && order.buyer != null
+        && !Objects.requireNonNull(order.party).places().isEmpty()
+        && !(difference.reduced.contains(order) && order.isUnclaimed())
+        && NotificationService.areTicketsHeldBack(
+            renamed == null ? order.buyer.buyer() : booker.renamed(order, renamed));
+  }
+
+  private Checked check(
+      Exchange exchange, EventMetadata event, EventSettings settings, ListImportReport report) {
+    boolean keepsBarcodes = SeatListQuery.flag(exchange, BARCODES, false);
+    if (keepsBarcodes) {
+      CommandVersionGuard.require(catalogue, VersionedFeature.IMPORTED_BARCODES);
+    }
+    UploadedSpreadsheetRows list =
+        UploadedSpreadsheetRows.of(exchange, GuestListReader.FORM, report);
+    GuestListReader.Read read =
+        new GuestListReader(
+                list,
+                event,
+                new GuestListReader.Options(
+                    SeatListQuery.given(exchange, GuestListReader.WHICH_SHOW),
+                    language(exchange),
+                    choice(exchange, GuestListReader.UNPAID, "book", "skip"),
+                    keepsBarcodes),
+                report)
+            .read();
+    int most = Math.min(Limits.OBJECTS_PER_COMMAND, settings.objectsPerToken());
+    GuestListDifference difference =
+        new GuestListDifference(
+            event,
+            booker,
+            new ImportedOrders(event, personalData),
+            new GuestListDifference.Options(
+                SeatListQuery.flag(exchange, UPDATE, false),
+                choice(exchange, GuestListDifference.SIMILAR, "same", "new"),
+                most));
+    difference.compare(read.parties(), list);
+    Map<Integer, Integer> wanted = new HashMap<>();
+    difference.reduced.forEach(
+        order ->
+            order.unclaimed.forEach(
+                (object, people) -> wanted.merge(object, -people, Integer::sum)));
+    difference.missing.stream()
+        .filter(each -> each.state() == null)
+        .flatMap(each -> each.party().places().stream())
+        .forEach(place -> requireFree(event, place, wanted, report));
+    report.requireNoFault();
+    ExampleCollector large = new ExampleCollector();
+    read.parties().stream()
+        .filter(party -> party.people() > most)
+        .forEach(party -> large.add(() -> "line " + party.line()));
+    large.note(
+        report::note,
+        "An order for this event can have at most "
+            + most
+            + " people, so these are split into several orders");
+    return new Checked(difference, read.endedBarcodes(), list.preview(report));
+  }
+
+  private static String choice(Exchange exchange, String option, String one, String other) {
+    String given = SeatListQuery.given(exchange, option);
+    if (!List.of("", one, other).contains(given)) {
+      throw Problems.invalidQuery(
+          option, "Use %s=%s or %s=%s.".formatted(option, one, option, other));
+    }
+    return given;
+  }
+
+  private static String language(Exchange exchange) {
+    String said = SeatListQuery.given(exchange, LANGUAGE);
+    String language = GuestListReader.languageIn(said);
+    if (language.isEmpty() && !said.isEmpty()) {
+      throw Problems.invalidQuery(
+          LANGUAGE, "The language must be one of " + String.join(", ", Languages.SUPPORTED) + ".");
+    }
+    return language;
+  }
+
+  /**
+   * Looks at a place, and counts it among those that the list wants in addition to those it frees.
+   */
+  private static void requireFree(
+      EventMetadata event,
+      GuestParty.Place place,
+      Map<Integer, Integer> wanted,
+      ListImportReport report) {
+    int people = wanted.merge(place.object(), place.quantity(), Integer::sum);
+    String fault = people <= 0 ? "" : read(event, seen -> faultOf(seen, place.object(), people));
+    if (!fault.isEmpty()) {
+      report.fault(
+          place.line(),
+          event.venue().object(place.object()).label(),
+          ImportError.Code.PLACE_TAKEN,
+          fault);
+    }
+  }
+
+  /** Why so many people cannot have an object; empty when they can. */
+  private static String faultOf(EventView event, int object, int people) {
+    if (!event.forSale(object) || !event.blockReason(object).isEmpty()) {
+      return "This place is blocked or not for sale. Make it available first.";
+    }
+    if (event.venue().areaOf(object) >= 0) {
+      int free =
+          event.venue().object(object).capacity()
+              - event.areaHeld(object)
+              - event.areaBooked(object);
+      return people > free
+          ? "This area has room for "
+              + free
+              + " more, and the list has "
+              + people
+              + " up to this row."
+          : "";
+    }
+    return switch (event.statusCode(object)) {
+      case EventView.FREE -> "";
+      case EventView.HELD ->
+          "Someone is holding this place right now. Pause the sale and try again in a few minutes.";
+      default -> "This place is already booked. Choose another, or cancel that order.";
+    };
+  }
+
+  private static <T> T read(EventMetadata event, Function<EventView, T> reading) {
+    T found =
+        event
+            .shard()
+            .read(
+                view -> {
+                  EventView seen = view.event(event.number());
+                  return seen == null ? null : reading.apply(seen);
+                });
+    if (found == null) {
+      throw Problems.eventUnknown(event.key()).thrown();
+    }
+    return found;
+  }
+
+  @FunctionalInterface
+  private interface Step<T> {
+    void take(T item) throws InterruptedException;
+  }
+
+  /** Takes a step for many parties, in the name of who has asked. The first failure ends all. */
+  private static <T> void together(Collection<T> all, Step<T> step)
+      throws InterruptedException, ExecutionException {
+    String acting = CurrentApiKey.name();
+    Queue<T> left = new ConcurrentLinkedQueue<>(all);
+    Callable<Boolean> worker =
+        () -> {
+          try {
+            for (T next = left.poll(); next != null; next = left.poll()) {
+              step.take(next);
+            }
+            return true;
+          } finally {
+            left.clear();
+          }
+        };
+    List<FutureTask<Boolean>> tasks =
+        Stream.generate(() -> new FutureTask<>(worker))
+            .limit(Math.min(AT_ONCE, all.size()))
+            .toList();
+    tasks.forEach(task -> Thread.startVirtualThread(() -> CurrentApiKey.run(acting, task)));
+    for (FutureTask<Boolean> task : tasks) {
+      task.get();
+    }
+  }
+}

@@ -1,0 +1,380 @@
+package io.seatkeeper.server.api.admin.imports;
+
+import static io.seatkeeper.server.api.admin.imports.ImportColumnKind.ACTIVE;
+import static io.seatkeeper.server.api.admin.imports.ImportColumnKind.BARCODE;
+import static io.seatkeeper.server.api.admin.imports.ImportColumnKind.CANCELLED;
+import static io.seatkeeper.server.api.admin.imports.ImportColumnKind.COMPANIONS;
+import static io.seatkeeper.server.api.admin.imports.ImportColumnKind.COUNT;
+import static io.seatkeeper.server.api.admin.imports.ImportColumnKind.FIRST_NAME;
+import static io.seatkeeper.server.api.admin.imports.ImportColumnKind.FIRST_SEAT;
+import static io.seatkeeper.server.api.admin.imports.ImportColumnKind.LANGUAGE;
+import static io.seatkeeper.server.api.admin.imports.ImportColumnKind.LAST_NAME;
+import static io.seatkeeper.server.api.admin.imports.ImportColumnKind.LAST_SEAT;
+import static io.seatkeeper.server.api.admin.imports.ImportColumnKind.MAIL;
+import static io.seatkeeper.server.api.admin.imports.ImportColumnKind.NAME;
+import static io.seatkeeper.server.api.admin.imports.ImportColumnKind.ORDER;
+import static io.seatkeeper.server.api.admin.imports.ImportColumnKind.ROW;
+import static io.seatkeeper.server.api.admin.imports.ImportColumnKind.SEAT;
+import static io.seatkeeper.server.api.admin.imports.ImportColumnKind.SECTION;
+import static io.seatkeeper.server.api.admin.imports.ImportColumnKind.SHOW;
+import static io.seatkeeper.server.api.admin.imports.ImportColumnKind.SHOW_DATE;
+import static io.seatkeeper.server.api.admin.imports.ImportColumnKind.STATUS;
+import static io.seatkeeper.server.api.admin.imports.ImportColumnKind.TYPE;
+
+import io.seatkeeper.core.engine.Limits;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.cells.CorruptedCellDetector;
+import io.seatkeeper.server.cells.DateCorruptedRange;
+import io.seatkeeper.server.cells.ExampleCollector;
+import io.seatkeeper.server.cells.SeatRangeCell;
+import io.seatkeeper.server.cells.SheetRow;
+import io.seatkeeper.server.charts.ImportError;
+import io.seatkeeper.server.question.SeatListImportQuestion;
+import io.seatkeeper.server.text.Languages;
+import io.seatkeeper.server.ticketing.personaldata.MailAddress;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Reads people and their seats from a guest list or another system's export. */
+final class GuestListReader {
+  static final String WHICH_SHOW = "show";
+  static final String UNPAID = "unpaid";
+
+  static final UploadedSpreadsheetRows.Form FORM =
+      new UploadedSpreadsheetRows.Form(
+          List.of(
+              MAIL,
+              FIRST_NAME,
+              LAST_NAME,
+              NAME,
+              SECTION,
+              ROW,
+              SEAT,
+              FIRST_SEAT,
+              LAST_SEAT,
+              COUNT,
+              COMPANIONS,
+              ORDER,
+              TYPE,
+              LANGUAGE,
+              STATUS,
+              CANCELLED,
+              ACTIVE,
+              SHOW,
+              SHOW_DATE,
+              BARCODE),
+          List.of(SEAT, SECTION, COUNT, MAIL, NAME, FIRST_NAME, LAST_NAME));
+
+  private static final int LONGEST_NAME = 200;
+  private static final int LONGEST_MAIL = 254;
+  private static final int MAX_SHOWS = 1000;
+
+  private final UploadedSpreadsheetRows list;
+  private final ListImportReport report;
+
+  private final Options options;
+  private final GuestPlaceReader places;
+  private final Map<String, GuestParty> parties = new LinkedHashMap<>();
+
+  private final ExampleCollector gone = new ExampleCollector();
+  private final ExampleCollector unsure = new ExampleCollector();
+  private final ExampleCollector skipped = new ExampleCollector();
+  private final ExampleCollector empty = new ExampleCollector();
+  private final ExampleCollector inherited = new ExampleCollector();
+  private final ExampleCollector others = new ExampleCollector();
+  private final Set<String> endedBarcodes = new HashSet<>();
+  private @Nullable GuestParty above;
+
+  /**
+   * The caller's choices.
+   *
+   * @param show as the list calls it; may be empty where it has only one
+   * @param language for rows that have none
+   * @param unpaid {@code book} or {@code skip} for rows that are neither paid nor cancelled; or
+   *     empty
+   */
+  record Options(String show, String language, String unpaid, boolean keepsBarcodes) {}
+
+  /**
+   * What a list has.
+   *
+   * @param parties one without places has only cancelled rows
+   * @param endedBarcodes those of cancelled rows
+   */
+  record Read(List<GuestParty> parties, Set<String> endedBarcodes) {}
+
+  GuestListReader(
+      UploadedSpreadsheetRows list, EventMetadata event, Options options, ListImportReport report) {
+    this.list = list;
+    this.options = options;
+    this.report = report;
+    this.places = new GuestPlaceReader(list, event, options.keepsBarcodes, report);
+  }
+
+  Read read() {
+    if (Stream.of(NAME, FIRST_NAME, LAST_NAME, MAIL, ORDER).noneMatch(list::has)) {
+      throw ListImportReport.refusal(
+          "",
+          ImportError.Code.MISSING_FIELD,
+          "No header row identifies the columns for people and seats. Add headers such as Name,"
+              + " Mail, Section, Row and Seat.",
+          list.aboutColumns(SeatListImportQuestion.Code.NO_HEADERS, List.of()));
+    }
+    if (list.lines().isEmpty()) {
+      throw ListImportReport.refusal(
+          "", ImportError.Code.MISSING_FIELD, "The list has no rows below its headers.", null);
+    }
+    List<SheetRow> rows = ofShow(withoutTotals());
+    requireClearStatuses(rows);
+    rows.forEach(this::take);
+    gone.note(report::note, "Skipped because they were cancelled");
+    skipped.note(report::note, "Skipped because their status is not paid");
+    empty.note(report::note, "Skipped because they have neither a person nor a seat");
+    unsure.note(report::note, "Booked although their status is not paid");
+    inherited.note(report::note, "These rows have no name and were added to the row above");
+    others.note(
+        report::note,
+        "Each order uses the name and address in its first row, so these were ignored");
+    places.tell();
+    list.tellUnread(report, options.keepsBarcodes ? Set.of() : Set.of(BARCODE));
+    return new Read(List.copyOf(parties.values()), endedBarcodes);
+  }
+
+  private List<SheetRow> withoutTotals() {
+    List<SheetRow> rows = new ArrayList<>();
+    long people = 0;
+    for (SheetRow row : list.lines()) {
+      if (isTotal(row, people)) {
+        empty.add(() -> "line " + row.number());
+        report.leaveOut(row, "", "A row of totals");
+      } else {
+        String count = list.cell(row, COUNT);
+        people +=
+            count.length() < 10 && SeatRangeCell.isNumber(count) ? Integer.parseInt(count) : 1;
+        rows.add(row);
+      }
+    }
+    return rows;
+  }
+
+  /** Suma and Sum are also names. A guest has an address, a second name or a place. */
+  private boolean isTotal(SheetRow row, long peopleAbove) {
+    String name = RowStatus.word(list.name(row));
+    if (!row.isTotal()
+        || !list.cell(row, MAIL).isEmpty()
+        || !(name.isEmpty() || new SheetRow(0, List.of(name)).isTotal())) {
+      return false;
+    }
+    if (places.isNamed(row)) {
+      return !places.isFound(row);
+    }
+    return !List.of("sum", "suma").contains(name)
+        || (peopleAbove > 1
+            && list.cell(row, COUNT).equals(Long.toString(peopleAbove))
+            && row.equals(list.lines().getLast()));
+  }
+
+  private List<SheetRow> ofShow(List<SheetRow> rows) {
+    Map<String, List<SheetRow>> shows = new LinkedHashMap<>();
+    String last = "";
+    for (SheetRow row : rows) {
+      String named =
+          String.join(
+              " ",
+              Stream.concat(list.cells(row, SHOW).stream(), list.cells(row, SHOW_DATE).stream())
+                  .toList());
+      last = named.isEmpty() ? last : named;
+      shows.computeIfAbsent(last, _ -> new ArrayList<>()).add(row);
+    }
+    String show = options.show;
+    if (shows.size() < 2 && (show.isEmpty() || shows.containsKey(""))) {
+      return rows;
+    }
+    // Earlier releases read fewer columns, and so knew a show by a part of its name.
+    List<String> meant =
+        show.isEmpty()
+            ? List.of()
+            : shows.containsKey(show)
+                ? List.of(show)
+                : shows.keySet().stream()
+                    .filter(name -> (" " + name + " ").contains(" " + show + " "))
+                    .toList();
+    if (meant.size() != 1) {
+      throw list.question(
+          SeatListImportQuestion.Code.SHOW,
+          WHICH_SHOW,
+          "Specify which show to import, as in show=%s. The list has %d."
+              .formatted(ExampleCollector.cut(shows.keySet().iterator().next()), shows.size()),
+          shows.keySet().stream()
+              .limit(MAX_SHOWS)
+              .map(name -> new SeatListImportQuestion.Choice(name, ""))
+              .toList());
+    }
+    List<SheetRow> its = Objects.requireNonNull(shows.remove(meant.getFirst()));
+    shows.forEach(
+        (name, theirs) ->
+            theirs.forEach(
+                row ->
+                    report.leaveOut(
+                        row, list.name(row), "Another event: " + ExampleCollector.cut(name))));
+    report.note("Only the rows for " + ExampleCollector.cut(show) + " were read.");
+    return its;
+  }
+
+  /** A row's first status that is not valid; empty for none. */
+  private String doubtfulStatus(SheetRow row) {
+    return list.cells(row, STATUS).stream()
+        .filter(cell -> list.status(cell) != RowStatus.VALID)
+        .findFirst()
+        .orElse("");
+  }
+
+  /** Unpaid rows are booked unless the caller wants to be asked. Unknown statuses always are. */
+  private void requireClearStatuses(List<SheetRow> rows) {
+    List<String> statuses =
+        !options.unpaid.isEmpty()
+            ? List.of()
+            : rows.stream()
+                .filter(row -> list.ended(row).isEmpty())
+                .flatMap(row -> list.cells(row, STATUS).stream())
+                .distinct()
+                .filter(cell -> list.status(cell) != RowStatus.VALID)
+                .toList();
+    if (statuses.stream().anyMatch(cell -> list.asks || list.status(cell) == RowStatus.UNKNOWN)) {
+      String examples =
+          statuses.stream().limit(10).map(ExampleCollector::cut).collect(Collectors.joining(", "));
+      throw list.question(
+          SeatListImportQuestion.Code.STATUS,
+          UNPAID,
+          "Some rows are neither paid nor cancelled ("
+              + examples
+              + "). Specify unpaid=skip or unpaid=book.",
+          List.of(
+              new SeatListImportQuestion.Choice("skip", examples),
+              new SeatListImportQuestion.Choice("book", examples)));
+    }
+  }
+
+  private void take(SheetRow row) {
+    String name = list.name(row);
+    boolean namesPerson = !(name + list.cell(row, MAIL) + list.cell(row, ORDER)).isEmpty();
+    String ended = list.ended(row);
+    String status = doubtfulStatus(row);
+    if (!ended.isEmpty() || (!status.isEmpty() && options.unpaid.equals("skip"))) {
+      (ended.isEmpty() ? skipped : gone).add(() -> "line " + row.number());
+      report.leaveOut(
+          row, name, ended.isEmpty() ? "Not paid: " + ExampleCollector.cut(status) : ended);
+      if (namesPerson && !ended.isEmpty()) {
+        GuestParty cancelled = described(row, name);
+        parties.putIfAbsent(cancelled.key(), cancelled);
+        endedBarcodes.addAll(GuestPlaceReader.barcodesIn(list.cell(row, BARCODE)));
+      }
+      above = null;
+      return;
+    }
+    if (!places.isNamed(row) && !namesPerson) {
+      empty.add(() -> "line " + row.number());
+      report.leaveOut(row, "", "Neither a person nor a seat");
+      return;
+    }
+    if (!status.isEmpty()) {
+      unsure.add(() -> "line " + row.number() + " (" + ExampleCollector.cut(status) + ")");
+    }
+    GuestParty party = namesPerson ? party(row, name) : above;
+    if (party == null) {
+      fault(
+          row,
+          "",
+          ImportError.Code.MISSING_FIELD,
+          "This row has no name. Add a name or delete the row.");
+      return;
+    }
+    if (!namesPerson) {
+      inherited.add(() -> "line " + row.number());
+    }
+    above = party;
+    places.add(row, party);
+  }
+
+  private GuestParty described(SheetRow row, String name) {
+    String mail =
+        MailAddress.typed(list.cell(row, MAIL).replaceFirst("^(?i:mailto:)|^.*<(.*)>$", "$1"));
+    return new GuestParty(
+        row.number(),
+        name,
+        mail,
+        language(row),
+        DateCorruptedRange.shown(list.cell(row, ORDER)),
+        new ArrayList<>());
+  }
+
+  private GuestParty party(SheetRow row, String name) {
+    GuestParty own = described(row, name);
+    String mail = own.mail();
+    String reference = own.reference();
+    if (!mail.isEmpty() && (mail.length() > LONGEST_MAIL || !MailAddress.isOne(mail))) {
+      fault(
+          row,
+          mail,
+          ImportError.Code.BAD_VALUE,
+          "Enter a single email address, such as name@example.org, or leave it empty.");
+    }
+    if (name.length() > LONGEST_NAME || reference.length() > Limits.SHOP_REFERENCE_CHARACTERS) {
+      fault(
+          row,
+          name,
+          ImportError.Code.BAD_VALUE,
+          "A name can have at most %d characters, and an order number at most %d."
+              .formatted(LONGEST_NAME, Limits.SHOP_REFERENCE_CHARACTERS));
+    }
+    String spoiled = CorruptedCellDetector.told(name, "name", false);
+    if (spoiled != null) {
+      fault(row, name, ImportError.Code.BAD_VALUE, spoiled);
+    }
+    GuestParty party =
+        parties.merge(own.key(), own, (first, _) -> first.places().isEmpty() ? own : first);
+    if (!(name.isEmpty() || name.equalsIgnoreCase(party.name()))
+        || !(mail.isEmpty() || mail.equalsIgnoreCase(party.mail()))) {
+      others.add(() -> "line " + row.number());
+    }
+    return party;
+  }
+
+  private String language(SheetRow row) {
+    String its = languageIn(list.cell(row, LANGUAGE));
+    return its.isEmpty() ? options.language : its;
+  }
+
+  /**
+   * As in {@code de}, {@code de-CH}, Deutsch or German; empty for one in which no mail is written.
+   */
+  static String languageIn(String text) {
+    return text.isEmpty()
+        ? ""
+        : Languages.SUPPORTED.stream()
+            .map(Locale::of)
+            .filter(
+                each ->
+                    Stream.of(
+                            each.getLanguage(),
+                            each.getDisplayLanguage(each),
+                            each.getDisplayLanguage(Locale.ENGLISH))
+                        .anyMatch(text.split("[-_]", 2)[0]::equalsIgnoreCase))
+            .map(Locale::getLanguage)
+            .findFirst()
+            .orElse("");
+  }
+
+  private void fault(SheetRow row, String label, ImportError.Code code, String message) {
+    report.fault(row.number(), label, code, message);
+  }
+}

@@ -1,0 +1,170 @@
+package io.seatkeeper.server.api.admin.imports;
+
+import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.shop.orders.ExternallyPaidOrders;
+import io.seatkeeper.server.text.NormalizedText;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BiPredicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The orders that earlier imports booked for an event, to be matched with a list's parties. */
+final class ImportedOrders {
+  /** Bounds the work where many guests share a name, such as "Press", or an address. */
+  private static final int MAX_NAMESAKES = 200;
+
+  private final Map<String, Imported> byOrder = new LinkedHashMap<>();
+  private final Map<String, List<Imported>> byReference = new HashMap<>();
+  private final Map<String, List<Imported>> byName = new HashMap<>();
+  private final Map<String, List<Imported>> byMail = new HashMap<>();
+
+  /** An order, with the places that no row has claimed yet. */
+  static final class Imported {
+    final OrderView order;
+
+    /** Null once the buyer was erased. */
+    final PersonalDataStore.@Nullable Kept buyer;
+
+    final Map<Integer, Integer> unclaimed = new HashMap<>();
+
+    /** Places that staff have removed or exchanged, which a list does not book again. */
+    private final Map<Integer, Integer> returned = new HashMap<>();
+
+    /** The first party that it belongs to; null while the list has none. */
+    @Nullable GuestParty party;
+
+    boolean isEditedHere;
+
+    private final String name;
+    private final String mail;
+
+    private Imported(OrderView order, int event, PersonalDataStore.@Nullable Kept buyer) {
+      this.order = order;
+      this.buyer = buyer;
+      this.name = buyer == null ? "" : NormalizedText.fold(buyer.buyer().name());
+      this.mail = buyer == null ? "" : NormalizedText.fold(buyer.buyer().mail());
+      count(order.lines(), event, unclaimed);
+      count(order.corrections().returned(), event, returned);
+    }
+
+    private static void count(List<OrderLine> lines, int event, Map<Integer, Integer> people) {
+      lines.stream()
+          .filter(line -> line.event() == event)
+          .forEach(line -> people.merge(line.object(), line.quantity(), Integer::sum));
+    }
+
+    boolean isBooked() {
+      return order.state().isBooked();
+    }
+
+    /** Whether the list has none of its places. */
+    boolean isUnclaimed() {
+      return unclaimed.values().stream().mapToInt(Integer::intValue).sum()
+          == order.lines().stream().mapToInt(OrderLine::quantity).sum();
+    }
+
+    /** Claims up to so many people in an object, and returns how many it had. */
+    int claim(int object, int people, boolean ofReturned) {
+      Map<Integer, Integer> left = ofReturned ? returned : unclaimed;
+      int some = Math.min(people, left.getOrDefault(object, 0));
+      left.computeIfPresent(object, (_, had) -> had == some ? null : Integer.valueOf(had - some));
+      isEditedHere |= ofReturned && some > 0;
+      return some;
+    }
+
+    private String reference() {
+      return order.marks().note().reference();
+    }
+  }
+
+  ImportedOrders(EventMetadata event, PersonalDataStore people) {
+    // Complimentary tickets from the counter have the same code, but a hold token as their buyer.
+    for (OrderView order :
+        event
+            .shard()
+            .read(
+                view ->
+                    view.orders(event.number()).stream()
+                        .filter(
+                            each ->
+                                each.code().equals(ExternallyPaidOrders.CODE.code())
+                                    && each.buyer().isEmpty()
+                                    && each.state() != OrderState.OPEN
+                                    && each.state() != OrderState.EXPIRED)
+                        .toList())) {
+      Imported imported =
+          new Imported(
+              order,
+              event.number(),
+              people.buyer(event.workspace(), event.group(), order.reference()));
+      byOrder.put(order.reference(), imported);
+      index(byReference, imported.reference(), imported);
+      index(byName, imported.name, imported);
+      index(byMail, imported.mail, imported);
+    }
+  }
+
+  private static void index(Map<String, List<Imported>> index, String key, Imported imported) {
+    if (!key.isEmpty()) {
+      index.computeIfAbsent(key, _ -> new ArrayList<>()).add(imported);
+    }
+  }
+
+  Collection<Imported> all() {
+    return byOrder.values();
+  }
+
+  @Nullable Imported of(String order) {
+    return byOrder.get(order);
+  }
+
+  /** The orders with a party's order number, or else with its very name and address. */
+  List<Imported> same(GuestParty party) {
+    List<Imported> numbered = byReference.get(party.reference());
+    return numbered != null
+        ? numbered
+        : named(party, (name, mail) -> name == Match.SAME && mail == Match.SAME);
+  }
+
+  /** The orders with a party's name or address, where one side lacks the other. */
+  List<Imported> incomplete(GuestParty party) {
+    return named(party, (name, mail) -> name == Match.MISSING || mail == Match.MISSING);
+  }
+
+  /** The orders that share only the name, or only the address. */
+  List<Imported> similar(GuestParty party) {
+    return named(party, (name, mail) -> name == Match.OTHER || mail == Match.OTHER);
+  }
+
+  private enum Match {
+    SAME,
+    MISSING,
+    OTHER;
+
+    static Match of(String one, String other) {
+      return one.equals(other) ? SAME : one.isEmpty() || other.isEmpty() ? MISSING : OTHER;
+    }
+  }
+
+  private List<Imported> named(GuestParty party, BiPredicate<Match, Match> wanted) {
+    String name = NormalizedText.fold(party.name());
+    String mail = NormalizedText.fold(party.mail());
+    return Stream.of(byName.get(name), byMail.get(mail))
+        .filter(Objects::nonNull)
+        .flatMap(some -> some.stream().limit(MAX_NAMESAKES))
+        .distinct()
+        .filter(each -> party.reference().isEmpty() || each.reference().isEmpty())
+        .filter(each -> wanted.test(Match.of(name, each.name), Match.of(mail, each.mail)))
+        .toList();
+  }
+}

@@ -1,0 +1,117 @@
+package io.seatkeeper.server.api.admin.imports;
+
+import io.seatkeeper.server.api.admin.imports.ListImportBodies.LeftOutRow;
+import io.seatkeeper.server.cells.ExampleCollector;
+import io.seatkeeper.server.cells.SeatListColumnMapping;
+import io.seatkeeper.server.cells.SheetRow;
+import io.seatkeeper.server.charts.ImportError;
+import io.seatkeeper.server.charts.SeatListSampler;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.Problem.DrawingFault;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.question.SeatListImportQuestion;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Collects the notes and a bounded number of errors from one list import. */
+final class ListImportReport {
+  private static final int MAX_FAULTS = 200;
+
+  private final List<DrawingFault> faults = new ArrayList<>();
+  private final List<String> notes = new ArrayList<>();
+  private final List<LeftOutRow> leftOut = new ArrayList<>();
+  private int leftOutRows;
+  private int count;
+  private @Nullable SeatListImportQuestion offered;
+
+  /** What is wrong with a line; a label says of what, and may be empty. */
+  void fault(int line, String label, ImportError.Code code, String message) {
+    if (count++ < MAX_FAULTS) {
+      faults.add(
+          new DrawingFault("line " + line, ExampleCollector.cut(label), message, code.name()));
+    }
+  }
+
+  void leaveOut(SheetRow row, String label, String reason) {
+    if (leftOutRows++ < MAX_FAULTS) {
+      leftOut.add(new LeftOutRow(row.number(), ExampleCollector.cut(label), reason));
+    }
+  }
+
+  int leftOutRows() {
+    return leftOutRows;
+  }
+
+  List<LeftOutRow> leftOut() {
+    return leftOut;
+  }
+
+  /** Sends a question along with any errors, because another answer may resolve them. */
+  void offer(SeatListImportQuestion question) {
+    offered = question;
+  }
+
+  void note(String sentence) {
+    notes.add(sentence);
+  }
+
+  List<String> notes() {
+    return notes;
+  }
+
+  /**
+   * Refuses the list as a whole if a line has a fault.
+   *
+   * @throws io.seatkeeper.server.problem.ProblemException then
+   */
+  void requireNoFault() {
+    if (count > 0) {
+      throw Problem.of(
+              ProblemCode.LIST_FAULTY,
+              "Nothing was imported. The errors (%d%s) are listed by line. Correct them and send the list again."
+                  .formatted(count, count > MAX_FAULTS ? ", first " + MAX_FAULTS + " shown" : ""))
+          .with(faults)
+          .asking(offered)
+          .thrown();
+    }
+  }
+
+  /** The refusal of a list that cannot be read as a whole. */
+  static RuntimeException refusal(
+      String place,
+      ImportError.Code code,
+      String message,
+      @Nullable SeatListImportQuestion question) {
+    return Problem.of(
+            code == ImportError.Code.TOO_LARGE
+                ? ProblemCode.BODY_TOO_LARGE
+                : ProblemCode.LIST_FAULTY,
+            message)
+        .with(List.of(new DrawingFault(place, "", message, code.name())))
+        .asking(question)
+        .thrown();
+  }
+
+  /** The refusal of a list that has several things, of which a query parameter is to name one. */
+  static RuntimeException whichOne(
+      SeatListImportQuestion.Code code,
+      String option,
+      Collection<String> names,
+      List<SheetRow> lines) {
+    List<String> offered = names.stream().limit(MAX_FAULTS * 5L).toList();
+    return refusal(
+        "",
+        ImportError.Code.UNCLEAR,
+        "Specify which %s to import, as in %s=%s. The list has %d."
+            .formatted(option, option, ExampleCollector.cut(offered.getFirst()), names.size()),
+        new SeatListImportQuestion(
+            code,
+            option,
+            offered.getFirst(),
+            List.of(),
+            offered.stream().map(name -> new SeatListImportQuestion.Choice(name, "")).toList(),
+            SeatListSampler.sample(lines, 0, SeatListColumnMapping.chosen(List.of()))));
+  }
+}

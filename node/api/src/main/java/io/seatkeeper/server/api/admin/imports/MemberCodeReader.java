@@ -1,0 +1,360 @@
+package io.seatkeeper.server.api.admin.imports;
+
+import static io.seatkeeper.server.api.admin.imports.ImportColumnKind.ACTIVE;
+import static io.seatkeeper.server.api.admin.imports.ImportColumnKind.CANCELLED;
+import static io.seatkeeper.server.api.admin.imports.ImportColumnKind.CODE;
+import static io.seatkeeper.server.api.admin.imports.ImportColumnKind.COUNT;
+import static io.seatkeeper.server.api.admin.imports.ImportColumnKind.FIRST_NAME;
+import static io.seatkeeper.server.api.admin.imports.ImportColumnKind.FROM;
+import static io.seatkeeper.server.api.admin.imports.ImportColumnKind.LAST_NAME;
+import static io.seatkeeper.server.api.admin.imports.ImportColumnKind.MEMBER;
+import static io.seatkeeper.server.api.admin.imports.ImportColumnKind.NAME;
+import static io.seatkeeper.server.api.admin.imports.ImportColumnKind.REMAINING;
+import static io.seatkeeper.server.api.admin.imports.ImportColumnKind.STATUS;
+import static io.seatkeeper.server.api.admin.imports.ImportColumnKind.UNTIL;
+import static io.seatkeeper.server.api.admin.imports.ImportColumnKind.USED;
+import static io.seatkeeper.server.api.admin.imports.ImportColumnKind.USES;
+
+import io.seatkeeper.core.engine.Limits;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.salesrules.EventPromoCodes;
+import io.seatkeeper.server.api.inventory.salesrules.ImportedCodes;
+import io.seatkeeper.server.api.inventory.salesrules.ImportedCodes.OwnCode;
+import io.seatkeeper.server.api.inventory.salesrules.ImportedCodes.OwnLimit;
+import io.seatkeeper.server.api.inventory.salesrules.SaleRequests;
+import io.seatkeeper.server.cells.CorruptedCellDetector;
+import io.seatkeeper.server.cells.ExampleCollector;
+import io.seatkeeper.server.cells.ListDateParser;
+import io.seatkeeper.server.cells.SeatRangeCell;
+import io.seatkeeper.server.cells.SheetRow;
+import io.seatkeeper.server.charts.ImportError;
+import io.seatkeeper.server.question.SeatListImportQuestion;
+import io.seatkeeper.server.ticketing.personaldata.PromoCodeHolderStore;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Reads members' existing codes, and the details of each, from the rows of a list. */
+final class MemberCodeReader {
+  static final int MAX_CODES = 50_000;
+
+  static final UploadedSpreadsheetRows.Form FORM =
+      new UploadedSpreadsheetRows.Form(
+          List.of(
+              CODE,
+              MEMBER,
+              USES,
+              USED,
+              REMAINING,
+              COUNT,
+              FROM,
+              UNTIL,
+              FIRST_NAME,
+              LAST_NAME,
+              NAME,
+              STATUS,
+              CANCELLED,
+              ACTIVE),
+          List.of(CODE, MEMBER));
+
+  /** What Excel leaves of a long number in CSV. */
+  private static final Pattern SHORTENED = Pattern.compile("\\d([.,]\\d+)?E\\+\\d\\d");
+
+  private static final Set<String> ANY_NUMBER =
+      Set.of("unlimited", "any", "unbegrenzt", "illimite", "ilimitado", "illimitato");
+
+  private final TimeSource time;
+  private final UploadedSpreadsheetRows list;
+  private final ListImportReport report;
+  private final ZoneId zone;
+  private final int usualUses;
+  private final Map<String, String> used;
+  private final ListDateParser parser;
+  private final SortedMap<String, OwnCode> codes = new TreeMap<>();
+  private final Map<String, Integer> firstLines = new HashMap<>();
+  private final Map<String, String> names = new LinkedHashMap<>();
+  private final ExampleCollector repeated = new ExampleCollector();
+  private final ExampleCollector without = new ExampleCollector();
+  private final ExampleCollector over = new ExampleCollector();
+  private final ExampleCollector spent = new ExampleCollector();
+
+  /**
+   * What a list has.
+   *
+   * @param names of their holders, by code
+   */
+  record Read(ImportedCodes codes, Map<String, String> names) {}
+
+  /**
+   * Begins with a list whose days are those of a time zone.
+   *
+   * @param usualUses of a code whose row has none
+   * @param used how orders spell codes: their uses count on only under that name
+   */
+  MemberCodeReader(
+      UploadedSpreadsheetRows list,
+      ZoneId zone,
+      int usualUses,
+      Map<String, String> used,
+      ListImportReport report,
+      TimeSource time) {
+    this.time = time;
+    this.used = used;
+    this.list = list;
+    this.zone = zone;
+    this.usualUses = usualUses;
+    this.report = report;
+    this.parser =
+        new ListDateParser(
+            list.lines().stream()
+                .flatMap(row -> Stream.of(list.cell(row, FROM), list.cell(row, UNTIL)))
+                .toList());
+  }
+
+  /**
+   * Reads all lines.
+   *
+   * @param elsewhere says where else the event has a code; null for nowhere
+   */
+  Read read(Function<String, @Nullable String> elsewhere) {
+    List<SheetRow> lines = list.hasColumns() ? list.lines() : bare();
+    if (!list.has(CODE) && list.has(MEMBER)) {
+      report.note("The column \"" + list.header(MEMBER) + "\" was used for the codes.");
+    }
+    for (SheetRow row : lines) {
+      String code =
+          !list.hasColumns()
+              ? row.cell(row.width() - 1)
+              : list.cell(row, list.has(CODE) ? CODE : MEMBER);
+      String fault = code.isEmpty() ? null : faultOf(code, elsewhere);
+      String ended = code.isEmpty() ? "" : ended(row);
+      if (code.isEmpty()
+          || (row.isTotal()
+              && (fault != null
+                  || new SheetRow(0, List.of(code)).isTotal()
+                  || (SeatRangeCell.isNumber(code) && Long.toString(codes.size()).equals(code))))) {
+        without.add(() -> "line " + row.number());
+        report.leaveOut(row, "", "No code");
+      } else if (!ended.isEmpty()) {
+        spent.add(() -> "line " + row.number());
+        report.leaveOut(row, code, ended);
+      } else if (fault != null) {
+        report.fault(row.number(), code, ImportError.Code.BAD_VALUE, fault);
+      } else {
+        take(row, code);
+      }
+    }
+    report.requireNoFault();
+    if (codes.isEmpty()) {
+      throw ListImportReport.refusal(
+          "",
+          ImportError.Code.MISSING_FIELD,
+          "No row in the list has a code that can still be used.",
+          null);
+    }
+    tell();
+    used.forEach(this::spellAsOrdersDo);
+    return new Read(ImportedCodes.of(codes), names);
+  }
+
+  private void spellAsOrdersDo(String plain, String spelling) {
+    OwnCode code = codes.get(plain);
+    if (code != null) {
+      codes.put(plain, new OwnCode(spelling, code.limit()));
+      String name = names.remove(code.code());
+      if (name != null) {
+        names.put(spelling, name);
+      }
+    }
+  }
+
+  /** One column needs no header. Words above codes with digits are one, or a title. */
+  private List<SheetRow> bare() {
+    List<SheetRow> lines = list.lines();
+    if (lines.stream().anyMatch(row -> row.filled() > 1)) {
+      throw ListImportReport.refusal(
+          "line " + lines.getFirst().number(),
+          ImportError.Code.MISSING_FIELD,
+          "No header row identifies the column with the codes. Add headers such as Code, Name, Uses"
+              + " and Until.",
+          list.aboutColumns(SeatListImportQuestion.Code.NO_HEADERS, List.of()));
+    }
+    boolean haveDigits =
+        lines.stream().skip(2).allMatch(MemberCodeReader::hasDigit) && hasDigit(lines.getLast());
+    List<SheetRow> below = lines.stream().dropWhile(row -> haveDigits && !hasDigit(row)).toList();
+    SheetRow first = below.getFirst();
+    report.note(
+        "The list has no Code header, so each row was read as a code, starting at line %d (%s)."
+            .formatted(first.number(), ExampleCollector.cut(first.cell(first.width() - 1))));
+    return below;
+  }
+
+  static boolean isShortened(String number) {
+    return SHORTENED.matcher(number).matches();
+  }
+
+  private static boolean hasDigit(SheetRow row) {
+    return row.cell(row.width() - 1).chars().anyMatch(Character::isDigit);
+  }
+
+  private static @Nullable String faultOf(
+      String code, Function<String, @Nullable String> elsewhere) {
+    String spoiled = CorruptedCellDetector.told(code, "code", false);
+    if (spoiled != null) {
+      return spoiled;
+    }
+    if (isShortened(code)) {
+      return "The spreadsheet has shortened this number. Format the column as text and enter it"
+          + " again.";
+    }
+    if (code.length() > SaleRequests.CODE
+        || EventPromoCodes.plain(code).length() < SaleRequests.LEAST_CODE) {
+      return "A code must have %d to %d characters, not counting spaces and hyphens."
+          .formatted(SaleRequests.LEAST_CODE, SaleRequests.CODE);
+    }
+    String where = elsewhere.apply(code);
+    return where == null ? null : "The event already has this code, " + where + ".";
+  }
+
+  private void take(SheetRow row, String code) {
+    OwnCode own = new OwnCode(code, limit(row));
+    String plain = EventPromoCodes.plain(code);
+    OwnCode before = codes.putIfAbsent(plain, own);
+    firstLines.putIfAbsent(plain, row.number());
+    if (codes.size() > MAX_CODES) {
+      throw ListImportReport.refusal(
+          "",
+          ImportError.Code.TOO_LARGE,
+          "A list can have at most " + MAX_CODES + " codes. Split it into two lists.",
+          null);
+    }
+    String name = list.name(row);
+    if (name.length() > PromoCodeHolderStore.LONGEST_NAME) {
+      report.fault(
+          row.number(),
+          name,
+          ImportError.Code.BAD_VALUE,
+          "A name can have at most " + PromoCodeHolderStore.LONGEST_NAME + " characters.");
+    } else if (before == null && !name.isEmpty()) {
+      names.put(code, name);
+    } else if (own.equals(before)) {
+      repeated.add(() -> code + " (line " + row.number() + ")");
+    } else if (before != null) {
+      report.fault(
+          row.number(),
+          code,
+          ImportError.Code.DUPLICATE_LABEL,
+          (before.code().equals(code)
+                  ? "Line %d also has %s, with different uses or dates. Keep only one of them."
+                  : "Line %d has %s, which is the same when case, spaces and hyphens are ignored."
+                      + " Add a letter or zeros to one of them.")
+              .formatted(firstLines.get(plain), before.code()));
+    }
+  }
+
+  /** Why a code can no longer be used; empty if it can. */
+  private String ended(SheetRow row) {
+    String used = list.cell(row, USED);
+    boolean isCounted = used.isEmpty() || SeatRangeCell.isNumber(used) || RowStatus.isNo(used);
+    // "Yes" or a date does not say how often, so only a code for one order is certainly used up.
+    if (!isCounted && !list.has(REMAINING) && allowed(row) > 1) {
+      report.fault(
+          row.number(),
+          used,
+          ImportError.Code.UNCLEAR,
+          "This code has several uses. In column %s, enter how many are used."
+              .formatted(list.header(USED)));
+    }
+    boolean isSpent =
+        list.cells(row, STATUS).stream().anyMatch(ColumnDetector::isSpent) || remaining(row) <= 0;
+    return isSpent ? "Used up" : list.ended(row);
+  }
+
+  private int allowed(SheetRow row) {
+    String cell = list.cell(row, USES);
+    return ANY_NUMBER.contains(RowStatus.word(cell)) ? Limits.ORDERS : number(cell, usualUses);
+  }
+
+  private static int number(String cell, int otherwise) {
+    return SeatRangeCell.isNumber(cell) && cell.length() < 10 ? Integer.parseInt(cell) : otherwise;
+  }
+
+  private int used(SheetRow row) {
+    String cell = list.cell(row, USED);
+    return number(cell, cell.isEmpty() || RowStatus.isNo(cell) ? 0 : 1);
+  }
+
+  /** At least 1 for a row that says nothing of earlier uses. */
+  private int remaining(SheetRow row) {
+    return number(
+        list.cell(row, REMAINING),
+        used(row) == 0 ? Math.max(1, allowed(row)) : allowed(row) - used(row));
+  }
+
+  private @Nullable Integer uses(SheetRow row) {
+    if (!list.cell(row, REMAINING).isEmpty()
+        && !ANY_NUMBER.contains(RowStatus.word(list.cell(row, REMAINING)))) {
+      return list.count(row, REMAINING, Limits.ORDERS, report);
+    }
+    if (ANY_NUMBER.contains(RowStatus.word(list.cell(row, USES)))) {
+      return Limits.ORDERS;
+    }
+    Integer uses = list.count(row, USES, Limits.ORDERS, report);
+    return used(row) == 0 ? uses : Integer.valueOf(remaining(row));
+  }
+
+  private OwnLimit limit(SheetRow row) {
+    Instant from = time(row, FROM);
+    Instant until = time(row, UNTIL);
+    if (from != null && until != null && !until.isAfter(from)) {
+      report.fault(
+          row.number(),
+          "",
+          ImportError.Code.BAD_VALUE,
+          "The code's end time must be after its start time.");
+    } else if (until != null && until.isBefore(time.instant())) {
+      over.add(() -> "line " + row.number());
+    }
+    return new OwnLimit(
+        uses(row),
+        list.count(row, COUNT, Limits.OBJECTS_PER_TOKEN, report),
+        from == null ? null : from.toString(),
+        until == null ? null : until.toString());
+  }
+
+  private @Nullable Instant time(SheetRow row, ImportColumnKind column) {
+    String cell = list.cell(row, column);
+    try {
+      return cell.isEmpty() ? null : parser.read(cell, zone, column == UNTIL);
+    } catch (ListDateParser.NoDateException e) {
+      report.fault(row.number(), "", ImportError.Code.BAD_VALUE, String.valueOf(e.getMessage()));
+      return null;
+    }
+  }
+
+  private void tell() {
+    without.note(report::note, "Skipped because they have no code");
+    spent.note(report::note, "Skipped because they are used up or cancelled");
+    repeated.note(report::note, "These codes are duplicates and count only once");
+    over.note(report::note, "These codes have already expired");
+    if (list.has(FROM) || list.has(UNTIL)) {
+      report.note(
+          "Dates and times are in the time zone "
+              + zone.getId()
+              + ". A code is still valid on its last day.");
+    }
+    if (list.hasColumns()) {
+      list.tellUnread(report, Set.of());
+    }
+  }
+}

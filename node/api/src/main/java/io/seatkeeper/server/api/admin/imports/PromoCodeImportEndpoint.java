@@ -1,0 +1,189 @@
+package io.seatkeeper.server.api.admin.imports;
+
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
+
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.charts.ImportLimiter;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.export.SeatListQuery;
+import io.seatkeeper.server.api.admin.imports.ListImportBodies.BroughtCodes;
+import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
+import io.seatkeeper.server.api.inventory.prices.PromoCodeExport;
+import io.seatkeeper.server.api.inventory.salesrules.EventPromoCodes;
+import io.seatkeeper.server.api.inventory.salesrules.EventPromoCodes.KeptList;
+import io.seatkeeper.server.api.inventory.salesrules.ImportedCodes;
+import io.seatkeeper.server.api.inventory.salesrules.ImportedCodes.OwnLimit;
+import io.seatkeeper.server.api.inventory.salesrules.PromoCodeStore;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
+import io.seatkeeper.server.charts.ImportError;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.route.Content;
+import io.seatkeeper.server.sheets.TableFile;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+import io.seatkeeper.server.ticketing.personaldata.PromoCodeHolderStore;
+import java.time.ZoneId;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import org.jspecify.annotations.Nullable;
+
+/** Imports the codes of a promo code list from a spreadsheet, replacing its existing codes. */
+final class PromoCodeImportEndpoint {
+  /** What fits into one entry of the log, as nodes are usually set. */
+  private static final int MAX_KEPT_BYTES = 1_000_000;
+
+  private final TimeSource time;
+  private final EventDirectory events;
+  private final PromoCodeStore store;
+  private final PromoCodeHolderStore codeHolderStore;
+  private final EventDetailsStore shows;
+  private final BuyerRetentionPolicy policy;
+  private final ImportLimiter importLimiter;
+
+  PromoCodeImportEndpoint(
+      PersonalDataStore personalData,
+      EventDirectory events,
+      TimeSource time,
+      PromoCodeStore store,
+      EventDetailsStore shows,
+      BuyerRetentionPolicy policy,
+      ImportLimiter importLimiter) {
+    this.time = time;
+    this.events = events;
+    this.codeHolderStore = new PromoCodeHolderStore(personalData);
+    this.store = store;
+    this.shows = shows;
+    this.policy = policy;
+    this.importLimiter = importLimiter;
+  }
+
+  Route route(String path) {
+    return Route.put(path, EVENT, SECRET)
+        .with(RETURNS_TOKEN)
+        .booleanQuery(UploadedSpreadsheetRows.CHECK)
+        .query(UploadedSpreadsheetRows.COLUMNS)
+        .booleanQuery(UploadedSpreadsheetRows.ASK)
+        .query(UploadedSpreadsheetRows.SHEET, UploadedSpreadsheetRows.ENCODING)
+        .acceptingUpload(Content.binary("text/csv"), TableFile.MAX_BYTES)
+        .returning(200, BroughtCodes.class)
+        .handle(this::set);
+  }
+
+  private ApiResponse set(Exchange exchange) throws InterruptedException, ExecutionException {
+    EventMetadata metadata = events.find(exchange);
+    // A list can be checked before it is made.
+    KeptList list =
+        SeatListQuery.flag(exchange, UploadedSpreadsheetRows.CHECK, false)
+            ? null
+            : ownList(metadata, exchange);
+    ListImportReport report = new ListImportReport();
+    Checked checked =
+        importLimiter.readTable(exchange.body().bytes(), () -> check(exchange, metadata, report));
+    MemberCodeReader.Read read = checked.read;
+    ApiResponse response = ApiResponse.json(200, checked.result);
+    if (list == null) {
+      return response;
+    }
+    Reply reply = store.setOwn(metadata, list, read.codes());
+    codeHolderStore.keep(
+        metadata.workspace(),
+        list.key(),
+        read.names(),
+        policy.endWallMillis(metadata.workspace(), metadata.key(), true));
+    return CommandDispatcher.stamped(response, reply);
+  }
+
+  private KeptList ownList(EventMetadata metadata, Exchange exchange) {
+    KeptList list = PromoCodeExport.list(store.of(metadata), exchange);
+    if (!list.isOwn()) {
+      throw Problem.of(
+              ProblemCode.VALUE_INVALID,
+              "The codes of this list were generated and cannot be replaced. To import your own,"
+                  + " create a list with 0 codes.")
+          .about("list")
+          .thrown();
+    }
+    return list;
+  }
+
+  private record Checked(MemberCodeReader.Read read, BroughtCodes result) {}
+
+  private Checked check(Exchange exchange, EventMetadata metadata, ListImportReport report) {
+    UploadedSpreadsheetRows lines =
+        UploadedSpreadsheetRows.of(exchange, MemberCodeReader.FORM, report);
+    Map<String, String> others = others(metadata, exchange.param("list"));
+    KeptList before = store.of(metadata).named(exchange.param("list"));
+    MemberCodeReader.Read read =
+        new MemberCodeReader(
+                lines,
+                zone(metadata),
+                before == null ? 1 : before.mostOrders(),
+                PromoCodeExport.usedSpellings(metadata),
+                report,
+                time)
+            .read(code -> others.get(EventPromoCodes.plain(code)));
+    if (Json.type(ImportedCodes.class).toJsonBytes(read.codes()).length > MAX_KEPT_BYTES) {
+      throw ListImportReport.refusal(
+          "",
+          ImportError.Code.TOO_LARGE,
+          "The codes and their dates exceed 1 MB in total. Split them into two lists.",
+          null);
+    }
+    Map<String, OwnLimit> old =
+        limits(before == null || !before.isOwn() ? null : store.own(metadata, before));
+    Map<String, OwnLimit> now = limits(read.codes());
+    long kept = now.keySet().stream().filter(old::containsKey).count();
+    long same = now.entrySet().stream().filter(old.entrySet()::contains).count();
+    return new Checked(
+        read,
+        new BroughtCodes(
+            now.size(),
+            read.names().size(),
+            (int) (now.size() - kept),
+            (int) (kept - same),
+            (int) (old.size() - kept),
+            report.notes(),
+            lines.preview(report)));
+  }
+
+  /** By how codes are compared. */
+  private static Map<String, OwnLimit> limits(@Nullable ImportedCodes codes) {
+    Map<String, OwnLimit> limits = new HashMap<>();
+    for (int at = 0; codes != null && at < codes.codes().size(); at++) {
+      limits.put(EventPromoCodes.plain(codes.codes().get(at)), codes.at(at).limit());
+    }
+    return limits;
+  }
+
+  /** Where the event has codes besides a list, by how they are compared. */
+  private Map<String, String> others(EventMetadata metadata, String key) {
+    EventPromoCodes kept = store.of(metadata);
+    Map<String, String> others = new HashMap<>();
+    for (KeptList list : kept.lists()) {
+      if (list.isOwn() && !list.ended() && !list.list().equals(key)) {
+        String where = "in the list " + list.name();
+        store
+            .own(metadata, list)
+            .codes()
+            .forEach(code -> others.put(EventPromoCodes.plain(code), where));
+      }
+    }
+    kept.codes().forEach(code -> others.put(code.plain(), "as " + code.code()));
+    return others;
+  }
+
+  private ZoneId zone(EventMetadata metadata) {
+    String zone = shows.of(metadata.workspace(), metadata.key()).record().timeZone();
+    return ZoneId.of(zone == null ? "UTC" : zone);
+  }
+}

@@ -1,0 +1,127 @@
+package io.seatkeeper.server.api.admin.imports;
+
+import io.seatkeeper.core.chart.Venue;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.LabelResolver;
+import io.seatkeeper.server.cells.SeatRangeCell;
+import io.seatkeeper.server.cells.SheetRow;
+import io.seatkeeper.server.charts.ImportError;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Resolves the seats named in a row's cells, in whichever format another system wrote them. */
+final class SeatNameResolver {
+  private static final Pattern BETWEEN = Pattern.compile(" ?[,;/+&] ?| (?:and|und|et|y|e) ");
+  private static final int NONE = -1;
+  private static final int SEVERAL = -2;
+  private static final int LONGEST_CELL = 4_000;
+
+  private final Venue venue;
+  private final LabelResolver resolver;
+
+  /** By the last words of their labels; made when a line first leaves out its section. */
+  private @Nullable Map<String, Integer> endings;
+
+  private long namesLeft;
+
+  /**
+   * @param maxNames how many seats a list may name in all: a short range can stand for many
+   */
+  SeatNameResolver(EventMetadata metadata, long maxNames) {
+    this.namesLeft = maxNames;
+    this.venue = metadata.venue();
+    this.resolver = metadata.labels();
+  }
+
+  static RuntimeException tooMany(SheetRow row) {
+    return ListImportReport.refusal(
+        "line " + row.number(),
+        ImportError.Code.TOO_LARGE,
+        "Up to line "
+            + row.number()
+            + ", the list names far more places than the venue has. Check its ranges and"
+            + " quantities.",
+        null);
+  }
+
+  /** The objects; none unless each of them is found, and can only be one. */
+  List<Integer> find(String section, String row, String seats, SheetRow sheetRow) {
+    if (seats.length() > LONGEST_CELL) {
+      return List.of();
+    }
+    if ((section + row + seats).isEmpty()) {
+      return venue.spotCount() == 1 ? List.of(venue.objectAt(0)) : List.of();
+    }
+    List<Integer> found = inOnePiece(section, row, seats, sheetRow);
+    if (!found.isEmpty()) {
+      return found;
+    }
+    List<Integer> all = new ArrayList<>();
+    for (String piece : BETWEEN.splitAsStream(seats).toList()) {
+      List<Integer> some = inOnePiece(section, row, piece, sheetRow);
+      if (some.isEmpty()) {
+        return List.of();
+      }
+      all.addAll(some);
+    }
+    return all;
+  }
+
+  private List<Integer> inOnePiece(String section, String row, String seats, SheetRow sheetRow) {
+    // 1-2 is two seats in a row, and never row 1, seat 2 of a hall that has such a label.
+    SeatRangeCell cell = SeatRangeCell.of(seats, row.isEmpty(), sheetRow);
+    namesLeft -= Math.max(1, cell.names().size());
+    if (namesLeft < 0) {
+      throw tooMany(sheetRow);
+    }
+    int whole = row.isEmpty() || cell.names().size() < 2 ? one(section, row, seats) : NONE;
+    if (whole >= 0) {
+      return List.of(whole);
+    }
+    String itsSection = section.isEmpty() ? cell.section() : section;
+    String itsRow = cell.row().isEmpty() ? row : cell.row();
+    List<Integer> all =
+        cell.names().stream()
+            .map(name -> one(itsSection, itsRow, name))
+            .takeWhile(object -> object != NONE)
+            .toList();
+    return all.size() < cell.names().size() ? List.of() : all;
+  }
+
+  private int one(String section, String row, String seat) {
+    String label =
+        Stream.of(section, row, seat)
+            .filter(part -> !part.isEmpty())
+            .collect(Collectors.joining("-"));
+    int found = resolver.indexOfPasted(label);
+    if (found < 0 && section.isEmpty()) {
+      found = endings().getOrDefault(LabelResolver.words(label), NONE);
+    } else if (found < 0 && venue.sections().isEmpty() && !(row + seat).isEmpty()) {
+      // A hall that is all one has no name for that.
+      found = one("", row, seat);
+    }
+    return Math.max(NONE, found);
+  }
+
+  private Map<String, Integer> endings() {
+    Map<String, Integer> known = endings;
+    if (known == null) {
+      known = new HashMap<>();
+      for (int spot = 0; spot < venue.spotCount(); spot++) {
+        int object = venue.objectAt(spot);
+        String words = LabelResolver.words(venue.object(object).label());
+        for (int at = words.indexOf(' '); at >= 0; at = words.indexOf(' ', at + 1)) {
+          known.merge(words.substring(at + 1), object, (_, _) -> SEVERAL);
+        }
+      }
+      endings = known;
+    }
+    return known;
+  }
+}

@@ -1,0 +1,386 @@
+package io.seatkeeper.server.api.admin.imports;
+
+import io.seatkeeper.server.api.inventory.export.SeatListQuery;
+import io.seatkeeper.server.api.admin.imports.ListImportBodies.ImportPreview;
+import io.seatkeeper.server.cells.DateCorruptedRange;
+import io.seatkeeper.server.cells.ExampleCollector;
+import io.seatkeeper.server.cells.SeatRangeCell;
+import io.seatkeeper.server.cells.SheetRow;
+import io.seatkeeper.server.cells.WrongFileDetector;
+import io.seatkeeper.server.charts.ImportError;
+import io.seatkeeper.server.charts.SeatListSampler;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.question.ListSample;
+import io.seatkeeper.server.question.SeatListImportQuestion;
+import io.seatkeeper.server.sheets.NamedSheet;
+import io.seatkeeper.server.sheets.RowCollector;
+import io.seatkeeper.server.sheets.RowInspector;
+import io.seatkeeper.server.sheets.TableFile;
+import java.io.IOException;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The rows of an uploaded list, and the meaning of its columns. */
+final class UploadedSpreadsheetRows {
+  /** The query parameters that all such lists take. */
+  static final String SHEET = "sheet";
+
+  static final String ENCODING = "encoding";
+  static final String CHECK = "check";
+  static final String COLUMNS = "columns";
+  static final String ASK = "ask";
+
+  /** A title and some remarks may stand above the headers. */
+  private static final int HEADERS_WITHIN = 30;
+
+  /** Chats put it around a table. */
+  private static final String FENCE = "```";
+
+  private static final int MAX_UNREAD = 30;
+  private static final int MAX_COLUMNS = 200;
+
+  private final Form form;
+  private final SheetRow headers;
+  private final List<SheetRow> lines;
+  private final int width;
+  private final boolean isChosen;
+  private final ExportFormat format;
+  private final ImportColumns columns;
+
+  /** Whether what has a documented default is asked about, too. */
+  final boolean asks;
+
+  /**
+   * What a kind of list has.
+   *
+   * @param read its columns; a header that can be two of them is the first that is still missing
+   * @param needed those of which its headers have one at least
+   */
+  record Form(List<ImportColumnKind> read, List<ImportColumnKind> needed) {}
+
+  private UploadedSpreadsheetRows(Exchange exchange, List<SheetRow> sheet, Form form) {
+    this.form = form;
+    asks = SeatListQuery.flag(exchange, ASK, false);
+    isChosen = exchange.query(COLUMNS) != null;
+    int named = header(sheet, form);
+    int header = named < 0 && isChosen && isHeader(sheet.getFirst()) ? 0 : named;
+    headers = header < 0 ? new SheetRow(0, List.of()) : sheet.get(header);
+    lines =
+        sheet.stream()
+            .skip(header + 1L)
+            .filter(row -> !row.cells().equals(headers.cells()) && !row.cell(0).startsWith(FENCE))
+            .toList();
+    width = Math.max(headers.width(), lines.stream().mapToInt(SheetRow::width).max().orElse(0));
+    format = ExportFormat.of(headers);
+    if (isChosen) {
+      columns = chosen(SeatListQuery.given(exchange, COLUMNS));
+      return;
+    }
+    ColumnDetector detector = new ColumnDetector(headers, lines, form.read(), format);
+    columns = detector.columns;
+    ColumnDetector.Doubt doubt = header < 0 ? null : detector.doubt(width);
+    if (doubt != null) {
+      SeatListImportQuestion question = aboutColumns(doubt.code(), doubt.about());
+      throw ListImportReport.refusal(
+          "line " + headers.number(),
+          ImportError.Code.UNCLEAR,
+          doubt.message()
+              + " Specify what the columns contain, as in columns="
+              + question.proposal()
+              + ".",
+          question);
+    }
+  }
+
+  /** Headers that nobody knows have neither digits nor addresses. */
+  private static boolean isHeader(SheetRow row) {
+    return row.cells().stream()
+        .noneMatch(
+            cell -> cell.chars().anyMatch(letter -> letter == '@' || Character.isDigit(letter)));
+  }
+
+  private ImportColumns chosen(String words) {
+    ImportColumns chosen = new ImportColumns(headers);
+    String[] each = words.toLowerCase(Locale.ROOT).split(",", MAX_COLUMNS);
+    for (int column = 0; column < each.length; column++) {
+      int kind = choices().indexOf(each[column].strip());
+      if (kind < 0 && !each[column].isBlank()) {
+        throw Problems.invalidQuery(
+            COLUMNS,
+            "List the columns from left to right, and leave unused ones empty. Valid names are "
+                + String.join(", ", choices())
+                + ".");
+      }
+      chosen.set(column, kind < 0 ? null : form.read().get(kind));
+    }
+    return chosen;
+  }
+
+  private List<String> choices() {
+    return form.read().stream().map(ImportColumnKind::word).toList();
+  }
+
+  /** The first rows, with the meaning of each column. */
+  ListSample sample() {
+    return SeatListSampler.sample(
+        Stream.concat(Stream.of(headers), lines.stream().limit(HEADERS_WITHIN)).toList(),
+        0,
+        MAX_COLUMNS,
+        _ -> columns.words(Math.min(width, MAX_COLUMNS)));
+  }
+
+  ImportPreview preview(ListImportReport report) {
+    return new ImportPreview(
+        format.system.isEmpty() ? null : format.system,
+        sample(),
+        choices(),
+        report.leftOutRows(),
+        report.leftOut());
+  }
+
+  /**
+   * @param about the columns that are unclear, counted from 0
+   */
+  SeatListImportQuestion aboutColumns(SeatListImportQuestion.Code code, List<Integer> about) {
+    ListSample sample = sample();
+    return new SeatListImportQuestion(
+        code,
+        COLUMNS,
+        String.join(",", sample.columns()),
+        about.stream().map(column -> column + 1).toList(),
+        Stream.concat(choices().stream(), Stream.of(""))
+            .map(word -> new SeatListImportQuestion.Choice(word, ""))
+            .toList(),
+        sample);
+  }
+
+  /** The refusal of a list until an option has one of some values. */
+  RuntimeException question(
+      SeatListImportQuestion.Code code,
+      String option,
+      String message,
+      List<SeatListImportQuestion.Choice> choices) {
+    return ListImportReport.refusal(
+        "",
+        ImportError.Code.UNCLEAR,
+        message,
+        new SeatListImportQuestion(
+            code, option, choices.getFirst().value(), List.of(), choices, sample()));
+  }
+
+  /**
+   * Reads the body of a request.
+   *
+   * @throws io.seatkeeper.server.problem.ProblemException when it is no table
+   */
+  static UploadedSpreadsheetRows of(Exchange exchange, Form form, ListImportReport report) {
+    TableFile file = file(exchange);
+    String note = file.encodingNote();
+    if (note != null) {
+      report.note(note);
+    }
+    List<SheetRow> sheet = sheet(file, SeatListQuery.given(exchange, SHEET), form, report);
+    UploadedSpreadsheetRows list = new UploadedSpreadsheetRows(exchange, sheet, form);
+    if (list.asks) {
+      report.offer(list.aboutColumns(SeatListImportQuestion.Code.COLUMNS, List.of()));
+    }
+    return list;
+  }
+
+  private static TableFile file(Exchange exchange) {
+    if (!exchange.hasTable()) {
+      throw Problem.of(
+              ProblemCode.CONTENT_TYPE_UNSUPPORTED,
+              "Send the list as .xlsx, .ods or CSV, with the header Content-Type: text/csv.")
+          .about("Content-Type")
+          .thrown();
+    }
+    if (exchange.body().isEmpty()) {
+      throw Problem.of(ProblemCode.BODY_EMPTY, "The file is empty. Send the list.").thrown();
+    }
+    try {
+      byte[] bytes = TableFile.bytes(exchange.body().open());
+      if (WrongFileDetector.toldOfTable(bytes) != null) {
+        throw ListImportReport.refusal(
+            "",
+            ImportError.Code.UNKNOWN_FORMAT,
+            "This file is a document, a picture or JSON, not a table. Send the list as .xlsx, .ods"
+                + " or CSV.",
+            null);
+      }
+      return TableFile.read(bytes, SeatListQuery.encoding(exchange), _ -> RowInspector.NONE);
+    } catch (TableFile.UnreadableException e) {
+      throw ListImportReport.refusal(
+          e.place(), ImportError.Code.UNKNOWN_FORMAT, String.valueOf(e.getMessage()), null);
+    } catch (RowCollector.TooMuchException e) {
+      throw ListImportReport.refusal(
+          "", ImportError.Code.TOO_LARGE, String.valueOf(e.getMessage()), null);
+    } catch (IOException _) {
+      throw ListImportReport.refusal(
+          "", ImportError.Code.UNKNOWN_FORMAT, "This file is damaged. Send it again.", null);
+    }
+  }
+
+  private static List<SheetRow> sheet(
+      TableFile file, String wanted, Form form, ListImportReport report) {
+    List<NamedSheet> headed =
+        file.sheets().stream().filter(sheet -> header(sheet.lines(), form) >= 0).toList();
+    List<NamedSheet> likely = headed.isEmpty() ? file.sheets() : headed;
+    if (likely.isEmpty() || likely.getFirst().lines().isEmpty()) {
+      throw ListImportReport.refusal(
+          "", ImportError.Code.MISSING_FIELD, "The list is empty.", null);
+    }
+    List<NamedSheet> meant =
+        wanted.isEmpty() || !file.isBook()
+            ? likely
+            : file.sheets().stream().filter(sheet -> sheet.name().equals(wanted)).toList();
+    if (meant.size() != 1) {
+      throw ListImportReport.whichOne(
+          SeatListImportQuestion.Code.SHEET,
+          SHEET,
+          likely.stream().map(NamedSheet::name).toList(),
+          likely.getFirst().lines());
+    }
+    if (file.sheets().size() > 1) {
+      report.note("Only the sheet " + ExampleCollector.cut(meant.getFirst().name()) + " was read.");
+    }
+    meant.getFirst().noteHidden(report::note);
+    return meant.getFirst().lines();
+  }
+
+  /** The line that names the most columns; -1 for none. A title may name one, too. */
+  private static int header(List<SheetRow> sheet, Form form) {
+    int header = -1;
+    int most = 0;
+    for (int at = 0; at < Math.min(HEADERS_WITHIN, sheet.size()); at++) {
+      Set<ImportColumnKind> named = kindsOf(sheet.get(at), form);
+      if (named.size() > most && form.needed().stream().anyMatch(named::contains)) {
+        header = at;
+        most = named.size();
+      }
+    }
+    return header;
+  }
+
+  private static Set<ImportColumnKind> kindsOf(SheetRow row, Form form) {
+    return row.cells().stream()
+        .flatMap(cell -> Stream.ofNullable(ImportColumnKind.of(cell, form.read())))
+        .collect(Collectors.toSet());
+  }
+
+  /** Whether headers or the request say what the columns are. */
+  boolean hasColumns() {
+    return headers.number() > 0 || isChosen;
+  }
+
+  boolean has(ImportColumnKind column) {
+    return columns.has(column);
+  }
+
+  /** What the list calls a column. */
+  String header(ImportColumnKind column) {
+    return header(columns.of(column).getFirst());
+  }
+
+  private String header(int column) {
+    return headers.cell(column).isEmpty()
+        ? "column " + (column + 1)
+        : ExampleCollector.cut(headers.cell(column));
+  }
+
+  /** The lines below the headers. */
+  List<SheetRow> lines() {
+    return lines;
+  }
+
+  /** What a line has in a column; empty for nothing. */
+  String cell(SheetRow row, ImportColumnKind column) {
+    return columns.cell(row, column);
+  }
+
+  /** A row's values in all columns of a kind. */
+  List<String> cells(SheetRow row, ImportColumnKind column) {
+    return columns.cells(row, column);
+  }
+
+  String name(SheetRow row) {
+    return columns.name(row);
+  }
+
+  RowStatus status(String cell) {
+    return format.status(cell);
+  }
+
+  /** The header and the value that mark a row as cancelled; empty if none does. */
+  String ended(SheetRow row) {
+    for (ImportColumnKind kind :
+        List.of(ImportColumnKind.STATUS, ImportColumnKind.CANCELLED, ImportColumnKind.ACTIVE)) {
+      for (int column : columns.of(kind)) {
+        String cell = ImportColumns.value(row, column);
+        boolean ends =
+            !cell.isEmpty()
+                && switch (kind) {
+                  case CANCELLED ->
+                      !RowStatus.isNo(cell)
+                          && (RowStatus.isYes(cell) || RowStatus.of(cell) != RowStatus.VALID);
+                  case ACTIVE -> RowStatus.isNo(cell);
+                  default -> status(cell) == RowStatus.ENDED;
+                };
+        if (ends) {
+          return header(column) + ": " + ExampleCollector.cut(DateCorruptedRange.shown(cell));
+        }
+      }
+    }
+    return "";
+  }
+
+  /** A whole number from 1 on; null for an empty cell, and with a fault for another text. */
+  @Nullable Integer count(
+      SheetRow row, ImportColumnKind column, int most, ListImportReport report) {
+    String cell = cell(row, column);
+    int count = SeatRangeCell.isNumber(cell) && cell.length() < 10 ? Integer.parseInt(cell) : 0;
+    if (count >= 1 && count <= most) {
+      return count;
+    }
+    if (!cell.isEmpty()) {
+      report.fault(
+          row.number(),
+          cell,
+          ImportError.Code.BAD_VALUE,
+          "In column %s, enter a whole number from 1 to %d, or leave it empty."
+              .formatted(header(column), most));
+    }
+    return null;
+  }
+
+  /** Says which columns have something that nobody has read. */
+  void tellUnread(ListImportReport report, Set<ImportColumnKind> unused) {
+    BitSet unread = new BitSet();
+    for (SheetRow row : lines) {
+      IntStream.range(0, row.width()).filter(at -> !row.cell(at).isEmpty()).forEach(unread::set);
+    }
+    columns.kinds().stream()
+        .filter(kind -> !unused.contains(kind))
+        .forEach(kind -> columns.of(kind).forEach(unread::clear));
+    if (!unread.isEmpty()) {
+      report.note(
+          unread.stream()
+              .limit(MAX_UNREAD)
+              .mapToObj(this::header)
+              .collect(
+                  Collectors.joining(
+                      ", ",
+                      "These columns were not read: ",
+                      unread.cardinality() > MAX_UNREAD ? " and more." : ".")));
+    }
+  }
+}

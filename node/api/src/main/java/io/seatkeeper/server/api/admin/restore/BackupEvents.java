@@ -1,0 +1,71 @@
+package io.seatkeeper.server.api.admin.restore;
+
+import io.seatkeeper.core.command.ArchiveCommand;
+import io.seatkeeper.core.engine.SeatEngine;
+import io.seatkeeper.core.state.Archive;
+import io.seatkeeper.core.state.DeletedEvent;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.backup.BackupContents;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The events of a backup at one time by number, whichever shard has them; also purged ones. */
+final class BackupEvents {
+  private final Map<Integer, Located> events = new TreeMap<>();
+
+  /**
+   * An event with where it is.
+   *
+   * @param shard the state that has it; for a purged event, one with only some of its orders
+   * @param log the name of its shard; empty for a purged event
+   */
+  record Located(EventView event, ShardView shard, String log, Supplier<List<OrderView>> orders) {
+    /** Whether the same event at another time is unchanged. Equal archives are not opened. */
+    boolean isSameAs(Located other) {
+      String name = ArchiveCommand.nameOfGroup(event.group());
+      Archive archive = shard.indexes().archive(name);
+      return (archive != null && archive.equals(other.shard.indexes().archive(name)))
+          || event.version() == other.event.version();
+    }
+  }
+
+  BackupEvents(BackupContents contents) {
+    for (DeletedEvent purged : contents.purged()) {
+      ShardView alone = SeatEngine.fromImage(purged.part(0)).view();
+      EventView event = Objects.requireNonNull(alone.event(purged.number()));
+      events.put(purged.number(), new Located(event, alone, "", purged::orders));
+    }
+    contents.logs().forEach(this::add);
+  }
+
+  private void add(String log, ShardView shard) {
+    for (List<EventView> some : List.of(shard.events(), shard.deletedEvents())) {
+      for (EventView event : some) {
+        // During a move two shards have it.
+        events.merge(
+            event.event(),
+            new Located(event, shard, log, () -> shard.orders(event.event())),
+            (one, other) -> one.event.version() > other.event.version() ? one : other);
+      }
+    }
+  }
+
+  @Nullable Located find(int number) {
+    return events.get(number);
+  }
+
+  Located get(int number) {
+    return Objects.requireNonNull(events.get(number));
+  }
+
+  Collection<Located> all() {
+    return events.values();
+  }
+}

@@ -1,0 +1,255 @@
+package io.seatkeeper.server.api.admin.restore;
+
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.command.Command.ReleaseObjects;
+import io.seatkeeper.core.command.Command.RestoreBookings;
+import io.seatkeeper.core.command.Command.RestoredBooking;
+import io.seatkeeper.core.command.Selection;
+import io.seatkeeper.core.outcome.Change.EventChanged;
+import io.seatkeeper.core.outcome.Change.ObjectChanged;
+import io.seatkeeper.core.outcome.Change.OrderChanged;
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.EventView.AreaShareView;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.workspace.WorkspaceView;
+import io.seatkeeper.replication.AuditReader.AuditRecord;
+import io.seatkeeper.replication.backup.BackupContents;
+import io.seatkeeper.server.api.shop.orders.OrderOperations;
+import io.seatkeeper.server.api.inventory.quarantine.LaterSale;
+import io.seatkeeper.server.api.inventory.quarantine.LaterSale.LaterOrder;
+import io.seatkeeper.server.api.inventory.quarantine.LaterSale.LaterPlace;
+import io.seatkeeper.server.api.inventory.quarantine.LaterSale.LaterStep;
+import io.seatkeeper.server.api.inventory.quarantine.LaterSales;
+import io.seatkeeper.server.api.admin.restore.BackupEvents.Located;
+import io.seatkeeper.server.problem.Problem;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Stores the sales after the restore point as pending, and takes their seats off sale. */
+final class LaterSalePlan {
+  private final OfflineCluster cluster;
+  private final BackupEvents restored;
+  private final LaterEvents events;
+  private final LaterReturns returns;
+  private final int series;
+  private final LaterSales abandoned;
+  private final Map<String, List<AuditRecord>> changes = new HashMap<>();
+
+  /**
+   * @param events has recreated what the sales need
+   */
+  LaterSalePlan(
+      OfflineCluster cluster,
+      BackupContents end,
+      BackupEvents later,
+      LaterEvents events,
+      int series) {
+    this.cluster = cluster;
+    this.restored = new BackupEvents(cluster.contents);
+    this.events = events;
+    this.returns = new LaterReturns(cluster, restored);
+    this.series = series;
+    this.abandoned = new LaterSales(end.catalogue()::papers);
+    for (AuditRecord record : end.changes()) {
+      Located event = later.find(record.change().event());
+      String reference =
+          switch (record.change()) {
+            case OrderChanged order -> order.order();
+            case ObjectChanged place -> place.order();
+            case EventChanged _ -> "";
+          };
+      if (event != null) {
+        changes
+            .computeIfAbsent(event.event().group() + "/" + reference, _ -> new ArrayList<>())
+            .add(record);
+      }
+    }
+  }
+
+  /**
+   * Ends or confirms the orders that were open at the restore point and did not stay so. Otherwise
+   * they would expire, and their shops would be told that a paid order had.
+   */
+  static void closeOpenOrders(OfflineCluster cluster, BackupEvents restored, BackupEvents later)
+      throws IOException {
+    for (Located end : later.all()) {
+      Located start = restored.find(end.event().event());
+      if (start == null || start.event().archived()) {
+        continue;
+      }
+      for (OrderView after : end.orders().get()) {
+        OrderView open = start.shard().order(end.event().event(), after.reference());
+        if (open != null && open.state() == OrderState.OPEN && after.state() != OrderState.OPEN) {
+          String payment = after.payment().isEmpty() ? LaterSale.BY_RESTORE : after.payment();
+          var _ =
+              cluster.attempt(
+                  start.log(), OrderOperations.closing(end.event().event(), open, after, payment));
+        }
+      }
+    }
+  }
+
+  void store(List<SaleDifference> differences) throws IOException {
+    for (WorkspaceView each : cluster.catalogue().workspaces()) {
+      String workspace = each.workspace();
+      store(
+          workspace,
+          differences.stream()
+              .filter(difference -> difference.event().workspace().equals(workspace))
+              .toList());
+    }
+  }
+
+  private void store(String workspace, List<SaleDifference> differences) throws IOException {
+    List<LaterSale> sales = differences.stream().map(this::saleOf).toList();
+    Set<String> keys = sales.stream().map(LaterSale::key).collect(Collectors.toSet());
+    Map<String, List<LaterSale>> documents = new TreeMap<>();
+    for (LaterSale sale : sales) {
+      String document = LaterSales.documentOf(sale.reference());
+      if (!documents.containsKey(document)) {
+        documents.put(document, keptOfEarlierRestores(workspace, document, keys));
+      }
+    }
+    for (SaleDifference difference : differences) {
+      returns.follow(difference);
+    }
+    for (LaterSale sale : sales) {
+      withhold(sale);
+    }
+    for (int at = 0; at < sales.size(); at++) {
+      // A returned standing place may have been withdrawn or resold above.
+      OrderView before = differences.get(at).before();
+      boolean seller = before != null && !before.marks().tickets().offered().isEmpty();
+      LaterSale sale = seller ? saleOf(differences.get(at)) : sales.get(at);
+      Objects.requireNonNull(documents.get(LaterSales.documentOf(sale.reference()))).add(sale);
+    }
+    for (Map.Entry<String, List<LaterSale>> document : documents.entrySet()) {
+      cluster.store(
+          LaterSales.store(
+              workspace, document.getKey(), PaperCommand.ANY_REVISION, document.getValue()));
+    }
+  }
+
+  /** A sale replaces the one that an earlier restore has left pending for the same order. */
+  private List<LaterSale> keptOfEarlierRestores(
+      String workspace, String document, Set<String> replaced) throws IOException {
+    List<LaterSale> kept = new ArrayList<>();
+    for (LaterSale earlier :
+        new LaterSales(cluster.catalogue()::papers).read(workspace, document).sales()) {
+      Located home = restored.find(earlier.event());
+      if (!earlier.pending() || !replaced.contains(earlier.key())) {
+        kept.add(earlier);
+      } else if (home != null) {
+        book(home, WithheldSeats.release(home.shard(), earlier));
+        send(home, WithheldSeats.unblock(home.shard(), List.of(earlier)));
+      }
+    }
+    return kept;
+  }
+
+  private LaterSale saleOf(SaleDifference difference) {
+    EventView event = difference.event();
+    boolean lost = difference.events().stream().anyMatch(each -> events.numberOf(each) == 0);
+    OrderView after = difference.after();
+    OrderView order = after == null ? null : events.renumbered(after);
+    return new LaterSale(
+        series,
+        event.group(),
+        difference.reference(),
+        events.numberOf(event.event()),
+        event.key(),
+        difference.change(),
+        order == null ? null : LaterOrder.of(order, SaleDifference.find(restored, order)),
+        difference.places().stream()
+            .map(
+                place ->
+                    new LaterPlace(
+                        events.numberOf(place.event()),
+                        place.object(),
+                        place.label(),
+                        place.before(),
+                        place.after()))
+            .toList(),
+        after == null ? List.of() : history(after),
+        true,
+        lost ? "Its event was created after the restore point, and could not be recreated." : "");
+  }
+
+  private List<LaterStep> history(OrderView order) {
+    List<AuditRecord> records =
+        changes.getOrDefault(order.group() + "/" + order.reference(), List.of()).stream()
+            .sorted(Comparator.comparingLong(AuditRecord::wallMillis))
+            .toList();
+    return abandoned.withHistory(order, records).stream()
+        .map(record -> LaterStep.of(record, events.numberOf(record.change().event())))
+        .filter(Objects::nonNull)
+        .toList();
+  }
+
+  /** Standing places for which there is no room are withheld when another sale frees them. */
+  private void withhold(LaterSale sale) throws IOException {
+    Located home = restored.find(sale.event());
+    if (home == null) {
+      return;
+    }
+    ShardView shard = home.shard();
+    for (LaterPlace place : sale.places()) {
+      int missing = WithheldSeats.missing(shard, sale, place);
+      if (missing > returns.withholdable(shard, place)) {
+        releaseHolds(home, place);
+      }
+      int more = Math.min(missing, returns.withholdable(shard, place));
+      if (more > 0 && WithheldSeats.isArea(shard, place)) {
+        book(home, List.of(WithheldSeats.withhold(shard, sale, place, more)));
+      }
+    }
+    send(home, WithheldSeats.block(shard, sale));
+  }
+
+  /** The engine refuses to release what an order that is still open needs. */
+  private void releaseHolds(Located home, LaterPlace place) throws IOException {
+    EventView event = WithheldSeats.eventOf(home.shard(), place);
+    int object = place.object();
+    if (event == null || (event.venue().areaOf(object) >= 0 && event.areaHeld(object) == 0)) {
+      return;
+    }
+    List<AreaShareView> holds =
+        event.venue().areaOf(object) < 0
+            ? List.of(new AreaShareView("", event.token(object), "", 1))
+            : event.areaShares(object);
+    for (AreaShareView hold : holds) {
+      if (hold.token() != 0) {
+        Selection held =
+            Selection.withQuantities(
+                place.event(), new int[] {object}, new int[] {hold.quantity()});
+        var _ = cluster.attempt(home.log(), new ReleaseObjects(hold.token(), "", List.of(held)));
+      }
+    }
+  }
+
+  private void book(Located home, List<RestoredBooking> bookings) throws IOException {
+    send(home, List.of(new RestoreBookings(home.event().event(), List.of(), bookings)));
+  }
+
+  private void send(Located home, List<? extends Command> commands) throws IOException {
+    for (Command command : commands) {
+      if (cluster.attempt(home.log(), command) instanceof Refused refused) {
+        cluster.notices.add(
+            "Seats of %s could not be withheld: %s"
+                .formatted(home.event().key(), Problem.of(refused).detail()));
+      }
+    }
+  }
+}

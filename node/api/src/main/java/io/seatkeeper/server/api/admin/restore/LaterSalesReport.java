@@ -1,0 +1,226 @@
+package io.seatkeeper.server.api.admin.restore;
+
+import io.seatkeeper.core.order.OrderLedger;
+import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.workspace.WorkspaceView;
+import io.seatkeeper.replication.backup.BackupContents;
+import io.seatkeeper.replication.backup.BackupSource;
+import io.seatkeeper.replication.personaldata.PersonalDataView;
+import io.seatkeeper.server.api.inventory.export.CsvTable;
+import io.seatkeeper.server.api.inventory.quarantine.LaterSale.LaterPlace;
+import io.seatkeeper.server.api.admin.restore.BackupEvents.Located;
+import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
+import io.seatkeeper.server.api.admin.setup.RestoredConnections;
+import io.seatkeeper.server.auth.ApiKeyCache;
+import io.seatkeeper.server.payment.stripe.StripeKeys;
+import io.seatkeeper.server.payment.stripe.StripeStatement.ProviderPayment;
+import io.seatkeeper.server.ticketing.personaldata.BackupBuyerReader;
+import io.seatkeeper.server.ticketing.personaldata.Buyer;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes a CSV of all orders that differ between a restore point, the end of the backup and the
+ * payment provider, with their buyers.
+ */
+public final class LaterSalesReport {
+  /** Scripts rely on the first nine. */
+  private static final String[] HEAD = {
+    "event",
+    "order",
+    "places",
+    "total",
+    "currency",
+    "payment",
+    "opened",
+    "name",
+    "mail",
+    "change",
+    "source",
+    "state",
+    "state_before",
+    "returned",
+    "paid",
+    "refunded"
+  };
+
+  private final BackupContents start;
+  private final BackupContents end;
+  private final BackupEvents restored;
+  private final BackupEvents later;
+  private final @Nullable PersonalDataView people;
+  private final Map<String, BackupBuyerReader> buyers = new HashMap<>();
+
+  /** Reads the backup. */
+  public LaterSalesReport(BackupSource source) throws IOException, InterruptedException {
+    this.start = source.atRestorePoint();
+    this.end = Objects.requireNonNullElse(source.atEnd(), start);
+    this.restored = new BackupEvents(start);
+    this.later = new BackupEvents(end);
+    this.people = source.people();
+  }
+
+  public Instant restorePoint() {
+    return Instant.ofEpochMilli(start.wallMillis());
+  }
+
+  /** Up to when the backup has all sales. */
+  public Instant backupEnd() {
+    return Instant.ofEpochMilli(end.wallMillis());
+  }
+
+  /** The latest Stripe keys that were entered in the box office, of the live workspace if any. */
+  public @Nullable StripeKeys stripeKeys() {
+    List<WorkspaceView> workspaces = end.catalogue().workspaces();
+    if (workspaces.isEmpty()) {
+      return null;
+    }
+    String workspace = ApiKeyCache.leading(workspaces).workspace();
+    StripeKeys latest = RestoredConnections.stripeKeys(end.catalogue(), workspace);
+    return latest == null ? RestoredConnections.stripeKeys(start.catalogue(), workspace) : latest;
+  }
+
+  /**
+   * Writes the table.
+   *
+   * @param payments what the provider has captured or refunded lately; only those that the backup
+   *     does not know get a row
+   */
+  public void write(List<ProviderPayment> payments, OutputStream to) throws IOException {
+    CsvTable table = new CsvTable().head(HEAD);
+    for (SaleDifference difference : SaleDifference.between(restored, later)) {
+      add(table, difference);
+      to.write(table.take());
+    }
+    Map<String, List<Located>> events =
+        later.all().stream().collect(Collectors.groupingBy(each -> each.event().key()));
+    for (ProviderPayment payment : payments) {
+      add(table, payment, events.getOrDefault(payment.order().event(), List.of()));
+      to.write(table.take());
+    }
+    to.write(table.finish());
+    to.flush();
+  }
+
+  private void add(CsvTable table, SaleDifference difference) {
+    OrderView order = difference.after();
+    EventView event = difference.event();
+    table
+        .cell(event.key())
+        .cell(difference.reference())
+        .cell(labels(difference, place -> place.after() - place.before()));
+    if (order == null) {
+      table.cell("").cell("").cell("").cell("");
+    } else {
+      table
+          .amount(order.total(), PriceBodies.digits(order.currency()))
+          .cell(order.currency())
+          .cell(order.payment())
+          .time(order.openedWallMillis());
+    }
+    addBuyer(table, event, difference.reference());
+    table
+        .cell(difference.change())
+        .cell("backup")
+        .cell(state(order))
+        .cell(state(difference.before()))
+        .cell(labels(difference, place -> place.before() - place.after()));
+    if (order == null) {
+      table.cell("").cell("").end();
+    } else {
+      int digits = PriceBodies.digits(order.currency());
+      table.amount(order.paid(), digits).amount(order.refunded(), digits).end();
+    }
+  }
+
+  /**
+   * @param events those that have or had the key which the payment names
+   */
+  private void add(CsvTable table, ProviderPayment payment, List<Located> events) {
+    String reference = payment.order().reference();
+    Located home =
+        events.stream()
+            .filter(each -> each.shard().order(each.event().event(), reference) != null)
+            .findFirst()
+            .orElse(null);
+    OrderView order = home == null ? null : home.shard().order(home.event().event(), reference);
+    boolean recorded =
+        order != null
+            && ((order.isTaken() && order.payment().equals(payment.payment()))
+                || order.taken(payment.payment()) > 0);
+    long refunded =
+        order == null
+            ? 0
+            : order.refunds().stream()
+                .filter(refund -> refund.payment().equals(payment.payment()))
+                .mapToLong(OrderLedger.Refund::amount)
+                .sum();
+    if (recorded && refunded >= payment.refunded()) {
+      return;
+    }
+    int digits = PriceBodies.digits(payment.currency());
+    table
+        .cell(payment.order().event())
+        .cell(reference)
+        .cell(order != null && order.state() == OrderState.OPEN ? heldBy(order) : "")
+        .amount(order == null ? payment.amount() : order.total(), digits)
+        .cell(payment.currency())
+        .cell(payment.payment())
+        .time(order == null ? payment.created().toEpochMilli() : order.openedWallMillis());
+    addBuyer(table, home == null ? null : home.event(), reference);
+    table
+        .cell(payment.refunded() > refunded ? "refunded" : "paid")
+        .cell("provider")
+        .cell(state(order))
+        .cell(state(order == null ? null : SaleDifference.find(restored, order)))
+        .cell("")
+        .amount(payment.amount(), digits)
+        .amount(payment.refunded(), digits)
+        .end();
+  }
+
+  private String heldBy(OrderView order) {
+    List<LaterPlace> places = new ArrayList<>();
+    for (OrderLine line : order.lines()) {
+      String label = later.get(line.event()).event().venue().object(line.object()).label();
+      places.add(new LaterPlace(line.event(), line.object(), label, 0, line.quantity()));
+    }
+    return String.join("; ", LaterPlace.labels(places, LaterPlace::after));
+  }
+
+  private void addBuyer(CsvTable table, @Nullable EventView event, String reference) {
+    Buyer buyer =
+        event == null || people == null
+            ? null
+            : buyers
+                .computeIfAbsent(
+                    event.workspace(),
+                    workspace ->
+                        new BackupBuyerReader(
+                            people.records(workspace, PersonalDataStore.ORDER.name(), "")))
+                .of(event.group(), reference);
+    table.cell(buyer == null ? "" : buyer.name()).cell(buyer == null ? "" : buyer.mail());
+  }
+
+  private static String labels(SaleDifference difference, ToIntFunction<LaterPlace> quantity) {
+    return String.join("; ", LaterPlace.labels(difference.places(), quantity));
+  }
+
+  private static String state(@Nullable OrderView order) {
+    return order == null ? "" : order.state().name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+}

@@ -1,0 +1,127 @@
+package io.seatkeeper.server.api.admin.restore;
+
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.UpdateObjects;
+import io.seatkeeper.core.command.Selection;
+import io.seatkeeper.core.command.WaitingListCommand.JoinWaitingList;
+import io.seatkeeper.core.command.WaitingListCommand.LeaveWaitingList;
+import io.seatkeeper.core.command.WaitingListCommand.Mode;
+import io.seatkeeper.core.command.WaitingListCommand.SetWaitingList;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.TokenView;
+import io.seatkeeper.core.waitinglist.WaitingListEntry;
+import io.seatkeeper.core.waitinglist.WaitingListEntry.Status;
+import io.seatkeeper.core.waitinglist.WaitingListView;
+import io.seatkeeper.server.api.admin.restore.BackupEvents.Located;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes one event's waiting list through a restore. Its places may have been sold since the restore
+ * point, so the list is closed while later sales are withheld. It reopens before the cluster
+ * starts, so the public never sees those places.
+ */
+final class LaterWaitingList {
+  private static final String BLOCK_REASON = "Restore of the waiting list";
+
+  private final OfflineCluster cluster;
+  private final String log;
+  private final int number;
+  private final Mode mode;
+  private final List<WaitingListEntry> laterEntries;
+  private final Set<Integer> held = new TreeSet<>();
+
+  private LaterWaitingList(OfflineCluster cluster, Located start, @Nullable Located end) {
+    this.cluster = cluster;
+    this.log = start.log();
+    this.number = start.event().event();
+    this.mode = start.event().waitingList().header().mode();
+    this.laterEntries = end == null ? List.of() : end.event().waitingList().snapshot().entries();
+  }
+
+  /** Closes every list that is open or paused. Each must be {@linkplain #reopen reopened}. */
+  static List<LaterWaitingList> closeAll(
+      OfflineCluster cluster, BackupEvents restored, BackupEvents later) throws IOException {
+    List<LaterWaitingList> lists = new ArrayList<>();
+    for (Located start : restored.all()) {
+      EventView event = start.event();
+      if (!event.archived()
+          && !event.deleted()
+          && event.waitingList().header().mode() != Mode.CLOSED) {
+        LaterWaitingList list = new LaterWaitingList(cluster, start, later.find(event.event()));
+        list.close();
+        lists.add(list);
+      }
+    }
+    return lists;
+  }
+
+  private void close() throws IOException {
+    WaitingListView list = event().waitingList();
+    noteHeldBy(list.header().holdToken());
+    list.offers().forEach(entry -> noteHeldBy(entry.token()));
+    send(new SetWaitingList(number, Mode.CLOSED));
+  }
+
+  private void noteHeldBy(long token) {
+    TokenView holds = cluster.shard(log).token(token);
+    for (Selection selection : holds == null ? List.<Selection>of() : holds.selections()) {
+      for (int at = 0; selection.event() == number && at < selection.size(); at++) {
+        held.add(selection.object(at));
+      }
+    }
+  }
+
+  /**
+   * Gives the list its later entries, and its places as far as no later sale needs them. The engine
+   * sets aside only places that come back, so they are blocked and unblocked.
+   */
+  void reopen() throws IOException {
+    List<Integer> places =
+        held.stream().filter(object -> event().blockReason(object).isEmpty()).toList();
+    block(places, BLOCK_REASON);
+    send(new SetWaitingList(number, Mode.PAUSED));
+    for (WaitingListEntry later :
+        laterEntries.stream().sorted(WaitingListEntry::compareTurns).toList()) {
+      carryOver(later);
+    }
+    block(places, "");
+    send(new SetWaitingList(number, mode));
+  }
+
+  /**
+   * A fan whose offer expired later keeps the position: that may be the damage that the restore
+   * undoes.
+   */
+  private void carryOver(WaitingListEntry later) throws IOException {
+    WaitingListEntry restored = event().waitingList().entry(later.id());
+    boolean joinedLater = restored == null || restored.sequence() != later.sequence();
+    if (restored != null
+        && (joinedLater || !(later.status().isActive() || later.status() == Status.EXPIRED))) {
+      send(new LeaveWaitingList(number, later.id()));
+    }
+    if (joinedLater && later.status().isActive()) {
+      send(new JoinWaitingList(number, later.id(), later.demand()));
+    }
+  }
+
+  private void block(List<Integer> objects, String reason) throws IOException {
+    for (UpdateObjects command : WithheldSeats.blocking(number, objects, reason)) {
+      send(command);
+    }
+  }
+
+  /** A fan whose entry is refused, because the tickets are on sale again, can confirm again. */
+  private void send(Command command) throws IOException {
+    var _ = cluster.attempt(log, command);
+  }
+
+  private EventView event() {
+    return Objects.requireNonNull(cluster.shard(log).event(number));
+  }
+}

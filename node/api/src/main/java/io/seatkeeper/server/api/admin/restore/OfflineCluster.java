@@ -1,0 +1,91 @@
+package io.seatkeeper.server.api.admin.restore;
+
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.outcome.Outcome;
+import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.StoredDocument;
+import io.seatkeeper.core.workspace.WorkspaceView;
+import io.seatkeeper.replication.backup.BackupContents;
+import io.seatkeeper.replication.backup.RestoredLogs;
+import io.seatkeeper.replication.personaldata.PersonalDataRecord;
+import io.seatkeeper.replication.personaldata.PersonalDataView;
+import io.seatkeeper.replication.storage.DataDirectory;
+import io.seatkeeper.server.api.inventory.quarantine.LaterSale;
+import io.seatkeeper.server.problem.Problem;
+import java.io.IOException;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The logs of a restored cluster while the restore changes them, and what it has to report. */
+final class OfflineCluster {
+  private final RestoredLogs logs;
+  final BackupContents contents;
+  final Set<String> notices = new LinkedHashSet<>();
+
+  OfflineCluster(RestoredLogs logs) {
+    this.logs = logs;
+    this.contents = logs.contents();
+  }
+
+  ShardView catalogue() {
+    return contents.catalogue();
+  }
+
+  ShardView shard(String log) {
+    return Objects.requireNonNull(contents.logs().get(log));
+  }
+
+  List<PersonalDataRecord> personalData() {
+    PersonalDataView people = logs.people();
+    return people == null ? List.of() : people.all();
+  }
+
+  /** Applies a command that may be refused. */
+  Outcome attempt(String log, Command command) throws IOException {
+    return logs.apply(log, Request.unkeyed(command).by(LaterSale.BY_RESTORE));
+  }
+
+  /**
+   * Applies a command that the restore depends on.
+   *
+   * @throws IOException when it is refused
+   */
+  void apply(String log, Command command) throws IOException {
+    if (attempt(log, command) instanceof Refused refused) {
+      throw new IOException(
+          command.getClass().getSimpleName() + " was refused: " + Problem.of(refused).detail());
+    }
+  }
+
+  /** Stores or removes a document. A full catalogue does not stop the restore. */
+  void store(PaperCommand command) throws IOException {
+    if (attempt(DataDirectory.MAIN, command) instanceof Refused refused) {
+      notices.add(
+          "The document %s could not be stored: %s"
+              .formatted(command.name(), Problem.of(refused).detail()));
+    }
+  }
+
+  /** Stores a document of the abandoned history under a name, unless it is there already. */
+  void copy(StoredDocument document, String name) throws IOException {
+    StoredDocument there = catalogue().paper(document.workspace(), name);
+    if (there == null || !there.bytes().equals(document.bytes())) {
+      store(
+          new StorePaper(document.workspace(), name, PaperCommand.ANY_REVISION, document.bytes()));
+    }
+  }
+
+  static @Nullable WorkspaceView workspace(ShardView shard, String name) {
+    return shard.workspaces().stream()
+        .filter(each -> each.workspace().equals(name))
+        .findFirst()
+        .orElse(null);
+  }
+}

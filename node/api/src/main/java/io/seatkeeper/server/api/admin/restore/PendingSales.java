@@ -1,0 +1,171 @@
+package io.seatkeeper.server.api.admin.restore;
+
+import static io.seatkeeper.server.api.inventory.context.CommandDispatcher.allowRejection;
+
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
+import io.seatkeeper.server.api.shop.mails.AbandonedMails;
+import io.seatkeeper.server.api.shop.mails.NotificationService;
+import io.seatkeeper.server.api.shop.orders.OrderService;
+import io.seatkeeper.server.api.inventory.quarantine.LaterSale;
+import io.seatkeeper.server.api.inventory.quarantine.LaterSale.LaterOrder;
+import io.seatkeeper.server.api.inventory.quarantine.LaterSales;
+import io.seatkeeper.server.api.inventory.quarantine.Restores;
+import io.seatkeeper.server.api.admin.restore.RestoreBodies.ReconciliationRequest;
+import io.seatkeeper.server.api.admin.restore.RestoreBodies.ReconciliationResult;
+import io.seatkeeper.server.api.admin.restore.RestoreBodies.SaleConflict;
+import io.seatkeeper.server.auth.OrderKeys;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Decides a workspace's pending later sales, and records the decisions. Not for event loops. */
+final class PendingSales {
+  private static final int MAX_CONFLICTS = 1_000;
+  private static final Duration CATCH_UP = Duration.ofSeconds(5);
+
+  private final ShardRouter shards;
+  private final EventDirectory events;
+  private final Restores restores;
+  private final CommandDispatcher dispatcher;
+  private final LaterSales store;
+  private final OrderService orders;
+  private final NotificationService notifications;
+  private final AbandonedMails abandonedMails;
+
+  PendingSales(
+      ShardRouter shards,
+      EventDirectory events,
+      Restores restores,
+      CommandDispatcher dispatcher,
+      OrderService orders,
+      NotificationService notifications,
+      AbandonedMails abandonedMails) {
+    this.shards = shards;
+    this.events = events;
+    this.restores = restores;
+    this.dispatcher = dispatcher;
+    this.notifications = notifications;
+    this.abandonedMails = abandonedMails;
+    this.store = restores.laterSales();
+    this.orders = orders;
+  }
+
+  ReconciliationResult decide(String workspace, ReconciliationRequest request)
+      throws InterruptedException {
+    if (restores.latest() != null) {
+      CommandDispatcher.catchUp(shards.shards(), CATCH_UP);
+    }
+    String event = request.event();
+    if (event != null
+        && store.pending(workspace).noneMatch(sale -> sale.eventKey().equals(event))) {
+      // A mistyped key is refused, so that nobody takes it for an event without later sales.
+      var _ = events.findKept(WorkspaceScope.of(workspace), event);
+    }
+    boolean apply = request.decision().equals("apply");
+    Set<String> references = request.orders() == null ? null : references(request.orders());
+    Predicate<LaterSale> wanted =
+        sale ->
+            (event == null || event.equals(sale.eventKey()))
+                && (references == null || references.contains(sale.reference()));
+    List<LaterSale> decided = new ArrayList<>();
+    List<SaleConflict> conflicts = new ArrayList<>();
+    for (List<LaterSale> group :
+        store.pending(workspace).collect(Collectors.groupingBy(LaterSale::group)).values()) {
+      List<LaterSale> chosen = group.stream().filter(wanted).toList();
+      Map<String, String> reasons =
+          chosen.isEmpty()
+              ? Map.of()
+              : new Reconciliation(shards, dispatcher, apply, group).decide(chosen);
+      for (LaterSale sale : chosen) {
+        String reason = reasons.get(sale.key());
+        if (reason == null) {
+          decided.add(sale);
+        } else if (conflicts.size() < MAX_CONFLICTS) {
+          conflicts.add(new SaleConflict(sale.eventKey(), sale.reference(), reason));
+        }
+      }
+    }
+    record(workspace, decided, apply);
+    return new ReconciliationResult(decided.size(), store.pending(workspace).count(), conflicts);
+  }
+
+  /** As they are, and as people type them. */
+  private static Set<String> references(List<String> typed) {
+    Set<String> references = new HashSet<>(typed);
+    typed.forEach(each -> references.add(OrderKeys.reference(each)));
+    return references;
+  }
+
+  private void record(String workspace, List<LaterSale> decided, boolean apply)
+      throws InterruptedException {
+    for (Map.Entry<String, List<LaterSale>> document :
+        decided.stream()
+            .collect(Collectors.groupingBy(sale -> LaterSales.documentOf(sale.reference())))
+            .entrySet()) {
+      List<LaterSale> discarded = apply ? List.of() : document.getValue();
+      for (LaterSale sale : discarded) {
+        abandonedMails.forget(workspace, sale);
+      }
+      rewrite(workspace, document.getKey(), document.getValue(), apply);
+      for (LaterSale sale : discarded) {
+        notifyBuyer(workspace, sale);
+      }
+    }
+  }
+
+  private void rewrite(String workspace, String document, List<LaterSale> decided, boolean apply)
+      throws InterruptedException {
+    Set<String> keys = decided.stream().map(LaterSale::key).collect(Collectors.toSet());
+    while (true) {
+      LaterSales.Parsed stored = store.read(workspace, document);
+      List<LaterSale> kept = new ArrayList<>();
+      for (LaterSale sale : stored.sales()) {
+        if (!sale.pending() || !keys.contains(sale.key())) {
+          kept.add(sale);
+        } else if (apply && sale.order() != null) {
+          kept.add(sale.applied());
+        }
+      }
+      if (kept.equals(stored.sales())) {
+        return;
+      }
+      Request request =
+          Request.unkeyed(LaterSales.store(workspace, document, stored.revision(), kept));
+      if (!(allowRejection(() -> dispatcher.submit(shards.catalogue(), request)).outcome()
+          instanceof Refused refused)) {
+        return;
+      }
+      if (refused.rejection() != Rejection.PAPER_CHANGED) {
+        throw Problem.of(refused).thrown();
+      }
+    }
+  }
+
+  /** A buyer who was told of a discarded change learns how the order stands. */
+  private void notifyBuyer(String workspace, LaterSale sale) throws InterruptedException {
+    LaterOrder order = sale.order();
+    try {
+      if (order != null && order.replacesMillis() != 0) {
+        notifications.look(
+            orders.find(WorkspaceScope.of(workspace), sale.eventKey(), sale.reference()));
+      }
+    } catch (ProblemException e) {
+      if (e.problem().status() != 404) {
+        throw e;
+      }
+    }
+  }
+}

@@ -1,0 +1,244 @@
+package io.seatkeeper.server.api.admin.restore;
+
+import static io.seatkeeper.server.api.inventory.context.CommandDispatcher.allowRejection;
+
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.RestoreBookings;
+import io.seatkeeper.core.command.Command.RestoredBooking;
+import io.seatkeeper.core.command.Command.RestoredOrder;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.quarantine.LaterSale;
+import io.seatkeeper.server.api.inventory.quarantine.LaterSale.LaterOrder;
+import io.seatkeeper.server.api.inventory.quarantine.LaterSale.LaterPlace;
+import io.seatkeeper.server.problem.Problem;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies or discards some pending later sales of one placement group. Safe to repeat after any
+ * failure. Used once, and not on an event loop.
+ */
+final class Reconciliation {
+  /** Sales per log entry. */
+  private static final int BATCH = 200;
+
+  private final CommandDispatcher dispatcher;
+  private final boolean apply;
+  private final Shard shard;
+
+  /** The group's pending sales that need standing places which another sale has. */
+  private final Map<PlaceKey, List<LaterSale>> waiting = new HashMap<>();
+
+  private final Set<String> decided = new HashSet<>();
+  private final Map<String, String> conflicts = new HashMap<>();
+
+  private record PlaceKey(int event, int object) {
+    static PlaceKey of(LaterPlace place) {
+      return new PlaceKey(place.event(), place.object());
+    }
+  }
+
+  /**
+   * @param apply false to discard
+   * @param pending all of the group, chosen or not
+   */
+  Reconciliation(
+      ShardRouter shardRouter,
+      CommandDispatcher dispatcher,
+      boolean apply,
+      List<LaterSale> pending) {
+    this.dispatcher = dispatcher;
+    this.apply = apply;
+    this.shard = home(shardRouter, pending);
+    for (LaterSale sale : pending) {
+      for (LaterPlace place : sale.places()) {
+        if (shard.read(
+            view ->
+                WithheldSeats.isArea(view, place)
+                    && WithheldSeats.missing(view, sale, place) > 0)) {
+          waiting.computeIfAbsent(PlaceKey.of(place), _ -> new ArrayList<>()).add(sale);
+        }
+      }
+    }
+  }
+
+  private static Shard home(ShardRouter shards, List<LaterSale> sales) {
+    return sales.stream()
+        .flatMap(sale -> Stream.ofNullable(shards.having(sale.event())))
+        .findFirst()
+        .orElse(shards.ofEvents().getFirst());
+  }
+
+  /** Decides the sales, and returns the reasons for those that stay pending, by their keys. */
+  Map<String, String> decide(List<LaterSale> chosen) throws InterruptedException {
+    List<LaterSale> left = new ArrayList<>();
+    for (LaterSale sale : chosen) {
+      String conflict = apply ? shard.read(view -> conflict(view, sale)) : "";
+      if (!conflict.isEmpty()) {
+        conflicts.put(sale.key(), conflict);
+      } else if (shard.read(view -> view.event(sale.event()) != null)) {
+        left.add(sale);
+      }
+    }
+    // Those that need nobody's seats go first. A seller precedes the buyer of a returned ticket,
+    // whose booking would otherwise make a refund due that has been made.
+    left.sort(
+        Comparator.comparing(
+            sale -> sale.places().stream().anyMatch(place -> place.after() > place.before())));
+    left.sort(Comparator.comparing(sale -> !needs(sale).isEmpty()));
+    for (int before = 0; !left.isEmpty() && left.size() != before; ) {
+      before = left.size();
+      for (List<LaterSale> batch : left.stream().gather(Gatherers.windowFixed(BATCH)).toList()) {
+        sendOrSplit(batch);
+      }
+      left.removeIf(sale -> decided.contains(sale.key()));
+    }
+    List<LaterSale> swaps = swaps(left);
+    if (swaps.size() > 1) {
+      var _ = send(swaps);
+    }
+    conflicts.keySet().removeAll(decided);
+    return conflicts;
+  }
+
+  private static String conflict(ShardView view, LaterSale sale) {
+    if (!sale.conflict().isEmpty()) {
+      return sale.conflict();
+    }
+    if (view.event(sale.event()) == null) {
+      return "Its event no longer exists.";
+    }
+    return sale.places().stream()
+        .filter(
+            place -> place.after() > place.before() && WithheldSeats.eventOf(view, place) == null)
+        .map(place -> "The event's seating chart no longer has " + place.label() + ".")
+        .findFirst()
+        .orElse("");
+  }
+
+  private List<LaterPlace> needs(LaterSale sale) {
+    return shard.read(
+        view ->
+            sale.places().stream()
+                .filter(
+                    place ->
+                        WithheldSeats.missing(view, sale, place) > WithheldSeats.free(view, place))
+                .toList());
+  }
+
+  /** The sales that wait only for each other's seats, and so must be applied together. */
+  private List<LaterSale> swaps(List<LaterSale> left) {
+    List<LaterSale> swaps = new ArrayList<>(left);
+    swaps.removeIf(sale -> needs(sale).isEmpty());
+    boolean pruned = true;
+    while (pruned) {
+      Set<PlaceKey> released =
+          swaps.stream()
+              .flatMap(sale -> sale.places().stream())
+              .filter(place -> place.after() < place.before())
+              .map(PlaceKey::of)
+              .collect(Collectors.toSet());
+      pruned =
+          swaps.removeIf(
+              sale -> !needs(sale).stream().map(PlaceKey::of).allMatch(released::contains));
+    }
+    return swaps;
+  }
+
+  private void sendOrSplit(List<LaterSale> batch) throws InterruptedException {
+    Refused refused = send(batch);
+    if (refused != null && batch.size() > 1) {
+      sendOrSplit(batch.subList(0, batch.size() / 2));
+      sendOrSplit(batch.subList(batch.size() / 2, batch.size()));
+    } else if (refused != null) {
+      conflicts.put(
+          batch.getFirst().key(),
+          refused.rejection() == Rejection.ORDER_CORRECTED
+              ? "The order has been changed since the restore."
+              : Problem.of(refused).detail());
+    }
+  }
+
+  /** Null if it succeeded. The seats are unblocked last, so they are never on sale in between. */
+  private @Nullable Refused send(List<LaterSale> batch) throws InterruptedException {
+    int series = batch.getFirst().series();
+    if (batch.stream().anyMatch(sale -> sale.series() != series)) {
+      // An audit record names the restore whose history belongs to it.
+      return new Refused(Rejection.MALFORMED_COMMAND, "sales of different restores");
+    }
+    List<Command> commands = new ArrayList<>();
+    commands.add(shard.read(view -> command(view, batch)));
+    commands.addAll(shard.read(view -> WithheldSeats.unblock(view, batch)));
+    for (Command command : commands) {
+      Request request = Request.unkeyed(command).by(LaterSale.BY_RESTORE + series);
+      if (allowRejection(() -> dispatcher.submit(shard, request)).outcome()
+          instanceof Refused refused) {
+        return refused;
+      }
+    }
+    batch.forEach(sale -> decided.add(sale.key()));
+    return null;
+  }
+
+  private RestoreBookings command(ShardView view, List<LaterSale> batch) {
+    List<RestoredOrder> orders = new ArrayList<>();
+    List<RestoredBooking> bookings = new ArrayList<>();
+    Map<PlaceKey, Integer> freed = new HashMap<>();
+    for (LaterSale sale : batch) {
+      bookings.addAll(WithheldSeats.release(view, sale));
+      LaterOrder order = sale.order();
+      if (apply && order != null) {
+        orders.add(new RestoredOrder(order.bytes(), order.replacesMillis()));
+      }
+      for (LaterPlace place : sale.places()) {
+        if (apply && order == null && WithheldSeats.eventOf(view, place) != null) {
+          bookings.add(
+              new RestoredBooking(place.event(), place.object(), sale.reference(), place.after()));
+        }
+        int free =
+            apply
+                ? -WithheldSeats.missing(view, sale, place)
+                : WithheldSeats.booked(view, place, sale.withheldAs());
+        freed.merge(PlaceKey.of(place), free, Integer::sum);
+      }
+    }
+    Set<String> keys = batch.stream().map(LaterSale::key).collect(Collectors.toSet());
+    freed.forEach((place, quantity) -> handOver(view, place, quantity, keys, bookings));
+    return new RestoreBookings(batch.getFirst().event(), orders, bookings);
+  }
+
+  /** Withholds freed standing places in the same command for the sales that wait for them. */
+  private void handOver(
+      ShardView view, PlaceKey key, int freed, Set<String> batch, List<RestoredBooking> bookings) {
+    int left = freed;
+    for (LaterSale sale : left > 0 ? waiting.getOrDefault(key, List.of()) : List.<LaterSale>of()) {
+      for (LaterPlace place : sale.places()) {
+        boolean waits =
+            left > 0
+                && PlaceKey.of(place).equals(key)
+                && !batch.contains(sale.key())
+                && !decided.contains(sale.key());
+        int more = waits ? Math.min(left, WithheldSeats.missing(view, sale, place)) : 0;
+        if (more > 0) {
+          bookings.add(WithheldSeats.withhold(view, sale, place, more));
+          left -= more;
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,49 @@
+package io.seatkeeper.server.api.admin.restore;
+
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.server.api.shop.mails.AbandonedMails;
+import io.seatkeeper.server.api.shop.mails.NotificationService;
+import io.seatkeeper.server.api.shop.orders.OrderService;
+import io.seatkeeper.server.api.inventory.quarantine.Restores;
+import io.seatkeeper.server.api.inventory.wiring.ApiContext;
+import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
+
+/** The routes and metrics of a restored cluster. */
+public final class RestoreFeature extends ApiFeature {
+  public RestoreFeature(
+      ApiContext context,
+      OrderService orders,
+      NotificationService notifications,
+      AbandonedMails abandonedMails) {
+    Restores restores = context.restores();
+    addRoutes(
+        new RestoreEndpoints(
+                context.catalogue(),
+                context.restores(),
+                context.dispatcher(),
+                new PendingSales(
+                    context.shards(),
+                    context.events(),
+                    context.restores(),
+                    context.dispatcher(),
+                    orders,
+                    notifications,
+                    abandonedMails))
+            .routes());
+    context
+        .metrics()
+        .gauge(
+            "quarantined",
+            "1 while a restored cluster has not been promoted",
+            () -> restores.wasQuarantined() ? 1 : 0);
+    context
+        .metrics()
+        .gauge(
+            "later.sales.pending",
+            "Sales after the restore point that are neither applied nor discarded",
+            () ->
+                context.catalogue().read(ShardView::workspaces).stream()
+                    .mapToLong(each -> restores.laterSales().pending(each.workspace()).count())
+                    .sum());
+  }
+}

@@ -1,0 +1,116 @@
+package io.seatkeeper.server.api.admin.restore;
+
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.Command.AddKey;
+import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.command.Command.RemovePaper;
+import io.seatkeeper.core.command.Command.RevokeKey;
+import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.workspace.WorkspaceKey;
+import io.seatkeeper.core.workspace.WorkspaceView;
+import io.seatkeeper.replication.personaldata.PersonalDataChange;
+import io.seatkeeper.replication.storage.DataDirectory;
+import io.seatkeeper.replication.storage.NodeIdentity;
+import io.seatkeeper.server.api.shop.changes.RestoredWebhooks;
+import io.seatkeeper.server.api.admin.setup.RestoredConnections;
+import io.seatkeeper.server.api.admin.staff.RestoredStaff;
+import io.seatkeeper.server.auth.RevokedSessions;
+import io.seatkeeper.server.auth.WorkspaceKeys;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+/**
+ * Repeats the revocations that followed the restore point. Credentials that were created after it
+ * are not restored, because an intruder may have created them.
+ *
+ * @param later the catalogue at the end of the backup
+ */
+record Revocations(OfflineCluster cluster, ShardView later) {
+  void repeat() throws IOException {
+    for (WorkspaceView end : later.workspaces()) {
+      WorkspaceView restored = OfflineCluster.workspace(cluster.catalogue(), end.workspace());
+      if (restored == null) {
+        cluster.notices.add(
+            "The workspace %s was created after the restore point. Neither it nor its sales are restored."
+                .formatted(end.workspace()));
+      } else {
+        keys(restored, end);
+        connections(end.workspace());
+      }
+    }
+  }
+
+  /** Sessions are not stored, so those from before the restore point end too. */
+  void endSessions(long nowMillis) throws IOException {
+    for (WorkspaceView workspace : cluster.catalogue().workspaces()) {
+      String name = workspace.workspace();
+      Bytes ended =
+          RevokedSessions.of(cluster.catalogue().paper(name, RevokedSessions.PAPER))
+              .withAllBefore(nowMillis);
+      cluster.store(new StorePaper(name, RevokedSessions.PAPER, PaperCommand.ANY_REVISION, ended));
+    }
+  }
+
+  void staff(long pointMillis) throws IOException {
+    RestoredStaff.Changes changes =
+        new RestoredStaff(cluster.catalogue(), later, pointMillis, cluster.notices::add)
+            .changes(cluster.personalData());
+    for (PersonalDataChange change : changes.people()) {
+      cluster.apply(NodeIdentity.PEOPLE, change.command());
+    }
+    for (PaperCommand document : changes.documents()) {
+      cluster.store(document);
+    }
+  }
+
+  private void keys(WorkspaceView restored, WorkspaceView end) throws IOException {
+    List<WorkspaceKey> revoked = without(restored.keys(), end.keys());
+    boolean lockedOut =
+        without(restored.keys(), revoked).stream().noneMatch(WorkspaceKey::isOwners);
+    for (WorkspaceKey key : revoked) {
+      RevokeKey revoke = new RevokeKey(restored.workspace(), key.name());
+      if (cluster.attempt(DataDirectory.MAIN, revoke) instanceof Refused) {
+        // A workspace must have an owner's key, so it gets one that nobody has.
+        String hash = WorkspaceKeys.hash(UUID.randomUUID().toString());
+        String name = "unusable-" + hash.substring(0, 8);
+        cluster.apply(DataDirectory.MAIN, new AddKey(restored.workspace(), name, true, hash));
+        cluster.apply(DataDirectory.MAIN, revoke);
+      }
+      cluster.notices.add("The key %s stays revoked.".formatted(key.name()));
+    }
+    for (WorkspaceKey key : without(end.keys(), restored.keys())) {
+      cluster.notices.add(
+          "The key %s was created after the restore point, and is not restored."
+              .formatted(key.name()));
+    }
+    if (lockedOut) {
+      cluster.notices.add(
+          "No owner key is left. Start the node, then run 'seatkeeper admin keys --add NAME'.");
+    }
+  }
+
+  private static List<WorkspaceKey> without(List<WorkspaceKey> keys, List<WorkspaceKey> others) {
+    return keys.stream()
+        .filter(key -> others.stream().noneMatch(other -> other.hash().equals(key.hash())))
+        .toList();
+  }
+
+  private void connections(String workspace) throws IOException {
+    for (Map.Entry<String, String> withdrawn :
+        RestoredConnections.withdrawn(cluster.catalogue(), later, workspace).entrySet()) {
+      cluster.store(new RemovePaper(workspace, withdrawn.getKey(), PaperCommand.ANY_REVISION));
+      cluster.notices.add(
+          ("The secret for the %s was removed or replaced after the restore point. Set up the %1$s"
+                  + " in the box office again.")
+              .formatted(withdrawn.getValue()));
+    }
+    for (StorePaper update :
+        new RestoredWebhooks(cluster.catalogue(), later).updates(workspace, cluster.notices::add)) {
+      cluster.store(update);
+    }
+  }
+}

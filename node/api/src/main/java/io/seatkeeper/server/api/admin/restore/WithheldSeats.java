@@ -1,0 +1,130 @@
+package io.seatkeeper.server.api.admin.restore;
+
+import io.seatkeeper.core.chart.VenueObject;
+import io.seatkeeper.core.command.Command.RestoredBooking;
+import io.seatkeeper.core.command.Command.UpdateObjects;
+import io.seatkeeper.core.command.ObjectUpdate;
+import io.seatkeeper.core.engine.Limits;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.server.api.inventory.quarantine.LaterSale;
+import io.seatkeeper.server.api.inventory.quarantine.LaterSale.LaterPlace;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the places of pending later sales off sale. Seats are blocked, even those that another sale
+ * still has. Standing places are booked under a reference of their own, as far as there is room.
+ */
+final class WithheldSeats {
+  private WithheldSeats() {}
+
+  /** The event of a place; null if it or the place is gone, or another place has the index. */
+  static @Nullable EventView eventOf(ShardView shard, LaterPlace place) {
+    EventView event = shard.event(place.event());
+    if (event == null || place.object() >= event.venue().objectCount()) {
+      return null;
+    }
+    VenueObject object = event.venue().object(place.object());
+    return !object.isGone() && object.label().equals(place.label()) ? event : null;
+  }
+
+  /** The quantity that is booked under a reference. */
+  static int booked(ShardView shard, LaterPlace place, String reference) {
+    EventView event = eventOf(shard, place);
+    return event == null ? 0 : event.bookedBy(place.object(), reference);
+  }
+
+  /** The quantity that a sale needs and has neither booked nor withheld. */
+  static int missing(ShardView shard, LaterSale sale, LaterPlace place) {
+    return place.after()
+        - booked(shard, place, sale.reference())
+        - booked(shard, place, sale.withheldAs());
+  }
+
+  /** The free quantity. */
+  static int free(ShardView shard, LaterPlace place) {
+    EventView event = eventOf(shard, place);
+    int object = place.object();
+    if (event == null) {
+      return 0;
+    }
+    if (event.venue().areaOf(object) < 0) {
+      return event.statusCode(object) == EventView.FREE ? 1 : 0;
+    }
+    return event.venue().object(object).capacity()
+        - event.areaHeld(object)
+        - event.areaBooked(object);
+  }
+
+  static boolean isArea(ShardView shard, LaterPlace place) {
+    EventView event = eventOf(shard, place);
+    return event != null && event.venue().areaOf(place.object()) >= 0;
+  }
+
+  /**
+   * Blocks the seats that a sale needs, unless they are blocked for another reason. Also blocks an
+   * area whose last places are returned ones, which a booking would resell.
+   */
+  static List<UpdateObjects> block(ShardView shard, LaterSale sale) {
+    return updates(
+        sale.places().stream()
+            .filter(place -> missing(shard, sale, place) > 0)
+            .filter(place -> !isArea(shard, place) || free(shard, place) > 0)
+            .filter(place -> isBlockedFor(shard, place, "")),
+        sale.blockReason());
+  }
+
+  /** Ends the blocks that were made for these sales. */
+  static List<UpdateObjects> unblock(ShardView shard, List<LaterSale> sales) {
+    return updates(
+        sales.stream()
+            .flatMap(
+                sale ->
+                    sale.places().stream()
+                        .filter(place -> isBlockedFor(shard, place, sale.blockReason()))),
+        "");
+  }
+
+  private static boolean isBlockedFor(ShardView shard, LaterPlace place, String reason) {
+    EventView event = eventOf(shard, place);
+    return event != null && !event.deleted() && event.blockReason(place.object()).equals(reason);
+  }
+
+  private static List<UpdateObjects> updates(Stream<LaterPlace> places, String blockReason) {
+    List<UpdateObjects> commands = new ArrayList<>();
+    places
+        .collect(
+            Collectors.groupingBy(
+                LaterPlace::event, Collectors.mapping(LaterPlace::object, Collectors.toList())))
+        .forEach((event, objects) -> commands.addAll(blocking(event, objects, blockReason)));
+    return commands;
+  }
+
+  /** The commands that block objects; with an empty reason, that unblock them. */
+  static List<UpdateObjects> blocking(int event, List<Integer> objects, String reason) {
+    return objects.stream()
+        .map(object -> new ObjectUpdate(object, null, reason, null, null, null))
+        .gather(Gatherers.windowFixed(Limits.OBJECTS_PER_COMMAND))
+        .map(updates -> new UpdateObjects(event, updates))
+        .toList();
+  }
+
+  /** Withholds more standing places for a sale. */
+  static RestoredBooking withhold(ShardView shard, LaterSale sale, LaterPlace place, int more) {
+    int quantity = booked(shard, place, sale.withheldAs()) + more;
+    return new RestoredBooking(place.event(), place.object(), sale.withheldAs(), quantity);
+  }
+
+  /** Releases the standing places that are withheld for a sale. */
+  static List<RestoredBooking> release(ShardView shard, LaterSale sale) {
+    return sale.places().stream()
+        .filter(place -> booked(shard, place, sale.withheldAs()) > 0)
+        .map(place -> new RestoredBooking(place.event(), place.object(), sale.withheldAs(), 0))
+        .toList();
+  }
+}

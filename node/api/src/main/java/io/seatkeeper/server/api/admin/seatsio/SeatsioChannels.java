@@ -1,0 +1,231 @@
+package io.seatkeeper.server.api.admin.seatsio;
+
+import io.seatkeeper.server.api.admin.seatsio.SeatsioConfigStore.Edit;
+import io.seatkeeper.server.api.admin.seatsio.SeatsioEventConfig.NamedChannel;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The channel routes of the Seats.io API, over the engine's channels. */
+final class SeatsioChannels {
+  static final String NO_CHANNEL = "NO_CHANNEL";
+
+  private static final Pattern KEY = Pattern.compile("[A-Za-z0-9_-]{1,64}");
+  private static final String PATH = "events/{event}/channels";
+  private static final String DEFAULT_COLOR = "#87A9CD";
+  private static final int MAX_CHANNELS = 1000;
+
+  private final SeatsioEvents events;
+  private final SeatsioConfigStore configs;
+
+  SeatsioChannels(SeatsioEvents events, SeatsioConfigStore configs) {
+    this.events = events;
+    this.configs = configs;
+  }
+
+  @FunctionalInterface
+  private interface Call {
+    Edit of(Exchange exchange) throws IOException;
+  }
+
+  List<Route> routes() {
+    return List.of(
+        route(HttpMethod.POST, "", exchange -> add(listed(SeatsioRequest.body(exchange)))),
+        route(
+            HttpMethod.POST,
+            "/replace",
+            exchange -> replace(SeatsioRequest.of(exchange).objects("channels"))),
+        route(
+            HttpMethod.POST,
+            "/{channel}",
+            exchange -> update(exchange.param("channel"), SeatsioRequest.of(exchange))),
+        route(HttpMethod.DELETE, "/{channel}", exchange -> remove(exchange.param("channel"))),
+        route(
+            HttpMethod.POST,
+            "/{channel}/objects",
+            exchange -> move(exchange.param("channel"), SeatsioRequest.of(exchange), true)),
+        route(
+            HttpMethod.DELETE,
+            "/{channel}/objects",
+            exchange -> move(exchange.param("channel"), SeatsioRequest.of(exchange), false)));
+  }
+
+  private Route route(HttpMethod method, String path, Call call) {
+    return SeatsioRequest.route(
+        method,
+        PATH + path,
+        exchange -> {
+          var _ = configs.edit(events.latestWithConfig(exchange), call.of(exchange));
+          return ApiResponse.empty(204);
+        });
+  }
+
+  private static List<SeatsioRequest> listed(Object body) {
+    return (body instanceof JsonArray many ? many.stream() : Stream.of(body))
+        .map(each -> SeatsioRequest.of("Each channel", each))
+        .toList();
+  }
+
+  /** The channels that were named here, then those that only the engine has. */
+  static List<NamedChannel> all(SeatsioEventConfig config, SeatsioInventory inventory) {
+    List<NamedChannel> all = new ArrayList<>(config.channels());
+    Set<String> unnamed = inventory.channels();
+    all.forEach(channel -> unnamed.remove(channel.key()));
+    unnamed.forEach(key -> all.add(new NamedChannel("ch_" + key, key, key, DEFAULT_COLOR, null)));
+    return all;
+  }
+
+  static List<JsonObject> documents(SeatsioEventConfig config, SeatsioInventory inventory) {
+    Map<String, List<String>> objects = inventory.objectsByChannel();
+    Map<String, Map<String, Integer>> places = inventory.placesByChannel();
+    List<JsonObject> documents = new ArrayList<>();
+    for (NamedChannel channel : all(config, inventory)) {
+      JsonObject document =
+          JsonObject.of(
+                  "id",
+                  channel.id(),
+                  "key",
+                  channel.key(),
+                  "name",
+                  channel.name(),
+                  "color",
+                  channel.color())
+              .put("objects", objects.getOrDefault(channel.key(), List.of()))
+              .put("areaPlaces", places.getOrDefault(channel.key(), Map.of()));
+      SeatsioRequest.put(document, "index", channel.index());
+      documents.add(document);
+    }
+    return documents;
+  }
+
+  static Edit replace(List<SeatsioRequest> wanted) {
+    return (config, inventory) -> {
+      Set<String> assigned = inventory.channels();
+      for (int object = 0; object < inventory.venue.objectCount(); object++) {
+        for (String key : inventory.isArea(object) ? assigned : Set.of(inventory.channel(object))) {
+          inventory.unassign(object, key);
+        }
+      }
+      return add(wanted).apply(config.withChannels(List.of()), inventory);
+    };
+  }
+
+  private static Edit add(List<SeatsioRequest> wanted) {
+    return (config, inventory) -> {
+      List<NamedChannel> channels = all(config, inventory);
+      if (channels.size() + wanted.size() > MAX_CHANNELS) {
+        throw SeatsioRequest.refusal("An event can have at most " + MAX_CHANNELS + " channels.");
+      }
+      for (SeatsioRequest request : wanted) {
+        String key = request.text("key");
+        if (!KEY.matcher(key).matches()
+            || List.of(NO_CHANNEL, SeatsioInventory.NOT_FOR_SALE).contains(key)) {
+          throw SeatsioRequest.refusal(
+              "A channel's key must be up to 64 letters, digits, _ and -, other than NO_CHANNEL and"
+                  + " not-for-sale.");
+        }
+        channels.add(
+            described(new NamedChannel("ch_" + key, key, key, DEFAULT_COLOR, null), request));
+        moveObjects(key, request, inventory, true);
+      }
+      return config.withChannels(distinct(channels));
+    };
+  }
+
+  private static NamedChannel described(NamedChannel channel, SeatsioRequest request) {
+    return new NamedChannel(
+        channel.id(),
+        channel.key(),
+        request.has("name") ? request.text("name") : channel.name(),
+        request.has("color") ? request.text("color") : channel.color(),
+        request.has("index") ? Integer.valueOf(request.number("index", 0)) : channel.index());
+  }
+
+  private static List<NamedChannel> distinct(List<NamedChannel> channels) {
+    if (channels.stream().map(NamedChannel::key).distinct().count() < channels.size()
+        || channels.stream().map(NamedChannel::name).distinct().count() < channels.size()) {
+      throw SeatsioRequest.refusal("The event already has a channel with this key or name.");
+    }
+    return channels;
+  }
+
+  private static Edit update(String key, SeatsioRequest request) {
+    return (config, inventory) -> {
+      List<NamedChannel> channels = all(config, inventory);
+      int at = indexOf(channels, key);
+      channels.set(at, described(channels.get(at), request));
+      clear(key, inventory, request.has("objects"), request.has("areaPlaces"));
+      moveObjects(key, request, inventory, true);
+      return config.withChannels(distinct(channels));
+    };
+  }
+
+  private static Edit remove(String key) {
+    return (config, inventory) -> {
+      List<NamedChannel> channels = all(config, inventory);
+      channels.remove(indexOf(channels, key));
+      clear(key, inventory, true, true);
+      return config.withChannels(channels);
+    };
+  }
+
+  private static Edit move(String key, SeatsioRequest request, boolean into) {
+    return (config, inventory) -> {
+      List<NamedChannel> channels = all(config, inventory);
+      var _ = indexOf(channels, key);
+      moveObjects(key, request, inventory, into);
+      return config.withChannels(channels);
+    };
+  }
+
+  private static int indexOf(List<NamedChannel> channels, String key) {
+    int at = channels.stream().map(NamedChannel::key).toList().indexOf(key);
+    if (at < 0) {
+      throw Problem.of(ProblemCode.PATH_UNKNOWN, "The event has no channel " + key + ".").thrown();
+    }
+    return at;
+  }
+
+  private static void clear(
+      String key, SeatsioInventory inventory, boolean objects, boolean areas) {
+    for (int object = 0; object < inventory.venue.objectCount(); object++) {
+      if (inventory.isArea(object) ? areas : objects) {
+        inventory.unassign(object, key);
+      }
+    }
+  }
+
+  private static void moveObjects(
+      String key, SeatsioRequest request, SeatsioInventory inventory, boolean into) {
+    for (String label : request.texts("objects")) {
+      int object = SeatsioInventory.indexOf(inventory.venue, label);
+      if (into) {
+        inventory.assign(object, key);
+      } else {
+        inventory.unassign(object, key);
+      }
+    }
+    request
+        .quantities("areaPlaces")
+        .forEach(
+            (label, places) -> {
+              int area = SeatsioInventory.indexOf(inventory.venue, label);
+              if (!inventory.isArea(area) || places > inventory.venue.object(area).capacity()) {
+                throw SeatsioRequest.refusal(label + " is not an area with " + places + " places.");
+              }
+              inventory.allot(area, key, inventory.places(area, key) + (into ? places : -places));
+            });
+  }
+}

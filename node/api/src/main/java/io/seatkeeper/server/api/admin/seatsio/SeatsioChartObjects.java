@@ -1,0 +1,236 @@
+package io.seatkeeper.server.api.admin.seatsio;
+
+import io.seatkeeper.core.chart.Category;
+import io.seatkeeper.core.chart.ObjectKind;
+import io.seatkeeper.core.chart.Section;
+import io.seatkeeper.core.chart.Venue;
+import io.seatkeeper.core.chart.VenueObject;
+import io.seatkeeper.server.chartdetails.ChartDetails;
+import io.seatkeeper.server.chartdetails.ChartDetails.Box;
+import io.seatkeeper.server.chartdetails.ChartDetails.DrawnTable;
+import io.seatkeeper.server.chartdetails.ChartDetails.Storey;
+import io.seatkeeper.server.charts.SeatLabelRowSplitter;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Maps the objects of a chart to the Seats.io format, without any event's state. */
+final class SeatsioChartObjects {
+  /** The field of an object info, and the seat's property in a drawing. */
+  private static final Map<String, String> MARKS =
+      Map.of(
+          "hasLiftUpArmrests",
+          "liftUpArmrests",
+          "isHearingImpaired",
+          "hearingImpaired",
+          "isSemiAmbulatorySeat",
+          "semiAmbulatorySeat",
+          "hasSignLanguageInterpretation",
+          "signLanguageInterpretation",
+          "isPlusSize",
+          "plusSize");
+
+  final Venue venue;
+  final SeatsioEventConfig config;
+  private final Details details;
+  private final SeatLabelRowSplitter rows;
+
+  /** A chart's details, by label. */
+  static final class Details {
+    private final List<DrawnTable> tables;
+    private final Map<String, Storey> sectionFloors = new HashMap<>();
+    private final Map<String, Storey> objectFloors = new HashMap<>();
+    private final Map<String, Set<String>> marks = new HashMap<>();
+    private final Map<String, DrawnTable> tablesOfChairs = new HashMap<>();
+    private final Map<String, Box> boxes = new HashMap<>();
+
+    Details(ChartDetails stored) {
+      tables = stored.tables();
+      for (Storey floor : stored.floors()) {
+        floor.sections().forEach(section -> sectionFloors.put(section, floor));
+        floor.objects().forEach(label -> objectFloors.put(label, floor));
+      }
+      stored.marks().forEach((mark, labels) -> marks.put(mark, new HashSet<>(labels)));
+      tables.forEach(
+          table -> table.chairs().forEach(chair -> tablesOfChairs.put(chair.label(), table)));
+      stored.boxes().forEach(box -> boxes.put(box.label(), box));
+    }
+  }
+
+  SeatsioChartObjects(Venue venue, Details details, SeatsioEventConfig config) {
+    this.venue = venue;
+    this.details = details;
+    this.config = config;
+    this.rows = new SeatLabelRowSplitter(venue);
+  }
+
+  /** The limits of an area that one party takes; null for other objects. */
+  @Nullable Box box(VenueObject drawn) {
+    return drawn.kind() == ObjectKind.TABLE ? details.boxes.get(drawn.label()) : null;
+  }
+
+  String type(VenueObject drawn) {
+    return drawn.kind() == ObjectKind.AREA || box(drawn) != null
+        ? "generalAdmission"
+        : drawn.kind().name().toLowerCase(Locale.ROOT);
+  }
+
+  Category category(VenueObject drawn) {
+    return config.categoryOf(venue, drawn);
+  }
+
+  Section section(VenueObject drawn) {
+    return venue.sections().get(drawn.section());
+  }
+
+  /**
+   * The chart's objects in order.
+   *
+   * @param wholeTables {@code chart} for tables as they are sold, {@code true} or {@code false} for
+   *     all as tables or as chairs, empty for both
+   */
+  List<VenueObject> all(String wholeTables) {
+    Map<String, DrawnTable> tables = new HashMap<>();
+    details.tables.forEach(table -> tables.put(table.label(), table));
+    Set<String> seen = new HashSet<>();
+    List<VenueObject> all = new ArrayList<>();
+    for (int spot = 0; spot < venue.spotCount(); spot++) {
+      VenueObject drawn = venue.drawn(spot);
+      DrawnTable table =
+          drawn.kind() == ObjectKind.TABLE
+              ? tables.get(drawn.label())
+              : details.tablesOfChairs.get(drawn.label());
+      if (table == null || wholeTables.equals("chart")) {
+        all.add(drawn);
+      } else if (seen.add(table.label())) {
+        if (!wholeTables.equals("true")) {
+          table
+              .chairs()
+              .forEach(
+                  chair ->
+                      all.add(part(drawn, chair.label(), chair.category(), ObjectKind.SEAT, 1)));
+        }
+        if (!wholeTables.equals("false")) {
+          all.add(
+              part(
+                  drawn, table.label(), table.category(), ObjectKind.TABLE, table.chairs().size()));
+        }
+      }
+    }
+    return all;
+  }
+
+  /** A table or a chair; if it is not for sale, it stands where the one for sale does. */
+  private VenueObject part(
+      VenueObject sold, String label, String category, ObjectKind kind, int capacity) {
+    int object = venue.indexOf(label);
+    int own = venue.categoryIndexOf(category);
+    return object >= 0
+        ? venue.object(object)
+        : new VenueObject(
+            label,
+            kind,
+            own < 0 ? sold.category() : own,
+            sold.section(),
+            sold.x(),
+            sold.y(),
+            sold.distance(),
+            false,
+            capacity);
+  }
+
+  JsonObject of(VenueObject drawn) {
+    int object = venue.indexOf(drawn.label());
+    Category category = category(drawn);
+    Section section = section(drawn);
+    JsonObject info =
+        names(drawn, object, section)
+            .put("label", drawn.label())
+            .put("objectType", type(drawn))
+            .put("categoryKey", category.key())
+            .put("categoryLabel", category.label())
+            .put("distanceToFocalPoint", drawn.distance() / 10.0);
+    SeatsioRequest.put(info, "section", section.label());
+    SeatsioRequest.put(info, "entrance", section.entrance());
+    SeatsioRequest.put(info, "zone", section.zone());
+    Storey floor =
+        details.objectFloors.getOrDefault(
+            drawn.label(), details.sectionFloors.get(section.label()));
+    if (floor != null) {
+      info.put("floor", JsonObject.of("name", floor.name(), "displayName", floor.displayName()));
+    }
+    Box box = box(drawn);
+    if (box != null) {
+      return area(info, drawn, true, box.minOccupancy()).put("maxOccupancy", box.maxOccupancy());
+    }
+    return switch (drawn.kind()) {
+      case SEAT -> seat(info, drawn, object);
+      case AREA -> area(info, drawn, false, 1);
+      case TABLE -> info.put("numSeats", drawn.capacity()).put("bookAsAWhole", object >= 0);
+      case BOOTH -> info;
+    };
+  }
+
+  private static JsonObject area(
+      JsonObject info, VenueObject drawn, boolean variable, int minOccupancy) {
+    return info.put("capacity", drawn.capacity())
+        .put("bookAsAWhole", variable)
+        .put("variableOccupancy", variable)
+        .put("minOccupancy", minOccupancy);
+  }
+
+  /**
+   * @param object -1 for a table or a chair that is not for sale
+   */
+  private JsonObject names(VenueObject drawn, int object, Section section) {
+    String own = without(SeatLabelRowSplitter.label(drawn), SeatLabelRowSplitter.label(section));
+    String ownId = without(drawn.label(), section.label());
+    DrawnTable table =
+        drawn.kind() == ObjectKind.SEAT ? details.tablesOfChairs.get(drawn.label()) : null;
+    String row =
+        object >= 0
+            ? rows.rowOf(object)
+            : table == null ? "" : without(table.label(), section.label());
+    JsonObject labels =
+        JsonObject.of("own", JsonObject.of("label", without(own, row), "type", type(drawn)));
+    int dash =
+        row.isEmpty() ? -1 : ownId.startsWith(row + "-") ? row.length() : ownId.lastIndexOf('-');
+    JsonObject ids = JsonObject.of("own", ownId.substring(dash + 1));
+    if (dash > 0) {
+      labels.put("parent", JsonObject.of("label", row, "type", table == null ? "row" : "table"));
+      ids.put("parent", ownId.substring(0, dash));
+    }
+    SeatsioRequest.put(labels, "section", SeatLabelRowSplitter.label(section));
+    SeatsioRequest.put(ids, "section", section.label());
+    return JsonObject.of("labels", labels, "ids", ids);
+  }
+
+  private static String without(String label, String beginning) {
+    return !beginning.isEmpty() && label.startsWith(beginning + "-")
+        ? label.substring(beginning.length() + 1)
+        : label;
+  }
+
+  private JsonObject seat(JsonObject info, VenueObject drawn, int object) {
+    int spot = object < 0 ? -1 : venue.spotOf(object);
+    int run = spot < 0 ? -1 : venue.runAt(spot);
+    if (run >= 0 && spot > venue.runStart(run)) {
+      info.put("leftNeighbour", venue.drawn(spot - 1).label());
+    }
+    if (run >= 0 && spot + 1 < venue.runEnd(run)) {
+      info.put("rightNeighbour", venue.drawn(spot + 1).label());
+    }
+    MARKS.forEach(
+        (field, mark) ->
+            info.put(field, details.marks.getOrDefault(mark, Set.of()).contains(drawn.label())));
+    return info.put("isAccessible", drawn.accessible())
+        .put("isCompanionSeat", drawn.companion())
+        .put("hasRestrictedView", drawn.restrictedView());
+  }
+}

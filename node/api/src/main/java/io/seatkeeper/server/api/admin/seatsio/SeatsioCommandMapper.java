@@ -1,0 +1,404 @@
+package io.seatkeeper.server.api.admin.seatsio;
+
+import static io.seatkeeper.server.api.inventory.context.CommandDispatcher.allowRejection;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.seatkeeper.core.command.ChannelAccess;
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.ChangePlaces;
+import io.seatkeeper.core.command.Command.HoldBestAvailable;
+import io.seatkeeper.core.command.Command.HoldObjects;
+import io.seatkeeper.core.command.Command.ReleaseObjects;
+import io.seatkeeper.core.command.Command.UpdateObjects;
+import io.seatkeeper.core.command.ObjectStatusStep;
+import io.seatkeeper.core.command.ObjectUpdate;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.core.command.Selection;
+import io.seatkeeper.core.command.TokenLease;
+import io.seatkeeper.core.engine.Limits;
+import io.seatkeeper.core.outcome.Outcome.ObjectsHeld;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.TokenLeaseConverter;
+import io.seatkeeper.server.api.admin.seatsio.SeatsioStatusChange.Target;
+import io.seatkeeper.server.auth.HoldToken;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.ProblemException;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Gatherers;
+
+/**
+ * Maps Seats.io status changes to engine commands: one per request, so that the request is atomic.
+ */
+final class SeatsioCommandMapper {
+  private static final Pattern MADE_UP = Pattern.compile("o-[0-9a-f]{32}");
+
+  /** For so long the best places are held that are booked by the next command. */
+  private static final long BRIDGE_MILLIS = 60_000;
+
+  private static final int FIRST_NOTE_PART = 1 << 16;
+
+  private final CommandDispatcher dispatcher;
+  private final TokenLeaseConverter tokenLeaseConverter;
+
+  SeatsioCommandMapper(CommandDispatcher dispatcher, TokenLeaseConverter tokenLeaseConverter) {
+    this.dispatcher = dispatcher;
+    this.tokenLeaseConverter = tokenLeaseConverter;
+  }
+
+  /** A note's text, and the object that is to have it. */
+  record Noted(EventMetadata event, int object, String text) {}
+
+  /** Whether a booking's reference is one that the node gave it. */
+  static boolean isMadeUp(String order) {
+    return MADE_UP.matcher(order).matches();
+  }
+
+  /** Carries changes out in their order; says whether that was done before, under the same key. */
+  boolean change(Exchange exchange, List<Target> targets) throws InterruptedException {
+    if (targets.isEmpty()) {
+      throw Problem.of(Rejection.NOTHING_SELECTED, "").thrown();
+    }
+    EventMetadata first = targets.getFirst().event();
+    SeatsioEvents.catchUp(first.shard());
+    if (targets.stream().anyMatch(target -> target.change().holds())) {
+      return hold(exchange, targets);
+    }
+    RequestKey key = exchange.keys().requestKey(first.group(), null);
+    List<ObjectStatusStep> steps = new ArrayList<>();
+    IdentityHashMap<SeatsioStatusChange, ChannelAccess> access = new IdentityHashMap<>();
+    targets.forEach(
+        target ->
+            addSteps(
+                target,
+                key,
+                access.computeIfAbsent(
+                    target.change(), change -> change.accessTo(eventsOf(targets))),
+                steps));
+    return send(first, key, _ -> new ChangePlaces(steps)).repeated();
+  }
+
+  private static List<EventMetadata> eventsOf(List<Target> targets) {
+    return targets.stream().map(Target::event).distinct().toList();
+  }
+
+  /**
+   * The engine checks neither the previous status of an area's places nor the channel of a release.
+   */
+  private static void requireAllowed(Target target, SeatsioObjectState now) {
+    SeatsioStatusChange change = target.change();
+    boolean frees = change.status().equals("free");
+    if (target.isArea()) {
+      change.requirePrevious(
+          change.token() != null ? "held" : frees ? "booked" : "free", target.label());
+    } else if (frees && change.token() == null && !change.opens(now.channel())) {
+      throw Problem.of(Rejection.CHANNEL_NOT_ALLOWED, target.label()).thrown();
+    }
+  }
+
+  private static void addSteps(
+      Target target, RequestKey key, ChannelAccess access, List<ObjectStatusStep> steps) {
+    SeatsioStatusChange change = target.change();
+    SeatsioObjectState now = SeatsioObjectState.of(target.event(), target.object());
+    requireAllowed(target, now);
+    boolean fits =
+        !change.orderId().isEmpty() && change.orderId().length() <= Limits.ORDER_CHARACTERS;
+    String order =
+        fits
+            ? change.orderId()
+            : "o-"
+                + HexFormat.of().toHexDigits(key.identityHigh())
+                + HexFormat.of().toHexDigits(key.identityLow());
+    // An area counts its places, and knows no other status than booked.
+    String status = target.isArea() && !change.status().equals("free") ? "booked" : change.status();
+    String note =
+        note(
+            target,
+            now,
+            status,
+            order,
+            fits && status.equals("booked") && !target.isArea() ? "" : change.orderId());
+    Map<String, Integer> owners =
+        target.isArea() && status.equals("free") && change.token() == null
+            ? owners(target, now, order, steps)
+            : Map.of(order, target.quantity());
+    owners.forEach(
+        (owner, quantity) ->
+            steps.add(
+                new ObjectStatusStep(
+                    target.event().number(),
+                    target.object(),
+                    quantity,
+                    status,
+                    change.tokenNumber(),
+                    owner,
+                    access,
+                    change.allowedPrevious(),
+                    change.rejectedPrevious(),
+                    note)));
+  }
+
+  /** There an area's places have no owners: those of the order go first, then anybody's. */
+  private static Map<String, Integer> owners(
+      Target target, SeatsioObjectState area, String order, List<ObjectStatusStep> before) {
+    Map<String, Integer> booked = new LinkedHashMap<>(Map.of(order, 0));
+    area.shares().stream()
+        .filter(share -> target.change().opens(share.channel()))
+        .forEach(share -> booked.merge(share.order(), share.quantity(), Integer::sum));
+    before.stream()
+        .filter(
+            step ->
+                step.event() == target.event().number()
+                    && step.object() == target.object()
+                    && step.frees()
+                    && step.token() == 0)
+        .forEach(step -> booked.merge(step.order(), -step.quantity(), Integer::sum));
+    Map<String, Integer> owners = new LinkedHashMap<>();
+    int left = target.quantity();
+    for (Map.Entry<String, Integer> owner : booked.entrySet()) {
+      int taken = Math.min(left, owner.getValue());
+      if (taken > 0) {
+        owners.put(owner.getKey(), taken);
+        left -= taken;
+      }
+    }
+    if (left > 0
+        && area.shares().stream().anyMatch(share -> !target.change().opens(share.channel()))) {
+      throw Problem.of(Rejection.CHANNEL_NOT_ALLOWED, target.label()).thrown();
+    }
+    if (left > 0) {
+      // The engine refuses this, unless it remembers the request.
+      owners.merge(order, left, Integer::sum);
+    }
+    return owners;
+  }
+
+  private static String note(
+      Target target, SeatsioObjectState now, String status, String order, String orderId) {
+    SeatsioStatusChange change = target.change();
+    JsonObject extraData =
+        target.extraData() == null && change.keepsExtraData()
+            ? now.note(target.event().venue()).extraData()
+            : target.extraData();
+    HoldToken token = change.holds() && !target.isArea() ? change.token() : null;
+    String text =
+        new SeatsioObjectNote(
+                target.isArea() ? "" : SeatsioObjectNote.about(status, change.tokenNumber(), order),
+                orderId,
+                target.ticketType(),
+                extraData,
+                token == null
+                    ? List.of()
+                    : List.of(token.lease().deadlineLogMillis(), token.holdMillis()),
+                target.party())
+            .text();
+    if (text.getBytes(UTF_8).length > Limits.EXTRA_DATA_BYTES) {
+      throw Problem.of(Rejection.EXTRA_DATA_TOO_LONG, target.label()).thrown();
+    }
+    return text;
+  }
+
+  private boolean hold(Exchange exchange, List<Target> targets) throws InterruptedException {
+    SeatsioStatusChange change = targets.getFirst().change();
+    EventMetadata first = targets.getFirst().event();
+    RequestKey key = exchange.keys().requestKey(first.group(), null);
+    boolean repeated = first.shard().read(view -> view.outcomeOf(key)) != null;
+    Map<Integer, Map<Integer, Integer>> wanted = new LinkedHashMap<>();
+    List<Noted> notes = new ArrayList<>();
+    for (Target target : targets) {
+      SeatsioStatusChange its = target.change();
+      if (!its.holds()
+          || its.tokenNumber() != change.tokenNumber()
+          || !its.access().equals(change.access())) {
+        throw SeatsioRequest.refusal(
+            "A batch that holds objects must contain only holds, with one token and the same"
+                + " channels. Send the rest in another request.");
+      }
+      SeatsioObjectState now = SeatsioObjectState.of(target.event(), target.object());
+      if (!repeated) {
+        its.requirePrevious(target.isArea() ? "free" : now.status(), target.label());
+      }
+      notes.add(heldNote(target, now));
+      if (now.token() != change.tokenNumber()) {
+        wanted
+            .computeIfAbsent(target.event().number(), _ -> new LinkedHashMap<>())
+            .merge(target.object(), target.quantity(), target.isArea() ? Integer::sum : Math::max);
+      }
+    }
+    List<Selection> selections =
+        wanted.entrySet().stream().map(each -> selection(each.getKey(), each.getValue())).toList();
+    HoldToken token = Objects.requireNonNull(change.token());
+    if (!selections.isEmpty()) {
+      ChannelAccess access = change.accessTo(eventsOf(targets));
+      repeated =
+          send(first, key, at -> new HoldObjects(lease(at.shard(), token), selections, access))
+              .repeated();
+    }
+    keepOnHeld(exchange, notes);
+    return repeated;
+  }
+
+  private static Noted heldNote(Target target, SeatsioObjectState now) {
+    return new Noted(
+        target.event(), target.object(), note(target, now, "held", "", target.change().orderId()));
+  }
+
+  private static Selection selection(int event, Map<Integer, Integer> quantities) {
+    return Selection.withQuantities(
+        event,
+        quantities.keySet().stream().mapToInt(Integer::intValue).toArray(),
+        quantities.values().stream().mapToInt(Integer::intValue).toArray());
+  }
+
+  /** Writes notes on objects, with one command for each 100 of an event. */
+  void keep(Exchange exchange, List<Noted> notes) throws InterruptedException {
+    Map<EventMetadata, Map<Integer, ObjectUpdate>> updates = new LinkedHashMap<>();
+    notes.forEach(
+        note ->
+            updates
+                .computeIfAbsent(note.event, _ -> new LinkedHashMap<>())
+                .put(
+                    note.object, new ObjectUpdate(note.object, null, null, null, null, note.text)));
+    int part = FIRST_NOTE_PART;
+    for (Map.Entry<EventMetadata, Map<Integer, ObjectUpdate>> each : updates.entrySet()) {
+      for (List<ObjectUpdate> some :
+          each.getValue().values().stream()
+              .gather(Gatherers.windowFixed(Limits.OBJECTS_PER_COMMAND))
+              .toList()) {
+        send(
+            each.getKey(),
+            exchange.keys().requestKey(each.getKey().group(), null, part++),
+            at -> new UpdateObjects(at.number(), some));
+      }
+    }
+  }
+
+  /** Places are held by now: their clients must not hear that nothing was done, and hold twice. */
+  private void keepOnHeld(Exchange exchange, List<Noted> notes) throws InterruptedException {
+    try {
+      keep(exchange, notes);
+    } catch (ProblemException refused) {
+      throw refused.problem().status() == 503
+          ? Problem.of(
+                  ProblemCode.OUTCOME_UNKNOWN,
+                  "The objects are held, but their extra data may not have been saved. Read them"
+                      + " again.")
+              .thrown()
+          : refused;
+    }
+  }
+
+  /**
+   * Gives the best places a status. They are held first, so that nobody else takes them meanwhile.
+   */
+  List<Target> changeBest(
+      Exchange exchange,
+      EventMetadata event,
+      SeatsioStatusChange change,
+      SeatsioBestAvailable available)
+      throws InterruptedException {
+    change.requirePrevious("free", "the best available objects");
+    RequestKey key = exchange.keys().requestKey(event.group(), null, 1);
+    HoldToken token =
+        change.holds()
+            ? Objects.requireNonNull(change.token())
+            : exchange
+                .credential()
+                .tokens()
+                .again(key.identityLow() | 1, tokenLeaseConverter.nowMillis(), BRIDGE_MILLIS, "");
+    Selection found = holdBest(exchange, event, token, change, available);
+    List<Target> targets = available.targets(event, found, change.heldBy(token));
+    try {
+      if (change.holds()) {
+        keepOnHeld(
+            exchange,
+            targets.stream()
+                .map(target -> heldNote(target, SeatsioObjectState.of(event, target.object())))
+                .toList());
+      } else {
+        change(exchange, targets);
+      }
+      return targets;
+    } catch (ProblemException refused) {
+      if (refused.problem().status() < 500) {
+        // A rejection means that nothing is held any more.
+        var _ =
+            allowRejection(
+                () ->
+                    dispatcher.submit(
+                        event,
+                        _ ->
+                            Request.unkeyed(
+                                new ReleaseObjects(token.lease().token(), "", List.of(found)))));
+      }
+      throw refused;
+    }
+  }
+
+  private Selection holdBest(
+      Exchange exchange,
+      EventMetadata event,
+      HoldToken token,
+      SeatsioStatusChange change,
+      SeatsioBestAvailable available)
+      throws InterruptedException {
+    RequestKey key = exchange.keys().requestKey(event.group(), null, 1);
+    List<String> sections = available.sections().isEmpty() ? List.of("") : available.sections();
+    for (String section : sections) {
+      try {
+        Reply reply =
+            send(
+                event,
+                key,
+                at ->
+                    new HoldBestAvailable(
+                        lease(at.shard(), token),
+                        at.number(),
+                        available.number(),
+                        available.categories(),
+                        section.isEmpty() ? null : section,
+                        available.zone().isEmpty() ? null : available.zone(),
+                        available.accessible(),
+                        true,
+                        true,
+                        true,
+                        change.accessTo(List.of(event))));
+        return ((ObjectsHeld) reply.outcome()).selections().getFirst();
+      } catch (ProblemException refused) {
+        if (!refused.problem().is(Rejection.NO_BEST_AVAILABLE)) {
+          throw refused;
+        }
+      }
+    }
+    throw Problem.of(Rejection.NO_BEST_AVAILABLE, "").thrown();
+  }
+
+  /** A token that another shard has registered may not have arrived at this node yet. */
+  private TokenLease lease(Shard shard, HoldToken token) {
+    if (token.lease().deadlineLogMillis() == 0
+        && shard.read(view -> view.token(token.lease().token())) == null) {
+      tokenLeaseConverter.shards().ofEvents().forEach(SeatsioEvents::catchUp);
+    }
+    return tokenLeaseConverter.in(shard, token);
+  }
+
+  private Reply send(EventMetadata event, RequestKey key, Function<EventMetadata, Command> command)
+      throws InterruptedException {
+    return dispatcher.submit(event, at -> new Request(command.apply(at), key));
+  }
+}

@@ -1,0 +1,101 @@
+package io.seatkeeper.server.api.admin.seatsio;
+
+import io.seatkeeper.core.command.Command.UpdateObjects;
+import io.seatkeeper.core.command.ObjectUpdate;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.engine.Limits;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore;
+import io.seatkeeper.server.api.inventory.documents.DocumentStores;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.DocumentOwner.OnDeletion;
+import io.seatkeeper.server.lifecycle.DocumentOwner.OnNewDate;
+import io.seatkeeper.server.lifecycle.OnGoLive;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.ProblemException;
+import java.util.List;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+
+/** Stores and edits the channels, for-sale configuration and categories of events. */
+public final class SeatsioConfigStore {
+
+  public static final DocumentKind<SeatsioEventConfig> KIND =
+      new DocumentKind<>(
+          "seatsioconfig/",
+          SeatsioEventConfig.class,
+          SeatsioEventConfig.NONE,
+          new DocumentOwner.EventKey(OnNewDate.COPY, OnDeletion.DELETE),
+          OnGoLive.COPY,
+          OnRestore.ROLL_BACK,
+          Archiving.WITH_EVENT,
+          QuotaClass.NORMAL);
+
+  private final CommandDispatcher dispatcher;
+  private final DocumentStore<SeatsioEventConfig> documents;
+
+  /** Edits read before they write, so those of one event take turns. */
+  private final List<ReentrantLock> locks = Stream.generate(ReentrantLock::new).limit(64).toList();
+
+  /** Changes an inventory, and returns the configuration that goes with it. */
+  @FunctionalInterface
+  interface Edit {
+    SeatsioEventConfig apply(SeatsioEventConfig config, SeatsioInventory inventory);
+  }
+
+  public SeatsioConfigStore(CommandDispatcher dispatcher, DocumentStores stores) {
+    this.dispatcher = dispatcher;
+    this.documents = stores.of(KIND);
+  }
+
+  SeatsioEventConfig of(EventMetadata event) {
+    return documents.of(event.workspace(), event.key()).record();
+  }
+
+  /** Rejects an edit that cannot be applied, and changes nothing. */
+  static void check(Edit edit, SeatsioEventConfig config, SeatsioInventory inventory) {
+    var _ = edit.apply(config, inventory);
+    var _ = inventory.updates();
+  }
+
+  /** The engine changes 100 objects per command, so a larger edit is not atomic. */
+  SeatsioEventConfig edit(EventMetadata event, Edit edit) throws InterruptedException {
+    ReentrantLock lock = locks.get(event.number() % locks.size());
+    lock.lockInterruptibly();
+    boolean begun = false;
+    try {
+      DocumentStore.Kept<SeatsioEventConfig> kept = documents.of(event.workspace(), event.key());
+      SeatsioInventory inventory = SeatsioInventory.of(event);
+      SeatsioEventConfig next = edit.apply(kept.record(), inventory);
+      for (List<ObjectUpdate> some :
+          inventory.updates().stream()
+              .gather(Gatherers.windowFixed(Limits.OBJECTS_PER_COMMAND))
+              .toList()) {
+        dispatcher.submit(event, Request.unkeyed(new UpdateObjects(event.number(), some)));
+        begun = true;
+      }
+      if (!next.equals(kept.record())) {
+        documents.store(event.workspace(), event.key(), kept.revision(), next);
+      }
+      return next;
+    } catch (ProblemException refused) {
+      // Their clients retry after an overload, and would add an area's places twice.
+      throw begun
+          ? Problem.of(
+                  ProblemCode.OUTCOME_UNKNOWN,
+                  "The change was applied only in part. Retrieve the event, and send what is"
+                      + " missing.")
+              .thrown()
+          : refused;
+    } finally {
+      lock.unlock();
+    }
+  }
+}

@@ -1,0 +1,279 @@
+package io.seatkeeper.server.api.admin.seatsio;
+
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.CreateEvent;
+import io.seatkeeper.core.command.Command.UpdateEvent;
+import io.seatkeeper.core.command.EventSettings;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.core.command.SettingsChange;
+import io.seatkeeper.core.engine.Limits;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.ChartView;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.SetupListener;
+import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
+import io.seatkeeper.server.api.admin.events.DeletedEventDocuments;
+import io.seatkeeper.server.api.admin.events.EventDeleter;
+import io.seatkeeper.server.api.admin.events.EventShardAssigner;
+import io.seatkeeper.server.api.inventory.salesrules.PromoCodeStore;
+import io.seatkeeper.server.api.admin.seatsio.SeatsioEvents.Outer;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.problem.Problem;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.time.DateTimeException;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/** The event routes of the Seats.io API: create, read, rename and delete. */
+final class SeatsioEventEndpoints {
+  private static final int MAX_AT_ONCE = 100;
+  private static final int KEY_CHARACTERS = 256;
+
+  /** A token may hold a whole block there, and is given more time at will. */
+  private static final EventSettings SETTINGS =
+      new EventSettings(
+          0,
+          Limits.OBJECTS_PER_TOKEN,
+          EventSettings.DEFAULT.maxHoldMillis(),
+          Limits.EXTENSIONS,
+          SeatsioHoldTokens.LONGEST.toMillis());
+
+  private final ShardRouter shards;
+  private final SetupListener setups;
+  private final EventDirectory eventDirectory;
+  private final CommandDispatcher dispatcher;
+  private final SeatsioEvents events;
+  private final SeatsioConfigStore configs;
+  private final EventShardAssigner assigner;
+  private final DeletedEventDocuments documents;
+
+  SeatsioEventEndpoints(
+      ShardRouter shards,
+      SetupListener setups,
+      EventDirectory eventDirectory,
+      CommandDispatcher dispatcher,
+      SeatsioEvents events,
+      SeatsioConfigStore configs,
+      DeletedEventDocuments documents) {
+    this.shards = shards;
+    this.setups = setups;
+    this.eventDirectory = eventDirectory;
+    this.dispatcher = dispatcher;
+    this.configs = configs;
+    this.events = events;
+    this.documents = documents;
+    this.assigner = new EventShardAssigner(shards, eventDirectory, dispatcher, setups);
+  }
+
+  List<Route> routes() {
+    return List.of(
+        SeatsioRequest.route(HttpMethod.POST, "events", this::createOne),
+        SeatsioRequest.route(
+            HttpMethod.POST, "events/actions/create-multiple", this::createSeveral),
+        SeatsioRequest.route(
+            HttpMethod.GET,
+            "events",
+            exchange ->
+                SeatsioPagination.of(
+                    exchange,
+                    events.all(exchange.credential().workspace()),
+                    SeatsioEvents.Listed::number,
+                    event -> events.document(events.find(event)))),
+        SeatsioRequest.route(
+            HttpMethod.GET,
+            "events/{event}",
+            exchange -> SeatsioRequest.answer(events.document(events.latestWithConfig(exchange)))),
+        SeatsioRequest.route(HttpMethod.POST, "events/{event}", this::update),
+        SeatsioRequest.route(HttpMethod.DELETE, "events/{event}", this::delete));
+  }
+
+  private ApiResponse createOne(Exchange exchange) throws IOException, InterruptedException {
+    SeatsioRequest request = SeatsioRequest.of(exchange);
+    return SeatsioRequest.answer(
+        create(exchange, request.text("chartKey"), List.of(request)).getJsonObject(0));
+  }
+
+  private ApiResponse createSeveral(Exchange exchange) throws IOException, InterruptedException {
+    SeatsioRequest request = SeatsioRequest.of(exchange);
+    List<SeatsioRequest> wanted = request.objects("events");
+    if (wanted.isEmpty() || wanted.size() > MAX_AT_ONCE) {
+      throw SeatsioRequest.refusal("Provide 1 to " + MAX_AT_ONCE + " events.");
+    }
+    return SeatsioRequest.answer(
+        JsonObject.of("events", create(exchange, request.text("chartKey"), wanted)));
+  }
+
+  /** Looks at all first: what can be foreseen leaves no half of them. */
+  private JsonArray create(Exchange exchange, String chart, List<SeatsioRequest> wanted)
+      throws InterruptedException {
+    String workspace = exchange.credential().workspace();
+    events.catchUpAll();
+    ChartView drawn = shards.catalogue().read(view -> view.chart(workspace, chart));
+    if (drawn == null) {
+      throw Problem.of(Rejection.CHART_UNKNOWN, chart).thrown();
+    }
+    List<Outer> outers = new ArrayList<>();
+    for (SeatsioRequest request : wanted) {
+      RequestKey key = exchange.keys().requestKey(workspace, null, outers.size());
+      String given = request.text("eventKey");
+      Outer outer =
+          new Outer(
+              given.isEmpty() ? new UUID(key.identityHigh(), key.identityLow()).toString() : given,
+              date(request),
+              request.text("name").isEmpty());
+      EventMetadata there = events.known(workspace, outer.key());
+      if (there != null && there.shard().read(view -> view.outcomeOf(key)) == null) {
+        throw Problem.of(Rejection.EVENT_EXISTS, outer.key()).thrown();
+      }
+      if (outers.stream().anyMatch(other -> other.key().equals(outer.key()))) {
+        throw SeatsioRequest.refusal("Duplicate event keys are not allowed");
+      }
+      requireSupported(request);
+      if (isConfigured(request)) {
+        SeatsioConfigStore.check(
+            configured(request),
+            SeatsioEventConfig.NONE,
+            new SeatsioInventory(drawn.venue(), null));
+      }
+      outers.add(outer);
+    }
+    JsonArray made = new JsonArray();
+    for (Outer outer : outers) {
+      SeatsioRequest request = wanted.get(made.size());
+      String name = request.text("name");
+      RequestKey key = exchange.keys().requestKey(workspace, null, made.size());
+      EventMetadata event =
+          dispatcher.whileMoving(() -> create(workspace, chart, outer, name, key));
+      if (isConfigured(request)) {
+        var _ = configs.edit(event, configured(request));
+      }
+      made.add(events.document(event));
+    }
+    return made;
+  }
+
+  private EventMetadata create(
+      String workspace, String chart, Outer outer, String name, RequestKey key)
+      throws InterruptedException {
+    String inner = SeatsioEvents.inner(workspace, outer.key());
+    EventShardAssigner.Place place = assigner.prepare(workspace, inner, chart, 0);
+    events.keep(workspace, inner, outer);
+    CreateEvent command =
+        new CreateEvent(
+            workspace,
+            inner,
+            name.isEmpty() ? outer.key() : name,
+            chart,
+            place.chartVersion(),
+            SETTINGS);
+    Reply reply = dispatcher.submit(place.shard(), new Request(command, key));
+    setups.carriedOut(command);
+    EventMetadata metadata = eventDirectory.find(WorkspaceScope.of(workspace), inner);
+    if (!reply.repeated()) {
+      documents.makeWay(metadata);
+    }
+    return metadata;
+  }
+
+  private static boolean isConfigured(SeatsioRequest request) {
+    return Stream.of("channels", "forSaleConfig", "categories", "objectCategories")
+        .anyMatch(request.json()::containsKey);
+  }
+
+  private static SeatsioConfigStore.Edit configured(SeatsioRequest request) {
+    return (before, inventory) -> {
+      SeatsioEventConfig config = before.withCategories(request, inventory.venue);
+      JsonObject forSale = request.object("forSaleConfig");
+      if (forSale != null) {
+        SeatsioRequest listed = new SeatsioRequest(forSale);
+        config = config.withForSale(SeatsioForSale.read(listed, listed.flag("forSale")));
+      }
+      config = SeatsioForSale.reapply(config, inventory);
+      return request.has("channels")
+          ? SeatsioChannels.replace(request.objects("channels")).apply(config, inventory)
+          : config;
+    };
+  }
+
+  private static void requireSupported(SeatsioRequest request) {
+    request.refuse("It has no seasons.", "isInThePast", "forSalePropagated");
+    JsonObject tables = request.object("tableBookingConfig");
+    if (tables != null && !"INHERIT".equals(tables.getValue("mode"))) {
+      request.refuse(
+          "The chart defines how tables are sold: import another one for this event.",
+          "tableBookingConfig");
+    }
+    if (Math.max(request.text("eventKey").length(), request.text("name").length())
+        > KEY_CHARACTERS) {
+      throw SeatsioRequest.refusal(
+          "An event's key and name can have at most " + KEY_CHARACTERS + " characters.");
+    }
+  }
+
+  private static String date(SeatsioRequest request) {
+    try {
+      return request.has("date") ? LocalDate.parse(request.text("date")).toString() : "";
+    } catch (DateTimeException _) {
+      throw SeatsioRequest.refusal("The date must be in the format 2027-03-05.");
+    }
+  }
+
+  private ApiResponse update(Exchange exchange) throws IOException, InterruptedException {
+    SeatsioRequest request = SeatsioRequest.of(exchange);
+    EventMetadata metadata = events.latestWithConfig(exchange);
+    Outer outer = events.outer(metadata);
+    requireSupported(request);
+    if (request.has("eventKey") && !request.text("eventKey").equals(outer.key())) {
+      throw SeatsioRequest.refusal(
+          "An event's key cannot be changed, because tickets and links contain it. Change its name"
+              + " instead.");
+    }
+    Outer next =
+        new Outer(
+            outer.key(),
+            request.has("date") ? date(request) : outer.date(),
+            outer.unnamed() && !request.has("name"));
+    if (!PromoCodeStore.pricesOf(metadata).isFree()) {
+      request.refuse(
+          "The event has prices, which follow the chart's categories: change those in the chart"
+              + " editor.",
+          "objectCategories");
+    }
+    if (isConfigured(request)) {
+      var _ = configs.edit(metadata, configured(request));
+    }
+    if (!next.equals(outer)) {
+      events.keep(metadata.workspace(), metadata.key(), next);
+    }
+    if (request.has("name")) {
+      send(metadata, new UpdateEvent(metadata.number(), request.text("name"), SettingsChange.NONE));
+    }
+    return ApiResponse.empty(204);
+  }
+
+  /** There an event goes whatever is booked; here it can be brought back for a month. */
+  private ApiResponse delete(Exchange exchange) throws InterruptedException {
+    EventMetadata metadata = events.latest(exchange);
+    documents.requireDone(metadata);
+    new EventDeleter(dispatcher).delete(metadata, false);
+    documents.leave(metadata);
+    return ApiResponse.empty(204);
+  }
+
+  private void send(EventMetadata metadata, Command command) throws InterruptedException {
+    dispatcher.submit(metadata, Request.unkeyed(command));
+  }
+}

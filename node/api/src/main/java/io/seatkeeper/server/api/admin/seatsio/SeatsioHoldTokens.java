@@ -1,0 +1,216 @@
+package io.seatkeeper.server.api.admin.seatsio;
+
+import io.seatkeeper.core.command.Command.EndToken;
+import io.seatkeeper.core.command.Command.ExtendToken;
+import io.seatkeeper.core.command.Command.SetTokenDeadline;
+import io.seatkeeper.core.command.GroupState;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.TokenLease;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.version.VersionedFeature;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.HoldTokenState;
+import io.seatkeeper.server.api.inventory.context.TokenLeaseConverter;
+import io.seatkeeper.server.auth.HoldToken;
+import io.seatkeeper.server.auth.HoldTokenSigner;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.ProblemException;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * The hold token routes of the Seats.io API. They use our hold tokens, so that a map and a shop's
+ * server can share one.
+ */
+final class SeatsioHoldTokens {
+  static final Duration LONGEST = Duration.ofHours(2);
+  private static final int USUAL_MINUTES = 15;
+
+  private final ShardRouter shards;
+  private final CommandDispatcher dispatcher;
+  private final TokenLeaseConverter tokenLeaseConverter;
+  private final SecureRandom random = new SecureRandom();
+
+  SeatsioHoldTokens(
+      ShardRouter shards, CommandDispatcher dispatcher, TokenLeaseConverter tokenLeaseConverter) {
+    this.shards = shards;
+    this.dispatcher = dispatcher;
+    this.tokenLeaseConverter = tokenLeaseConverter;
+  }
+
+  List<Route> routes() {
+    return List.of(
+        SeatsioRequest.route(HttpMethod.POST, "hold-tokens", this::make),
+        SeatsioRequest.route(HttpMethod.GET, "hold-tokens/{token}", this::read),
+        SeatsioRequest.route(HttpMethod.POST, "hold-tokens/{token}", this::expire));
+  }
+
+  /**
+   * The text of a token whose deadline only the shards know. It depends on nothing that changes, so
+   * it can be written again from the token's number.
+   */
+  static HoldToken registered(HoldTokenSigner signer, long number, String buyer) {
+    long usual = Duration.ofMinutes(USUAL_MINUTES).toMillis();
+    return signer.again(number, -usual, usual, buyer);
+  }
+
+  private ApiResponse make(Exchange exchange) throws IOException, InterruptedException {
+    long millis = millis(SeatsioRequest.of(exchange), 1);
+    HoldTokenSigner signer = exchange.credential().tokens();
+    HoldToken token = signer.make(random, tokenLeaseConverter.nowMillis(), millis, "");
+    Shard home = home(exchange);
+    if (!registers(home)) {
+      return document(exchange, token.text(), millis);
+    }
+    long end = wallMillis() + millis;
+    setDeadline(home, token, millis);
+    return document(
+        exchange, registered(signer, token.lease().token(), "").text(), end - wallMillis());
+  }
+
+  /** The shard of the workspace's Seats.io events. Others learn a token from it. */
+  private Shard home(Exchange exchange) {
+    String group = exchange.credential().workspace();
+    List<Shard> all = shards.ofEvents();
+    return all.size() == 1
+        ? all.getFirst()
+        : all.stream()
+            .filter(
+                shard ->
+                    shard.read(
+                        view ->
+                            view.group(group).state() == GroupState.ACTIVE
+                                && view.events(group).stream()
+                                    .anyMatch(event -> event.group().equals(group))))
+            .findFirst()
+            .orElse(all.getFirst());
+  }
+
+  private static boolean registers(Shard shard) {
+    return VersionedFeature.TOKEN_DEADLINES.isIn(shard.read(ShardView::behaviourVersion));
+  }
+
+  private void setDeadline(Shard shard, HoldToken token, long millis) throws InterruptedException {
+    TokenLease lease = token.lease();
+    dispatcher.submit(
+        shard,
+        Request.unkeyed(
+            new SetTokenDeadline(
+                new TokenLease(
+                    lease.token(), lease.workspace(), shard.logMillis() + millis, lease.buyer()))));
+  }
+
+  /** A text that is no token names nothing. */
+  private static HoldToken named(Exchange exchange) {
+    try {
+      return exchange.holdToken(exchange.param("token"));
+    } catch (ProblemException _) {
+      throw Problem.of(ProblemCode.PATH_UNKNOWN, "There is no such hold token.").thrown();
+    }
+  }
+
+  /**
+   * How long a token is to live. It ends in the middle of a second, so that its end is the same
+   * second whenever it is worked out again.
+   */
+  private long millis(SeatsioRequest request, int leastMinutes) {
+    int minutes = request.number("expiresInMinutes", USUAL_MINUTES);
+    if (minutes < leastMinutes || minutes > LONGEST.toMinutes()) {
+      throw SeatsioRequest.refusal(
+          "expiresInMinutes must be from %d to %d.".formatted(leastMinutes, LONGEST.toMinutes()));
+    }
+    return minutes == 0
+        ? 0
+        : Duration.ofMinutes(minutes).toMillis() - Math.floorMod(wallMillis() - 500, 1000);
+  }
+
+  private long wallMillis() {
+    return shards.catalogue().status().wallMillis();
+  }
+
+  private ApiResponse read(Exchange exchange) {
+    HoldToken token = named(exchange);
+    return document(exchange, token.text(), remainingMillis(token, lives(token)));
+  }
+
+  private List<HoldTokenState> lives(HoldToken token) {
+    shards.ofEvents().forEach(SeatsioEvents::catchUp);
+    return HoldTokenState.of(shards, token.lease().token(), null);
+  }
+
+  private long remainingMillis(HoldToken token, List<HoldTokenState> lives) {
+    long remaining =
+        HoldTokenState.deciding(lives).stream()
+            .mapToLong(HoldTokenState::remainingMillis)
+            .min()
+            .orElseGet(() -> token.lease().deadlineLogMillis() - tokenLeaseConverter.nowMillis());
+    if (remaining <= 0 || lives.stream().anyMatch(HoldTokenState::ended)) {
+      throw Problem.of(ProblemCode.PATH_UNKNOWN, "The hold token has expired. Create a new one.")
+          .thrown();
+    }
+    return remaining;
+  }
+
+  private ApiResponse expire(Exchange exchange) throws IOException, InterruptedException {
+    SeatsioRequest request = SeatsioRequest.of(exchange);
+    HoldToken token = named(exchange);
+    List<HoldTokenState> lives = lives(token);
+    long remaining = remainingMillis(token, lives);
+    long wanted = millis(request, 0);
+    long number = token.lease().token();
+    if (wanted == 0) {
+      for (Shard shard : shards.ofEvents()) {
+        dispatcher.submit(
+            shard, Request.unkeyed(new EndToken(tokenLeaseConverter.in(shard, token))));
+      }
+      return document(exchange, token.text(), 0);
+    }
+    if (lives.isEmpty() && !registers(home(exchange))) {
+      // Before behaviour version 21, the deadline of a token that has held nothing is in its text.
+
+      HoldToken other =
+          exchange
+              .credential()
+              .tokens()
+              .again(number, tokenLeaseConverter.nowMillis(), wanted, token.lease().buyer());
+      return document(exchange, other.text(), wanted);
+    }
+    long end = wallMillis() + wanted;
+    for (Shard shard :
+        lives.isEmpty()
+            ? List.of(home(exchange))
+            : lives.stream().map(HoldTokenState::shard).toList()) {
+      if (wanted > remaining && !registers(shard)) {
+        dispatcher.submit(
+            shard, Request.unkeyed(new ExtendToken(number, shard.logMillis() + wanted)));
+      } else {
+        setDeadline(shard, token, wanted);
+      }
+    }
+    return document(exchange, token.text(), end - wallMillis());
+  }
+
+  private ApiResponse document(Exchange exchange, String token, long remainingMillis) {
+    return SeatsioRequest.answer(
+        JsonObject.of(
+            "holdToken",
+            token,
+            "expiresAt",
+            Instant.ofEpochSecond((wallMillis() + remainingMillis) / 1000).toString(),
+            "expiresInSeconds",
+            remainingMillis / 1000,
+            "workspaceKey",
+            exchange.credential().workspace()));
+  }
+}

@@ -1,0 +1,78 @@
+package io.seatkeeper.server.api.admin.seatsio;
+
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Object fields that Seats.io has and the engine does not, stored in the object's extra data. An
+ * expiring hold does not remove the note, so each note records the state it belongs to and applies
+ * only in that state.
+ *
+ * @param about the status, and its token or order; empty in areas
+ * @param lease the deadline and the length in the text of the token that holds; empty for none
+ * @param quantity the size of the party in a box; 0 for other objects
+ */
+record SeatsioObjectNote(
+    String about,
+    String orderId,
+    String ticketType,
+    @Nullable JsonObject extraData,
+    List<Long> lease,
+    int quantity) {
+  static final SeatsioObjectNote NONE = new SeatsioObjectNote("", "", "", null, List.of(), 0);
+
+  private static final String MARK = "seatsio";
+
+  /** Names a state of a seat. */
+  static String about(String status, long token, String order) {
+    return switch (status) {
+      case "held" -> status + " " + Long.toHexString(token);
+      case "booked" -> status + " " + order;
+      default -> status;
+    };
+  }
+
+  /** The note in an object's extra data, if it is about a state. */
+  static SeatsioObjectNote in(String text, String about) {
+    if (!text.startsWith("{\"" + MARK + "\":")) {
+      return NONE;
+    }
+    try {
+      JsonObject json = new JsonObject(text);
+      List<Long> lease =
+          json.getJsonArray("lease", JsonArray.of()).stream()
+              .map(each -> ((Number) each).longValue())
+              .toList();
+      return about.equals(json.getString(MARK))
+          ? new SeatsioObjectNote(
+              about,
+              json.getString("orderId", ""),
+              json.getString("ticketType", ""),
+              json.getJsonObject("extraData"),
+              lease,
+              json.getInteger("quantity", 0))
+          : NONE;
+    } catch (DecodeException | ClassCastException _) {
+      // An organiser's own text that only begins like a note.
+      return NONE;
+    }
+  }
+
+  SeatsioObjectNote with(String state, @Nullable JsonObject data) {
+    return new SeatsioObjectNote(state, orderId, ticketType, data, lease, quantity);
+  }
+
+  /** As extra data; empty when it says nothing. */
+  String text() {
+    JsonObject json = JsonObject.of(MARK, about);
+    SeatsioRequest.put(json, "orderId", orderId);
+    SeatsioRequest.put(json, "ticketType", ticketType);
+    SeatsioRequest.put(json, "extraData", extraData);
+    SeatsioRequest.put(json, "lease", lease.isEmpty() ? null : lease);
+    SeatsioRequest.put(json, "quantity", quantity == 0 ? null : Integer.valueOf(quantity));
+    return json.size() == 1 ? "" : json.encode();
+  }
+}

@@ -1,0 +1,92 @@
+package io.seatkeeper.server.api.admin.seatsio;
+
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+
+/** Paginates lists as Seats.io clients expect: by descending id. */
+final class SeatsioPagination {
+  private static final int LARGEST = 1000;
+
+  private SeatsioPagination() {}
+
+  /**
+   * The page that a request asks for.
+   *
+   * @param after the id before its first item; -1 for none
+   * @param before the id after its last item; -1 for none
+   */
+  record Cursor(int limit, long after, long before) {
+    static Cursor of(Exchange exchange) {
+      return new Cursor(
+          Math.clamp(number(exchange, "limit", LARGEST), 1, LARGEST),
+          number(exchange, "start_after_id", -1),
+          number(exchange, "end_before_id", -1));
+    }
+  }
+
+  /** A page of items that stand by falling ids. The cursor need not be one of them. */
+  static <T> ApiResponse of(
+      Exchange exchange, List<T> all, ToLongFunction<T> id, Function<T, JsonObject> shown) {
+    Cursor cursor = Cursor.of(exchange);
+    long from =
+        cursor.after < 0
+            ? 0
+            : all.stream().filter(item -> id.applyAsLong(item) >= cursor.after).count();
+    long to = all.stream().filter(item -> id.applyAsLong(item) > cursor.before).count();
+    return between(cursor, all, (int) from, (int) to, id, shown);
+  }
+
+  /** A page of items in any order. The cursor names an item's position. */
+  static <T> ApiResponse ofSorted(
+      Exchange exchange, List<T> all, ToLongFunction<T> id, Function<T, JsonObject> shown) {
+    Cursor cursor = Cursor.of(exchange);
+    long anchor = Math.max(cursor.after, cursor.before);
+    int at = all.stream().map(id::applyAsLong).toList().indexOf(anchor);
+    if (anchor >= 0 && at < 0) {
+      throw SeatsioRequest.refusal("No item has the id " + anchor + ".");
+    }
+    return between(cursor, all, at + 1, cursor.before < 0 ? all.size() : at, id, shown);
+  }
+
+  private static <T> ApiResponse between(
+      Cursor cursor,
+      List<T> all,
+      int from,
+      int to,
+      ToLongFunction<T> id,
+      Function<T, JsonObject> shown) {
+    int first = cursor.before < 0 ? from : Math.max(0, to - cursor.limit);
+    int end = Math.min(to, first + cursor.limit);
+    return page(all.subList(first, end), first > 0, end < all.size(), id, shown);
+  }
+
+  static <T> ApiResponse page(
+      List<T> items,
+      boolean hasPrevious,
+      boolean hasNext,
+      ToLongFunction<T> id,
+      Function<T, JsonObject> shown) {
+    JsonObject page = JsonObject.of("items", new JsonArray(items.stream().map(shown).toList()));
+    if (!items.isEmpty() && hasNext) {
+      page.put("next_page_starts_after", Long.toString(id.applyAsLong(items.getLast())));
+    }
+    if (!items.isEmpty() && hasPrevious) {
+      page.put("previous_page_ends_before", Long.toString(id.applyAsLong(items.getFirst())));
+    }
+    return SeatsioRequest.answer(page);
+  }
+
+  /** A number in the query. */
+  static long number(Exchange exchange, String name, long otherwise) {
+    List<String> given = SeatsioRequest.query(exchange, name);
+    if (!given.isEmpty() && !given.getFirst().matches("[0-9]{1,18}")) {
+      throw SeatsioRequest.refusal("The parameter " + name + " must be a number.");
+    }
+    return given.isEmpty() ? otherwise : Long.parseLong(given.getFirst());
+  }
+}

@@ -1,0 +1,203 @@
+package io.seatkeeper.server.api.admin.seatsio;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.netty.handler.codec.http.QueryStringDecoder;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Endpoint;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.RouteBuilder;
+import io.seatkeeper.server.json.InvalidJsonException;
+import io.seatkeeper.server.json.JsonEncoding;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.route.Content;
+import io.seatkeeper.server.route.RequestBody;
+import io.seatkeeper.server.route.RouteAccess;
+import io.seatkeeper.server.route.RouteScope;
+import io.seatkeeper.server.seatsio.SeatsioWire;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.Json;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A request body, or an object in it, parsed as Seats.io does: fields that it does not know are
+ * ignored, and null counts as absent.
+ */
+record SeatsioRequest(JsonObject json) {
+  /** A route below the prefix. Some clients send a body with whatever is no GET. */
+  static Route route(HttpMethod method, String path, Endpoint.Blocking endpoint) {
+    String template = SeatsioWire.PREFIX + path;
+    Endpoint checked =
+        Endpoint.blocking(
+            exchange -> {
+              requireOwnWorkspace(exchange);
+              return endpoint.answer(exchange);
+            });
+    RouteScope scope = RouteScope.EVENT.fits(template) ? RouteScope.EVENT : RouteScope.WORKSPACE;
+    RouteBuilder route =
+        method.equals(HttpMethod.GET)
+            ? Route.get(template, scope, RouteAccess.SECRET)
+            : Route.keyed(method, template, scope, RouteAccess.SECRET)
+                .accepting(Content.ANY_JSON, RequestBody.DEFAULT_MAX_BYTES);
+    return route.handleOnLoop(checked);
+  }
+
+  /** A key works in its own workspace only, and event keys recur in others. */
+  private static void requireOwnWorkspace(Exchange exchange) {
+    String own = exchange.credential().workspace();
+    for (String named : exchange.request().headers().getAll("X-Workspace-Key")) {
+      if (!named.isEmpty() && !named.equals(own)) {
+        throw Problem.of(Rejection.WORKSPACE_UNKNOWN, named).thrown();
+      }
+    }
+  }
+
+  /** A request's body. */
+  static SeatsioRequest of(Exchange exchange) throws IOException {
+    return of("The body", body(exchange));
+  }
+
+  /** A request's body as any JSON value; an empty object for none. */
+  static Object body(Exchange exchange) throws IOException {
+    try (InputStream body = exchange.body().open()) {
+      Object value =
+          exchange.body().isEmpty()
+              ? null
+              : Buffer.buffer(JsonEncoding.toUtf8(body.readAllBytes())).toJsonValue();
+      if (!UTF_8.newEncoder().canEncode(Json.encode(value))) {
+        throw refusal("A string in the body contains an unpaired surrogate. Send valid Unicode.");
+      }
+      return value == null ? new JsonObject() : value;
+    } catch (DecodeException | InvalidJsonException _) {
+      throw refusal("The body is not valid JSON.");
+    }
+  }
+
+  static SeatsioRequest of(String what, @Nullable Object value) {
+    return new SeatsioRequest(as(JsonObject.class, "an object", what, value));
+  }
+
+  /** All values of a query parameter. */
+  static List<String> query(Exchange exchange, String name) {
+    try {
+      return new QueryStringDecoder(exchange.request().uri())
+          .parameters()
+          .getOrDefault(name, List.of());
+    } catch (IllegalArgumentException _) {
+      throw refusal("The query cannot be decoded. Percent-encode it as UTF-8.");
+    }
+  }
+
+  /** The first value of a query parameter; empty for none. */
+  static String parameter(Exchange exchange, String name) {
+    return query(exchange, name).stream().findFirst().orElse("");
+  }
+
+  static ApiResponse answer(JsonObject document) {
+    return ApiResponse.json(200, document.toBuffer().getBytes());
+  }
+
+  static RuntimeException refusal(String sentence) {
+    return Problem.of(ProblemCode.VALUE_INVALID, sentence).thrown();
+  }
+
+  /** Sets a field unless there is nothing to say: some clients fail on null. */
+  static void put(JsonObject document, String name, @Nullable Object value) {
+    if (value != null && !"".equals(value)) {
+      document.put(name, value);
+    }
+  }
+
+  private static <T> T as(Class<T> type, String kind, String what, @Nullable Object value) {
+    if (!type.isInstance(value)) {
+      throw refusal(what + " must be " + kind + ".");
+    }
+    return type.cast(value);
+  }
+
+  boolean has(String name) {
+    return json.getValue(name) != null;
+  }
+
+  /** Empty when it is not there. */
+  String text(String name) {
+    return has(name) ? text(name, json.getValue(name)) : "";
+  }
+
+  /** Shops give numbers for order ids and category keys, too. */
+  static String text(String what, @Nullable Object value) {
+    return value instanceof Number number
+        ? number.toString()
+        : as(String.class, "a string", what, value);
+  }
+
+  int number(String name, int otherwise) {
+    return has(name) ? as(Integer.class, "a whole number", name, json.getValue(name)) : otherwise;
+  }
+
+  boolean flag(String name) {
+    return has(name) && as(Boolean.class, "true or false", name, json.getValue(name));
+  }
+
+  @Nullable JsonObject object(String name) {
+    return has(name) ? of(name, json.getValue(name)).json : null;
+  }
+
+  /** Empty when it is not there. */
+  List<Object> items(String name) {
+    return has(name)
+        ? as(JsonArray.class, "a list", name, json.getValue(name)).stream().toList()
+        : List.of();
+  }
+
+  List<String> texts(String name) {
+    return items(name).stream().map(item -> text("Each of " + name, item)).toList();
+  }
+
+  /** The members of a list of objects; empty when it is not there. */
+  List<SeatsioRequest> objects(String name) {
+    return items(name).stream().map(item -> of("Each of " + name, item)).toList();
+  }
+
+  /** Numbers of places by the labels of their areas; empty when it is not there. */
+  Map<String, Integer> quantities(String name) {
+    SeatsioRequest given =
+        new SeatsioRequest(Objects.requireNonNullElseGet(object(name), JsonObject::new));
+    Map<String, Integer> quantities = new LinkedHashMap<>();
+    for (String label : given.json.fieldNames()) {
+      quantities.put(label, given.number(label, 0));
+      if (given.number(label, 0) < 0) {
+        throw refusal("The numbers in " + name + " must not be negative.");
+      }
+    }
+    return quantities;
+  }
+
+  /** Refuses what would change the meaning of a request if it were passed over. */
+  void refuse(String instead, String... names) {
+    for (String name : names) {
+      Object value = json.getValue(name);
+      boolean empty =
+          value == null
+              || new JsonArray().equals(value)
+              || new JsonObject().equals(value)
+              || Boolean.FALSE.equals(value);
+      if (!empty) {
+        throw refusal("Seatkeeper does not support " + name + " here. " + instead);
+      }
+    }
+  }
+}

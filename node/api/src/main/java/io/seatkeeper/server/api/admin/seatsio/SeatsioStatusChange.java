@@ -1,0 +1,190 @@
+package io.seatkeeper.server.api.admin.seatsio;
+
+import io.seatkeeper.core.command.Caller;
+import io.seatkeeper.core.command.ChannelAccess;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.auth.HoldToken;
+import io.seatkeeper.server.chartdetails.ChartDetails.Box;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.problem.Problem;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One status change requested by a shop.
+ *
+ * @param status the engine's word for it
+ * @param token null for none
+ */
+record SeatsioStatusChange(
+    String status,
+    @Nullable HoldToken token,
+    String orderId,
+    boolean keepsExtraData,
+    ChannelAccess access,
+    List<String> allowedPrevious,
+    List<String> rejectedPrevious) {
+
+  private static final Pattern STATUS = Pattern.compile("[A-Za-z0-9_-]{1,32}");
+
+  /**
+   * One object of a change.
+   *
+   * @param party the number of people in a box, which is one object; otherwise 0
+   */
+  record Target(
+      EventMetadata event,
+      int object,
+      int quantity,
+      int party,
+      String ticketType,
+      @Nullable JsonObject extraData,
+      SeatsioStatusChange change) {
+    boolean isArea() {
+      return event.venue().areaOf(object) >= 0;
+    }
+
+    String label() {
+      return event.venue().object(object).label();
+    }
+  }
+
+  /**
+   * @param fixed the status that the path stands for; empty when the body says it
+   */
+  static SeatsioStatusChange of(Exchange exchange, SeatsioRequest request, String fixed) {
+    String type = request.text("type");
+    if (!List.of("", "CHANGE_STATUS_TO", "RELEASE").contains(type)) {
+      throw SeatsioRequest.refusal(
+          "Seatkeeper has no seasons: book the same objects in several events with one request.");
+    }
+    request.refuse("It has no seasons and no resale.", "season", "resaleListingId");
+    String outer =
+        !fixed.isEmpty() ? fixed : type.equals("RELEASE") ? "free" : request.text("status");
+    if (outer.equals("held") || !STATUS.matcher(outer).matches()) {
+      throw SeatsioRequest.refusal(
+          "A status must be up to 32 letters, digits, _ and -, and not held, which is reserved.");
+    }
+    String status = inner(outer);
+    if (status.equals("resale")) {
+      throw SeatsioRequest.refusal(
+          "Seatkeeper has no resale. Release the objects to sell them again.");
+    }
+    HoldToken token =
+        request.has("holdToken") ? exchange.holdToken(request.text("holdToken")) : null;
+    if (status.equals("held") && token == null) {
+      throw SeatsioRequest.refusal("A holdToken is required to hold objects.");
+    }
+    List<String> channels = request.texts("channelKeys");
+    boolean every = request.flag("ignoreChannels");
+    return new SeatsioStatusChange(
+        status,
+        token,
+        request.text("orderId"),
+        request.flag("keepExtraData"),
+        new ChannelAccess(
+            every,
+            channels.stream()
+                .filter(
+                    key ->
+                        !key.equals(SeatsioChannels.NO_CHANNEL)
+                            && !key.equals(SeatsioInventory.NOT_FOR_SALE))
+                .toList(),
+            Caller.ORGANISER,
+            !every && !channels.isEmpty() && !channels.contains(SeatsioChannels.NO_CHANNEL)),
+        inner(request.texts("allowedPreviousStatuses")),
+        inner(request.texts("rejectedPreviousStatuses")));
+  }
+
+  private static String inner(String status) {
+    return status.equals(SeatsioObjectMapper.HELD) ? "held" : status;
+  }
+
+  private static List<String> inner(List<String> statuses) {
+    return statuses.stream().map(SeatsioStatusChange::inner).toList();
+  }
+
+  boolean holds() {
+    return status.equals("held");
+  }
+
+  /** Rejects the change of an object that has a status, unless the previous statuses allow it. */
+  void requirePrevious(String previous, String label) {
+    if ((!allowedPrevious.isEmpty() && !allowedPrevious.contains(previous))
+        || rejectedPrevious.contains(previous)) {
+      throw Problem.of(Rejection.STATUS_NOT_ALLOWED, label).thrown();
+    }
+  }
+
+  /** Whether its channels include one; empty for the objects without a channel. */
+  boolean opens(String channel) {
+    return channel.isEmpty()
+        ? access.includesGeneral()
+        : access.everyChannel() || access.channels().contains(channel);
+  }
+
+  /** Its channels at some events. Ignoring channels must not open places that are not for sale. */
+  ChannelAccess accessTo(List<EventMetadata> events) {
+    if (!access.everyChannel()
+        || events.stream()
+            .noneMatch(
+                event ->
+                    SeatsioEvents.read(
+                        event, (_, seen) -> seen.hasChannel(SeatsioInventory.NOT_FOR_SALE)))) {
+      return access;
+    }
+    return new ChannelAccess(
+        false,
+        events.stream()
+            .flatMap(event -> SeatsioInventory.of(event).channels().stream())
+            .distinct()
+            .toList());
+  }
+
+  long tokenNumber() {
+    return token == null ? 0 : token.lease().token();
+  }
+
+  /** The same change of what a token holds. */
+  SeatsioStatusChange heldBy(HoldToken holder) {
+    return new SeatsioStatusChange(
+        status, holder, orderId, keepsExtraData, access, List.of(), List.of());
+  }
+
+  /** The objects that a call names, in an event. */
+  List<Target> targets(EventMetadata event, SeatsioChartObjects chart, SeatsioRequest request) {
+    request.refuse("Send it to the route of one event, without objects.", "bestAvailable");
+    List<Target> targets = new ArrayList<>();
+    for (Object item : request.items("objects")) {
+      SeatsioRequest named =
+          item instanceof String label
+              ? new SeatsioRequest(JsonObject.of("objectId", label))
+              : SeatsioRequest.of("Each of objects", item);
+      int object = SeatsioInventory.indexOf(event.venue(), named.text("objectId"));
+      int quantity = named.number("quantity", 1);
+      if (quantity < 1 || quantity > event.venue().object(object).capacity()) {
+        throw Problem.of(Rejection.QUANTITY_INVALID, named.text("objectId")).thrown();
+      }
+      Box box = chart.box(event.venue().object(object));
+      if (box != null && !status.equals("free") && quantity < box.minOccupancy()) {
+        throw SeatsioRequest.refusal(
+            "%s is for one party of %d to %d. Set quantity."
+                .formatted(box.label(), box.minOccupancy(), box.maxOccupancy()));
+      }
+      targets.add(
+          new Target(
+              event,
+              object,
+              box == null ? quantity : 1,
+              box == null || status.equals("free") ? 0 : quantity,
+              named.text("ticketType"),
+              named.object("extraData"),
+              this));
+    }
+    return targets;
+  }
+}

@@ -1,0 +1,259 @@
+package io.seatkeeper.server.api.admin.setup;
+
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.CreateWorkspace;
+import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.core.state.ChartView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.StoredDocument;
+import io.seatkeeper.core.workspace.WorkspaceView;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.personaldata.PersonalDataChange;
+import io.seatkeeper.replication.personaldata.PersonalDataRecord;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore.Kept;
+import io.seatkeeper.server.api.inventory.documents.DocumentStores;
+import io.seatkeeper.server.api.admin.setup.SetupBodies.RealStart;
+import io.seatkeeper.server.api.admin.setup.SetupBodies.RealWorkspace;
+import io.seatkeeper.server.auth.ApiKeyCache;
+import io.seatkeeper.server.auth.WorkspaceKeys;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.lifecycle.DataKinds;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.OnGoLive;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.rebalance.ShardProvisioner;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+
+/**
+ * Creates the live workspace and copies the test workspace's data to it, except its sales. Progress
+ * is stored in a document, so a retry resumes where it stopped.
+ */
+public final class GoLiveEndpoint {
+
+  public static final DocumentKind<Progress> PROGRESS =
+      new DocumentKind<>(
+          "trial/",
+          Progress.class,
+          Progress.NONE,
+          new DocumentOwner.Workspace(),
+          OnGoLive.SKIP,
+          OnRestore.ROLL_BACK,
+          Archiving.NEVER,
+          QuotaClass.NORMAL);
+
+  private static final String NAME = "move";
+  private static final int TOKEN_SECRET_BYTES = 32;
+
+  /** What the keys are made of besides the trial's secret, so that each try tells the same. */
+  private static final RequestKey FOUNDING = new RequestKey(0, 0, 0, 0);
+
+  private final Shard catalogue;
+  private final PersonalDataStore personalData;
+  private final CommandDispatcher dispatcher;
+  private final ApiKeyCache keys;
+  private final DataKinds kinds;
+  private final GoLiveEventMover mover;
+  private final CarryOver webhooks;
+  private final DocumentStore<Progress> progress;
+
+  /** One at a time on a node. */
+  private final Semaphore turn = new Semaphore(1);
+
+  /**
+   * How far a move has come.
+   *
+   * @param asked names the request that finished it; empty until then
+   * @param copied whether halls and papers are there
+   * @param left the numbers of the trial's events that are still to go
+   */
+  @io.avaje.jsonb.Json
+  record Progress(String asked, boolean copied, List<Integer> left) {
+    static final Progress NONE = new Progress("", false, List.of());
+  }
+
+  /** Takes something to the live workspace that cannot be copied as it is. */
+  @FunctionalInterface
+  public interface CarryOver {
+    void carry(String trial, String live) throws InterruptedException;
+  }
+
+  GoLiveEndpoint(
+      Shard catalogue,
+      PersonalDataStore personalData,
+      CommandDispatcher dispatcher,
+      DocumentStores stores,
+      ApiKeyCache keys,
+      GoLiveEventMover mover,
+      CarryOver webhooks,
+      DataKinds kinds) {
+    this.catalogue = catalogue;
+    this.personalData = personalData;
+    this.dispatcher = dispatcher;
+    this.kinds = kinds;
+    this.keys = keys;
+    this.mover = mover;
+    this.webhooks = webhooks;
+    this.progress = stores.of(PROGRESS);
+  }
+
+  Route route() {
+    return Route.post("/v1/real-workspace", WORKSPACE, SECRET)
+        .replaying(Route.Replay.BY_ENDPOINT)
+        .accepting(RealStart.class)
+        .returning(201, RealWorkspace.class)
+        .handle(this::start);
+  }
+
+  /** Whether a test workspace has gone live. Not for event loops. */
+  public static boolean isDone(Shard catalogue, String trial) {
+    Progress done =
+        catalogue.read(
+            view -> DocumentStore.read(view, trial, PROGRESS.prefix() + NAME, Progress.class));
+    return done != null && !done.asked().isEmpty();
+  }
+
+  boolean isUnderWay(String trial) {
+    Kept<Progress> kept = progress.of(trial, NAME);
+    return kept.revision() != 0 && kept.record().asked().isEmpty();
+  }
+
+  private ApiResponse start(Exchange exchange) throws InterruptedException {
+    if (!exchange.body(RealStart.class).endTrial()) {
+      throw Problems.invalidValue(
+          "/endTrial",
+          "Going live ends the test workspace's events and orders. Confirm with endTrial:"
+              + " true.");
+    }
+    RequestKey request = exchange.keys().privateRequestKey();
+    String asked = request.identityHigh() + "/" + request.identityLow();
+    turn.acquire();
+    try {
+      mover.catchUp();
+      WorkspaceKeys real = move(exchange.credential().workspace(), asked);
+      keys.refresh();
+      RealWorkspace answer =
+          new RealWorkspace(
+              real.workspace(), real.secretKey(), real.publicKey(), OnGoLive.skippedCategories());
+      return CommandDispatcher.stamped(ApiResponse.json(201, answer), catalogue.status().token())
+          .with("cache-control", "no-store");
+    } finally {
+      turn.release();
+    }
+  }
+
+  private WorkspaceKeys move(String trial, String asked) throws InterruptedException {
+    List<WorkspaceView> all = catalogue.read(ShardView::workspaces);
+    WorkspaceKeys real =
+        keysAfter(
+            all.stream().filter(each -> each.workspace().equals(trial)).findFirst().orElseThrow());
+    boolean founded = all.stream().anyMatch(each -> each.mode() == Mode.LIVE);
+    Progress done = progress.of(trial, NAME).record();
+    if (done.asked().equals(asked)) {
+      return real;
+    }
+    if (founded && !isUnderWay(trial)) {
+      throw Problem.of(
+              ProblemCode.REAL_WORKSPACE_EXISTS,
+              "Log in with the live workspace's key. If it is lost, create a new one with"
+                  + " seatkeeper admin keys on a node's machine.")
+          .thrown();
+    }
+    if (!done.copied()) {
+      keep(trial, Progress.NONE);
+      if (!founded) {
+        found(real);
+      }
+      copy(trial, real.workspace());
+      done = keep(trial, new Progress("", true, mover.of(trial)));
+    }
+    while (!done.left().isEmpty()) {
+      mover.move(trial, done.left().getFirst(), real.workspace());
+      done = keep(trial, new Progress("", true, done.left().subList(1, done.left().size())));
+    }
+    keep(trial, new Progress(asked, true, List.of()));
+    return real;
+  }
+
+  private Progress keep(String trial, Progress now) throws InterruptedException {
+    progress.store(trial, NAME, PaperCommand.ANY_REVISION, now);
+    return now;
+  }
+
+  private static WorkspaceKeys keysAfter(WorkspaceView trial) {
+    byte[] secret = trial.tokenSecret().toArray();
+    return new WorkspaceKeys(
+        trial.workspace().equals("real") ? "live" : "real",
+        Mode.LIVE,
+        WorkspaceKeys.derived(Mode.LIVE, true, secret, FOUNDING),
+        WorkspaceKeys.derived(Mode.LIVE, false, secret, new RequestKey(0, 0, 0, 1)));
+  }
+
+  private void found(WorkspaceKeys real) throws InterruptedException {
+    byte[] tokenSecret = new byte[TOKEN_SECRET_BYTES];
+    new SecureRandom().nextBytes(tokenSecret);
+    ask(
+        catalogue,
+        new CreateWorkspace(
+            real.workspace(),
+            Mode.LIVE,
+            WorkspaceKeys.hash(real.secretKey()),
+            WorkspaceKeys.hash(real.publicKey()),
+            Bytes.copyOf(tokenSecret)));
+  }
+
+  private void copy(String trial, String real) throws InterruptedException {
+    ShardProvisioner provisioner = new ShardProvisioner(this::ask);
+    for (ChartView newest : catalogue.read(view -> view.charts(trial))) {
+      for (ChartView version : catalogue.read(view -> view.chartVersions(trial, newest.chart()))) {
+        provisioner.chart(catalogue, real, version);
+      }
+    }
+    for (StoredDocument document : catalogue.read(view -> view.papers(trial, ""))) {
+      if (kinds.isCopiedOnGoLive(document)) {
+        ask(
+            catalogue,
+            new StorePaper(real, document.name(), PaperCommand.ANY_REVISION, document.bytes()));
+      }
+    }
+    for (PersonalDataRecord record : personalData.all(trial)) {
+      if (kinds.isCopiedOnGoLive(record)) {
+        personalData.change(
+            List.of(
+                new PersonalDataChange(
+                    real,
+                    record.kind(),
+                    record.key(),
+                    PersonalDataChange.ANY_REVISION,
+                    record.endsWallMillis(),
+                    record.bytes())));
+      }
+    }
+    webhooks.carry(trial, real);
+  }
+
+  private Reply ask(Shard shard, Command command) throws InterruptedException {
+    return dispatcher.submit(shard, Request.unkeyed(command));
+  }
+}

@@ -1,0 +1,292 @@
+package io.seatkeeper.server.api.admin.setup;
+
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.CLUSTER;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+
+import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore;
+import io.seatkeeper.server.api.admin.setup.SetupBodies.AddressState;
+import io.seatkeeper.server.api.admin.setup.SetupBodies.CardKeys;
+import io.seatkeeper.server.api.admin.setup.SetupBodies.CardState;
+import io.seatkeeper.server.api.admin.setup.SetupBodies.Connections;
+import io.seatkeeper.server.api.admin.setup.SetupBodies.MailAccount;
+import io.seatkeeper.server.api.admin.setup.SetupBodies.MailState;
+import io.seatkeeper.server.api.admin.setup.SetupBodies.WebAddress;
+import io.seatkeeper.server.auth.Credential;
+import io.seatkeeper.server.certificate.AcmeSettings;
+import io.seatkeeper.server.certificate.CertificateRenewer;
+import io.seatkeeper.server.certificate.StoredCertificate.Failure;
+import io.seatkeeper.server.certificate.StoredCertificate.Issued;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.mail.ActiveMailServer;
+import io.seatkeeper.server.mail.MailSettings;
+import io.seatkeeper.server.payment.CardForm;
+import io.seatkeeper.server.payment.PageSalePolicy;
+import io.seatkeeper.server.payment.PaymentSettings;
+import io.seatkeeper.server.payment.stripe.StripeKeys;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.text.UrlInput;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Endpoints with which the owner configures the mail server, Stripe and the public address. */
+final class IntegrationSettingsEndpoints {
+  static final String PATH = "/v1/connections";
+  private static final Pattern HOST = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?");
+
+  private final PaymentSettings paymentSettings;
+  private final ActiveMailServer mailServer;
+  private final PageSalePolicy pageSale;
+  private final TimeSource time;
+  private final IntegrationSettingsStore store;
+  private final CertificateRenewer certificates;
+  private final GoLiveEndpoint endpoint;
+
+  IntegrationSettingsEndpoints(
+      PaymentSettings paymentSettings,
+      ActiveMailServer mailServer,
+      PageSalePolicy pageSale,
+      TimeSource time,
+      IntegrationSettingsStore store,
+      CertificateRenewer certificates,
+      GoLiveEndpoint endpoint) {
+    this.paymentSettings = paymentSettings;
+    this.mailServer = mailServer;
+    this.pageSale = pageSale;
+    this.time = time;
+    this.store = store;
+    this.certificates = certificates;
+    this.endpoint = endpoint;
+  }
+
+  List<Route> routes() {
+    return List.of(
+        Route.read(PATH, WORKSPACE, SECRET)
+            .allowing(READER, BOX_OFFICE)
+            .returning(200, Connections.class)
+            .handle(this::shown),
+        Route.put(PATH + "/mail", CLUSTER, SECRET)
+            .accepting(MailAccount.class)
+            .returning(200, Connections.class)
+            .handle(this::setMail),
+        Route.delete(PATH + "/mail", CLUSTER, SECRET)
+            .returning(200, Connections.class)
+            .handle(each -> keepMail(each, MailAccount.NONE)),
+        Route.put(PATH + "/cards", WORKSPACE, SECRET)
+            .accepting(CardKeys.class)
+            .returning(200, Connections.class)
+            .handle(this::setCards),
+        Route.delete(PATH + "/cards", WORKSPACE, SECRET)
+            .returning(200, Connections.class)
+            .handle(each -> keepCards(each, CardKeys.NONE)),
+        Route.put(PATH + "/address", CLUSTER, SECRET)
+            .accepting(WebAddress.class)
+            .returning(200, Connections.class)
+            .handle(this::setAddress));
+  }
+
+  private ApiResponse setMail(Exchange exchange) throws InterruptedException {
+    MailAccount typed = exchange.body(MailAccount.class);
+    require(
+        HOST.matcher(typed.host()).matches(),
+        "/host",
+        "Enter only the server's host name, such as smtp.example.org.");
+    String address = "Enter a single email address, such as tickets@example.org.";
+    require(typed.from().matches(MailSettings.ADDRESS), "/from", address);
+    String replyTo = IntegrationSettingsStore.text(typed.replyTo());
+    require(replyTo.isEmpty() || replyTo.matches(MailSettings.ADDRESS), "/replyTo", address);
+    require(
+        IntegrationSettingsStore.text(typed.fromName()).matches(MailSettings.NAME),
+        "/fromName",
+        "Enter the name on one line, without < > ( ) @ or quotes.");
+    MailAccount account = typed.password() == null ? typed.with(passwordFor(typed)) : typed;
+    require(
+        IntegrationSettingsStore.text(account.user()).isEmpty()
+            == IntegrationSettingsStore.text(account.password()).isEmpty(),
+        "/password",
+        "Enter both user and password, or neither. Changing the server or user requires the"
+            + " password again.");
+    requireUnfixed(mailServer.isFixed(), "mail");
+    if (mailServer.pages().isEmpty()) {
+      // Mails have links: they lead to where the owner is, until somebody says otherwise.
+      keep(
+          exchange,
+          store.address,
+          IntegrationSettingsStore.ADDRESS,
+          new WebAddress(exchange.buyersOrigin(), null));
+    }
+    return keepMail(exchange, account);
+  }
+
+  /** The password is sent to nobody but the server that it was given for, and no less privately. */
+  private @Nullable String passwordFor(MailAccount wanted) {
+    MailAccount kept = store.shared(store.mail, IntegrationSettingsStore.MAIL).record();
+    boolean same =
+        kept.host().equals(wanted.host())
+            && kept.port() == wanted.port()
+            && kept.security().equals(wanted.security())
+            && Objects.equals(kept.user(), wanted.user());
+    return same ? kept.password() : null;
+  }
+
+  private ApiResponse keepMail(Exchange exchange, MailAccount account) throws InterruptedException {
+    requireUnfixed(mailServer.isFixed(), "mail");
+    return keep(exchange, store.mail, IntegrationSettingsStore.MAIL, account);
+  }
+
+  private ApiResponse setCards(Exchange exchange) throws InterruptedException {
+    CardKeys typed = exchange.body(CardKeys.class);
+    StripeKeys keys;
+    try {
+      keys = IntegrationSettingsStore.stripeKeys(typed);
+    } catch (IllegalArgumentException e) {
+      throw Problems.invalidValue("/secret", String.valueOf(e.getMessage()));
+    }
+    require(
+        keys.mode() == exchange.credential().mode(),
+        "/secret",
+        keys.mode() == Mode.LIVE
+            ? "These are live keys, but this workspace is in test mode. Add them after you go live."
+            : "These are sandbox keys, which cannot take real payments. A live workspace needs live"
+                + " keys.");
+    return keepCards(exchange, typed);
+  }
+
+  private ApiResponse keepCards(Exchange exchange, CardKeys keys) throws InterruptedException {
+    requireUnfixed(paymentSettings.providers().isFixed(exchange.credential().mode()), "payments");
+    return keep(exchange, store.cards, IntegrationSettingsStore.CARDS, keys);
+  }
+
+  private ApiResponse setAddress(Exchange exchange) throws InterruptedException {
+    WebAddress typed = exchange.body(WebAddress.class);
+    AcmeSettings acme = certificates.settings();
+    String text = typed.address().strip();
+    String address =
+        typed.wantsCertificate()
+            ? AcmeSettings.nameOf(text)
+            : UrlInput.origin(text.contains("://") ? text : "https://" + text);
+    require(
+        address != null,
+        "/address",
+        "Enter only the site's host name, such as tickets.example.org.");
+    // Who names what the configuration names asks for another try.
+    boolean again = typed.wantsCertificate() && acme.name().equals(address);
+    requireUnfixed(!again && !acme.name().isEmpty(), "https");
+    requireUnfixed(typed.wantsCertificate() && !acme.allowed(), "https' or 'http.tls");
+    requireUnfixed(!typed.wantsCertificate() && mailServer.isFixed(), "mail.pages");
+    return keep(
+        exchange,
+        store.address,
+        IntegrationSettingsStore.ADDRESS,
+        new WebAddress(Objects.requireNonNull(address), typed.certificate()));
+  }
+
+  /** This node uses it before it answers; the others do within a second. */
+  private <T extends Record> ApiResponse keep(
+      Exchange exchange, DocumentStore<T> folder, String name, T record)
+      throws InterruptedException {
+    Reply reply =
+        folder.store(exchange.credential().workspace(), name, PaperCommand.ANY_REVISION, record);
+    store.refresh();
+    return CommandDispatcher.stamped(shown(exchange), reply);
+  }
+
+  private static void require(boolean right, String place, String sentence) {
+    if (!right) {
+      throw Problems.invalidValue(place, sentence);
+    }
+  }
+
+  private static void requireUnfixed(boolean fixed, String section) {
+    if (fixed) {
+      throw Problem.of(
+              ProblemCode.SET_IN_CONFIGURATION,
+              "The configuration file sets '"
+                  + section
+                  + "', which takes precedence. Change or remove it there.")
+          .thrown();
+    }
+  }
+
+  private ApiResponse shown(Exchange exchange) {
+    Credential asking = exchange.credential();
+    boolean real = store.workspaces().stream().anyMatch(workspace -> workspace.mode() == Mode.LIVE);
+    return ApiResponse.json(
+        200,
+        new Connections(
+            mail(asking.workspace()),
+            cards(asking.mode()),
+            address(),
+            real,
+            endpoint.isUnderWay(asking.workspace())));
+  }
+
+  private static String setBy(boolean fixed, boolean set) {
+    return fixed ? "configuration" : set ? "owner" : "nobody";
+  }
+
+  private MailState mail(String workspace) {
+    MailSettings now = mailServer.serves(workspace) ? mailServer.settings() : null;
+    return new MailState(
+        setBy(mailServer.isFixed(), now != null),
+        now == null
+            ? null
+            : new MailAccount(
+                now.host(),
+                now.port(),
+                now.security().name().toLowerCase(Locale.ROOT),
+                now.user(),
+                null,
+                now.from(),
+                now.fromName(),
+                now.replyTo()));
+  }
+
+  private CardState cards(Mode mode) {
+    CardForm form = pageSale.cardForm(mode);
+    return new CardState(
+        setBy(paymentSettings.providers().isFixed(mode), form != null),
+        form == null ? null : form.key(),
+        form == null ? null : form.script());
+  }
+
+  private AddressState address() {
+    AcmeSettings acme = certificates.settings();
+    String name = certificates.name();
+    String pages = mailServer.pages();
+    String setBy =
+        setBy(!acme.name().isEmpty() || (name.isEmpty() && mailServer.isFixed()), !pages.isEmpty());
+    if (name.isEmpty()) {
+      return new AddressState(
+          setBy, pages, acme.allowed() ? "unwanted" : "forbidden", null, null, null);
+    }
+    Issued issued = certificates.kept().issued();
+    Instant until =
+        issued != null && issued.name().equals(name) && issued.untilMillis() > time.millis()
+            ? Instant.ofEpochMilli(issued.untilMillis())
+            : null;
+    Failure failure = certificates.failure();
+    return new AddressState(
+        setBy,
+        acme.origin(name),
+        until == null ? "asked" : "valid",
+        until == null ? null : until.toString(),
+        failure == null ? null : failure.cause(),
+        failure == null ? null : failure.detail());
+  }
+}

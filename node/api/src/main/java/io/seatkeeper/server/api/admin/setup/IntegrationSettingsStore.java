@@ -1,0 +1,225 @@
+package io.seatkeeper.server.api.admin.setup;
+
+import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.workspace.WorkspaceView;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore.Kept;
+import io.seatkeeper.server.api.inventory.documents.DocumentStores;
+import io.seatkeeper.server.api.inventory.quarantine.Restores;
+import io.seatkeeper.server.api.admin.setup.SetupBodies.CardKeys;
+import io.seatkeeper.server.api.admin.setup.SetupBodies.MailAccount;
+import io.seatkeeper.server.api.admin.setup.SetupBodies.WebAddress;
+import io.seatkeeper.server.auth.ApiKeyCache;
+import io.seatkeeper.server.certificate.AcmeSettings;
+import io.seatkeeper.server.certificate.CertificateRenewer;
+import io.seatkeeper.server.certificate.StoredCertificate;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.OnGoLive;
+import io.seatkeeper.server.mail.ActiveMailServer;
+import io.seatkeeper.server.mail.MailSettings;
+import io.seatkeeper.server.payment.PaymentSettings;
+import io.seatkeeper.server.payment.stripe.StripeKeys;
+import io.seatkeeper.server.payment.stripe.StripeProvider;
+import io.seatkeeper.server.payment.stripe.StripeSettings;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores the mail server, card keys, address and certificate that the owner has set, and applies
+ * them on this node. All but the card keys apply to every workspace, and the live workspace's
+ * settings take precedence.
+ */
+public final class IntegrationSettingsStore implements CertificateRenewer.Store {
+
+  public static final DocumentKind<MailAccount> KIND =
+      new DocumentKind<>(
+          "connection/",
+          MailAccount.class,
+          MailAccount.NONE,
+          new DocumentOwner.Workspace(),
+          OnGoLive.SKIP_CARD_KEYS,
+          OnRestore.CUSTOM,
+          Archiving.NEVER,
+          QuotaClass.NORMAL);
+
+  static final String MAIL = "mail";
+  static final String CARDS = "cards";
+  static final String ADDRESS = "address";
+  private static final String CERTIFICATE = "certificate";
+
+  final DocumentStore<MailAccount> mail;
+  final DocumentStore<CardKeys> cards;
+  final DocumentStore<WebAddress> address;
+  private final DocumentStore<StoredCertificate> certificate;
+  private final Shard catalogue;
+  private final PaymentSettings paymentSettings;
+  private final ActiveMailServer mailServer;
+  private final EventDirectory events;
+  private final Restores restores;
+  private final Scheduler scheduler;
+  private final IntegrationFileSettings outside;
+  private final Map<Mode, CardKeys> used = new EnumMap<>(Mode.class);
+
+  IntegrationSettingsStore(
+      Shard catalogue,
+      PaymentSettings paymentSettings,
+      ActiveMailServer mailServer,
+      EventDirectory events,
+      Restores restores,
+      DocumentStores stores,
+      Scheduler scheduler,
+      IntegrationFileSettings outside) {
+    this.catalogue = catalogue;
+    this.paymentSettings = paymentSettings;
+    this.mailServer = mailServer;
+    this.events = events;
+    this.restores = restores;
+    this.scheduler = scheduler;
+    this.outside = outside;
+    this.mail = stores.of(KIND);
+    this.cards = stores.of(KIND.withType(CardKeys.class, CardKeys.NONE));
+    this.address = stores.of(KIND.withType(WebAddress.class, WebAddress.NONE));
+    this.certificate = stores.of(KIND.withType(StoredCertificate.class, StoredCertificate.NONE));
+    mailServer.restrictTo(this::maySendMail);
+  }
+
+  /** Read each time, so that the trial loses the mail server at the moment of going live. */
+  private boolean maySendMail(String workspace) {
+    return workspaces().stream()
+        .filter(each -> each.mode() == Mode.LIVE)
+        .findFirst()
+        .map(live -> live.workspace().equals(workspace))
+        .orElse(true);
+  }
+
+  List<WorkspaceView> workspaces() {
+    return catalogue.read(ShardView::workspaces);
+  }
+
+  /** The paper that holds for all nodes. */
+  <T extends Record> Kept<T> shared(DocumentStore<T> folder, String name) {
+    return workspaces().stream()
+        .sorted(Comparator.comparing(workspace -> workspace.mode() != Mode.LIVE))
+        .map(workspace -> folder.of(workspace.workspace(), name))
+        .filter(kept -> kept.revision() != 0)
+        .findFirst()
+        .orElseGet(() -> folder.of("", name));
+  }
+
+  /** Has this node use what is kept now. */
+  synchronized void refresh() {
+    String pages = pages();
+    MailAccount account = shared(mail, MAIL).record();
+    mailServer.choose(
+        account.host().isEmpty() || pages.isEmpty() ? null : settings(account, pages), pages);
+    for (Mode mode : Mode.values()) {
+      CardKeys keys =
+          workspaces().stream()
+              .filter(workspace -> workspace.mode() == mode)
+              .findFirst()
+              .map(workspace -> cards.of(workspace.workspace(), CARDS).record())
+              .orElse(CardKeys.NONE);
+      if (!keys.equals(used.getOrDefault(mode, CardKeys.NONE))
+          && !paymentSettings.providers().isFixed(mode)) {
+        use(mode, keys);
+      }
+    }
+  }
+
+  private void use(Mode mode, CardKeys keys) {
+    paymentSettings
+        .providers()
+        .choice(mode)
+        .choose(
+            keys.equals(CardKeys.NONE)
+                ? null
+                : StripeProvider.chosen(
+                    StripeSettings.of(stripeKeys(keys)).answeredBy(outside.stripeStandIn()),
+                    scheduler));
+    used.put(mode, keys);
+    events.readAgain();
+  }
+
+  /**
+   * Keys as they were pasted.
+   *
+   * @throws IllegalArgumentException when they are none, in words for who pasted them
+   */
+  static StripeKeys stripeKeys(CardKeys keys) {
+    String webhook = text(keys.webhook()).strip();
+    return new StripeKeys(
+        keys.secret().strip(),
+        keys.publishable().strip(),
+        webhook.isEmpty() ? List.of() : List.of(webhook));
+  }
+
+  private static MailSettings settings(MailAccount account, String pages) {
+    return new MailSettings(
+        account.host(),
+        account.port(),
+        MailSettings.Security.valueOf(account.security().toUpperCase(Locale.ROOT)),
+        text(account.user()),
+        text(account.password()),
+        account.from(),
+        text(account.fromName()),
+        text(account.replyTo()),
+        pages);
+  }
+
+  static String text(@Nullable String text) {
+    return Objects.requireNonNullElse(text, "");
+  }
+
+  /** Where buyers open the pages; empty where nobody has said it. */
+  private String pages() {
+    String name = wish().name();
+    if (!name.isEmpty()) {
+      return outside.acme().origin(name);
+    }
+    WebAddress said = shared(address, ADDRESS).record();
+    return said.wantsCertificate() ? "https://" + said.address() : said.address();
+  }
+
+  @Override
+  public CertificateRenewer.Wish wish() {
+    AcmeSettings acme = outside.acme();
+    Kept<WebAddress> kept = shared(address, ADDRESS);
+    String owners =
+        acme.allowed() && kept.record().wantsCertificate() ? kept.record().address() : "";
+    return new CertificateRenewer.Wish(
+        acme.name().isEmpty() ? owners : acme.name(), kept.revision());
+  }
+
+  @Override
+  public StoredCertificate kept() {
+    return shared(certificate, CERTIFICATE).record();
+  }
+
+  @Override
+  public void keep(StoredCertificate kept) throws InterruptedException {
+    certificate.store(
+        ApiKeyCache.leading(workspaces()).workspace(),
+        CERTIFICATE,
+        PaperCommand.ANY_REVISION,
+        kept);
+  }
+
+  @Override
+  public boolean leads() {
+    return catalogue.status().leader() && restores.isReleased();
+  }
+}

@@ -1,0 +1,55 @@
+package io.seatkeeper.server.api.admin.setup;
+
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore;
+import io.seatkeeper.server.api.admin.setup.SetupBodies.CardKeys;
+import io.seatkeeper.server.api.admin.setup.SetupBodies.MailAccount;
+import io.seatkeeper.server.payment.stripe.StripeKeys;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the credentials for outside services from a backup's catalogue. */
+public final class RestoredConnections {
+  private static final String MAIL =
+      IntegrationSettingsStore.KIND.prefix() + IntegrationSettingsStore.MAIL;
+  private static final String CARDS =
+      IntegrationSettingsStore.KIND.prefix() + IntegrationSettingsStore.CARDS;
+
+  private RestoredConnections() {}
+
+  /** The documents whose secrets were removed or replaced later, each with its name for people. */
+  public static Map<String, String> withdrawn(
+      ShardView restored, ShardView later, String workspace) {
+    Map<String, String> withdrawn = new TreeMap<>();
+    if (isWithdrawn(password(restored, workspace), password(later, workspace))) {
+      withdrawn.put(MAIL, "mail server");
+    }
+    if (isWithdrawn(secret(restored, workspace), secret(later, workspace))) {
+      withdrawn.put(CARDS, "Stripe keys");
+    }
+    return withdrawn;
+  }
+
+  /** The Stripe keys that were entered in the box office; null for none. */
+  public static @Nullable StripeKeys stripeKeys(ShardView catalogue, String workspace) {
+    CardKeys keys = DocumentStore.read(catalogue, workspace, CARDS, CardKeys.class);
+    return keys == null || keys.secret().isEmpty()
+        ? null
+        : IntegrationSettingsStore.stripeKeys(keys);
+  }
+
+  private static boolean isWithdrawn(String before, String later) {
+    return !before.isEmpty() && !before.equals(later);
+  }
+
+  private static String password(ShardView catalogue, String workspace) {
+    MailAccount account = DocumentStore.read(catalogue, workspace, MAIL, MailAccount.class);
+    return account == null ? "" : IntegrationSettingsStore.text(account.password());
+  }
+
+  private static String secret(ShardView catalogue, String workspace) {
+    StripeKeys keys = stripeKeys(catalogue, workspace);
+    return keys == null ? "" : keys.secret();
+  }
+}

@@ -1,0 +1,92 @@
+package io.seatkeeper.server.api.admin.setup;
+
+import io.seatkeeper.server.api.admin.events.DeletedEventDocuments;
+import io.seatkeeper.server.api.admin.events.EventCopier;
+import io.seatkeeper.server.api.shop.orders.OrderOperations;
+import io.seatkeeper.server.api.shop.orders.OrderService;
+import io.seatkeeper.server.api.shop.receipts.TaxStore;
+import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
+import io.seatkeeper.server.api.inventory.wiring.ApiContext;
+import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
+import io.seatkeeper.server.auth.ApiKeyCache;
+import io.seatkeeper.server.certificate.CertificateRenewer;
+import io.seatkeeper.server.lifecycle.DataKinds;
+import io.seatkeeper.server.scheduling.PeriodicTask;
+import io.seatkeeper.server.ticketing.page.PageTexts;
+
+/** The owner's connections, and going live. */
+public final class SetupFeature extends ApiFeature {
+  private static final long EVERY_MILLIS = 500;
+
+  private final CertificateRenewer certificates;
+
+  /**
+   * @param keys is told of the real workspace
+   */
+  public SetupFeature(
+      ApiContext context,
+      PageTexts texts,
+      OrganiserProfileStore profiles,
+      OrderService orders,
+      OrderOperations operations,
+      TaxStore taxes,
+      EventCopier copier,
+      DeletedEventDocuments deletedDocuments,
+      ApiKeyCache keys,
+      IntegrationFileSettings outside,
+      GoLiveEndpoint.CarryOver webhooks,
+      DataKinds kinds) {
+    IntegrationSettingsStore store =
+        new IntegrationSettingsStore(
+            context.catalogue(),
+            context.payments(),
+            context.mail(),
+            context.events(),
+            context.restores(),
+            context.stores(),
+            context.scheduler(),
+            outside);
+    certificates = new CertificateRenewer(outside.acme(), store, context.time());
+    GoLiveEndpoint endpoint =
+        new GoLiveEndpoint(
+            context.catalogue(),
+            context.personalData(),
+            context.dispatcher(),
+            context.stores(),
+            keys,
+            new GoLiveEventMover(
+                context.shards(),
+                context.events(),
+                context.archive(),
+                context.dispatcher(),
+                copier,
+                deletedDocuments,
+                orders,
+                operations,
+                taxes),
+            webhooks,
+            kinds);
+    addRoutes(
+        new IntegrationSettingsEndpoints(
+                context.payments(),
+                context.mail(),
+                context.pageSale(),
+                context.time(),
+                store,
+                certificates,
+                endpoint)
+            .routes());
+    addRoutes(new MailAndStripeProbe(context.payments(), context.mail(), texts, profiles).routes());
+    addRoutes(endpoint.route());
+    store.refresh();
+    schedule(
+        scheduler -> PeriodicTask.every(scheduler, EVERY_MILLIS, "connections", store::refresh));
+    schedule(
+        scheduler ->
+            PeriodicTask.every(scheduler, EVERY_MILLIS, "certificate", certificates::look));
+  }
+
+  public CertificateRenewer certificates() {
+    return certificates;
+  }
+}

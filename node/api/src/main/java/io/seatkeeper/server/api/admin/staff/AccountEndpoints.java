@@ -1,0 +1,184 @@
+package io.seatkeeper.server.api.admin.staff;
+
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+import static io.seatkeeper.server.route.RouteTrait.ALLOWED_IN_QUARANTINE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.seatkeeper.core.command.KeyRole;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
+import io.seatkeeper.server.api.admin.staff.StaffBodies.AccountChange;
+import io.seatkeeper.server.api.admin.staff.StaffBodies.ChangedAccount;
+import io.seatkeeper.server.api.admin.staff.StaffBodies.StaffMember;
+import io.seatkeeper.server.api.admin.staff.StaffBodies.TotpSecret;
+import io.seatkeeper.server.api.admin.staff.StaffStore.Stored;
+import io.seatkeeper.server.auth.ApiKeyCache;
+import io.seatkeeper.server.auth.Session;
+import io.seatkeeper.server.auth.StaffGrants;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.SessionCookie;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.ticketing.ticket.TicketQrCode;
+import java.net.URLEncoder;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Endpoints for the account of the person who is logged in. Every change needs the password. */
+final class AccountEndpoints {
+  private static final String PATH = "/admin/account";
+
+  private final StaffStore store;
+  private final StaffLogin login;
+  private final StaffEmails emails;
+  private final OrganiserProfileStore profiles;
+  private final ApiKeyCache keys;
+  private final TimeSource time;
+
+  AccountEndpoints(
+      StaffStore store,
+      StaffLogin login,
+      StaffEmails emails,
+      OrganiserProfileStore profiles,
+      ApiKeyCache keys,
+      TimeSource time) {
+    this.keys = keys;
+    this.store = store;
+    this.login = login;
+    this.emails = emails;
+    this.profiles = profiles;
+    this.time = time;
+  }
+
+  List<Route> routes() {
+    return List.of(
+        Route.get(PATH, WORKSPACE, SECRET)
+            .allowing(KeyRole.values())
+            .returning(200, StaffMember.class)
+            .handle(this::read),
+        Route.postUnkeyed(PATH, WORKSPACE, SECRET)
+            .allowing(KeyRole.values())
+            .with(ALLOWED_IN_QUARANTINE)
+            .accepting(AccountChange.class)
+            .returning(200, ChangedAccount.class)
+            .handle(this::change));
+  }
+
+  private StaffAccount own(Exchange exchange) {
+    String id = StaffGrants.accountOf(exchange.credential());
+    return Optional.ofNullable(id)
+        .flatMap(store::byId)
+        .filter(stored -> stored.workspace().equals(exchange.credential().workspace()))
+        .orElseThrow(
+            () ->
+                Problem.of(
+                        ProblemCode.STAFF_ACCOUNT_NEEDED,
+                        "A key has no account. Log in with an email address and a password.")
+                    .thrown())
+        .account();
+  }
+
+  private ApiResponse read(Exchange exchange) {
+    return ApiResponse.json(200, StaffMember.of(own(exchange)));
+  }
+
+  private ApiResponse change(Exchange exchange) throws InterruptedException {
+    AccountChange body = exchange.body(AccountChange.class);
+    Stored stored =
+        login.withPassword(exchange, own(exchange).login(), body.password(), LoginAttempts.SESSION);
+    StaffAccount account = stored.account();
+    SecondFactor factor = account.secondFactor();
+    return switch (body.action()) {
+      case "change-password" -> {
+        String hash =
+            login.hashNew(stored, required(body.newPassword(), "newPassword"), "/newPassword");
+        ApiResponse response = save(stored, account.withPassword(hash), null);
+        login.resetWaits(exchange, account);
+        yield response;
+      }
+      case "begin-totp" -> beginTotp(stored);
+      case "enable-totp" ->
+          withNewCodes(
+              stored,
+              account
+                  .with(confirmed(factor, required(body.code(), "code")))
+                  .endingSessions(sessionId(exchange)));
+      case "disable-totp" ->
+          save(stored, account.with(factor.disabled()).endingSessions(sessionId(exchange)), null);
+      default -> withNewCodes(stored, account);
+    };
+  }
+
+  private @Nullable String sessionId(Exchange exchange) {
+    String cookie = SessionCookie.of(exchange.request());
+    Session session = cookie == null ? null : keys.session(cookie, time.millis());
+    return session == null ? null : session.id();
+  }
+
+  private ApiResponse beginTotp(Stored stored) throws InterruptedException {
+    if (stored.account().secondFactor().enabled()) {
+      throw Problems.invalidValue(
+          "/action", "Two-factor authentication is already on. Turn it off first.");
+    }
+    StaffAccount account = stored.account().with(stored.account().secondFactor().begun());
+    store.save(stored, account);
+    String house = profiles.letterhead(stored.workspace()).name();
+    String issuer = encoded(house.isEmpty() ? "Seatkeeper" : house.replace(":", ""));
+    String secret = account.secondFactor().secret();
+    TicketQrCode code =
+        TicketQrCode.of(
+            "otpauth://totp/"
+                + encoded(account.login())
+                + "?secret="
+                + secret
+                + "&issuer="
+                + issuer);
+    return changed(account, null, new TotpSecret(secret, code.path(), code.size()));
+  }
+
+  private static String encoded(String text) {
+    return URLEncoder.encode(text, UTF_8).replace("+", "%20");
+  }
+
+  private SecondFactor confirmed(SecondFactor factor, String code) {
+    SecondFactor enabled = factor.afterCode(code, time.millis());
+    if (enabled == null) {
+      throw Problems.invalidValue(
+          "/code",
+          "The code is wrong. Check the phone's clock, and enter the code that the app shows"
+              + " now.");
+    }
+    return enabled;
+  }
+
+  private ApiResponse withNewCodes(Stored stored, StaffAccount account)
+      throws InterruptedException {
+    List<String> codes = SecondFactor.newRecoveryCodes();
+    return save(stored, account.with(account.secondFactor().withRecoveryCodes(codes)), codes);
+  }
+
+  private ApiResponse save(Stored stored, StaffAccount account, @Nullable List<String> codes)
+      throws InterruptedException {
+    store.save(stored, account.changedAt(time.millis()));
+    emails.notifyOfChange(stored);
+    return changed(account, codes, null);
+  }
+
+  static ApiResponse changed(
+      StaffAccount account, @Nullable List<String> codes, @Nullable TotpSecret secret) {
+    return ApiResponse.json(200, new ChangedAccount(StaffMember.of(account), codes, secret))
+        .with("cache-control", "no-store");
+  }
+
+  private static String required(@Nullable String value, String field) {
+    if (value == null) {
+      throw Problems.missingField("/" + field, "This action needs " + field + ".");
+    }
+    return value;
+  }
+}

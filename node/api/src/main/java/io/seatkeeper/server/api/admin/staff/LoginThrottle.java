@@ -1,0 +1,81 @@
+package io.seatkeeper.server.api.admin.staff;
+
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.workspace.WorkspaceView;
+import io.seatkeeper.replication.personaldata.PersonalDataRecord;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.shop.orders.OrderOperations;
+import io.seatkeeper.server.auth.WorkspaceKeys;
+import io.seatkeeper.server.lifecycle.OnGoLive;
+import io.seatkeeper.server.lifecycle.PersonalDataKind;
+import io.seatkeeper.server.lifecycle.PersonalDataKind.BelongsTo;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores {@link LoginAttempts} in the personal data log, so that neither more nodes nor a restart
+ * allow more guesses. Not for event loops.
+ *
+ * @param key an account's id, or from {@link #keyOfUnknown}
+ */
+public record LoginThrottle(
+    PersonalDataStore people, TimeSource time, String workspace, String key) {
+
+  public static final PersonalDataKind<LoginAttempts> KIND =
+      new PersonalDataKind<>("logins", LoginAttempts.class, BelongsTo.WORKSPACE, OnGoLive.COPY);
+
+  private static final Duration RETENTION = Duration.ofDays(365);
+
+  /**
+   * Addresses without an account must wait too, or the wait would reveal who has one. They share
+   * 256 records, so that strangers cannot fill the log.
+   */
+  static String keyOfUnknown(String mail, WorkspaceView workspace) {
+    String secret = HexFormat.of().formatHex(workspace.tokenSecret().toArray());
+    return "unknown-" + WorkspaceKeys.hash(secret + StaffStore.canonical(mail)).substring(0, 2);
+  }
+
+  long waitMillis(String source) {
+    return parse(people.record(workspace, KIND, key)).waitMillis(source, time.millis());
+  }
+
+  void failed(String source) throws InterruptedException {
+    update(attempts -> attempts.afterFailure(source, time.millis()));
+  }
+
+  void succeeded(String source) throws InterruptedException {
+    update(attempts -> attempts.afterSuccess(source, time.millis()));
+  }
+
+  /** Guesses of the old password say nothing about the new one. */
+  void reset(String source) throws InterruptedException {
+    update(
+        attempts ->
+            new LoginAttempts(attempts.trusted(), List.of()).afterSuccess(source, time.millis()));
+  }
+
+  private void update(UnaryOperator<LoginAttempts> change) throws InterruptedException {
+    while (true) {
+      PersonalDataRecord record = people.record(workspace, KIND, key);
+      LoginAttempts before = parse(record);
+      LoginAttempts after = change.apply(before);
+      long revision = record == null ? 0 : record.revision();
+      long ends = time.millis() + RETENTION.toMillis();
+      if (after.equals(before)
+          || OrderOperations.tolerating(
+              () -> people.store(workspace, KIND, key, revision, ends, after),
+              Rejection.PAPER_CHANGED)) {
+        return;
+      }
+      people.catchUp(workspace);
+    }
+  }
+
+  private static LoginAttempts parse(@Nullable PersonalDataRecord record) {
+    return record == null ? LoginAttempts.NONE : KIND.parse(record);
+  }
+}

@@ -1,0 +1,145 @@
+package io.seatkeeper.server.api.admin.staff;
+
+import static io.seatkeeper.server.route.RouteAccess.OPEN;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+import static io.seatkeeper.server.route.RouteTrait.ALLOWED_IN_QUARANTINE;
+
+import io.seatkeeper.core.command.KeyRole;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.shop.mailguard.MailGuard;
+import io.seatkeeper.server.api.admin.staff.StaffBodies.ChangedAccount;
+import io.seatkeeper.server.api.admin.staff.StaffBodies.NewPassword;
+import io.seatkeeper.server.api.admin.staff.StaffStore.Stored;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.SessionCookie;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.Person;
+import java.time.Duration;
+import java.util.List;
+
+/** Endpoints that set a password without a session: by invitation, reset link or recovery code. */
+final class PasswordEndpoints {
+
+  /** An account gets no second reset email in this time. */
+  private static final long RESET_PAUSE_MILLIS = Duration.ofMinutes(5).toMillis();
+
+  private final MailGuard guard;
+  private final StaffStore store;
+  private final StaffLogin login;
+  private final StaffEmails emails;
+  private final TimeSource time;
+
+  PasswordEndpoints(
+      StaffStore store, StaffLogin login, StaffEmails emails, TimeSource time, MailGuard guard) {
+    this.guard = guard;
+    this.store = store;
+    this.login = login;
+    this.emails = emails;
+    this.time = time;
+  }
+
+  List<Route> routes() {
+    return List.of(
+        Route.postUnkeyed("/admin/password", WORKSPACE, OPEN)
+            .with(ALLOWED_IN_QUARANTINE)
+            .accepting(NewPassword.class)
+            .returning(200, ChangedAccount.class)
+            .handle(this::set),
+        Route.postUnkeyed("/admin/password-resets", WORKSPACE, OPEN)
+            .accepting(Person.class)
+            .returning(204)
+            .handle(this::requestReset));
+  }
+
+  /** A second factor stays on, so a mailbox alone does not give access. */
+  private ApiResponse set(Exchange exchange) throws InterruptedException {
+    SessionCookie.refuseForeign(exchange.request());
+    NewPassword body = exchange.body(NewPassword.class);
+    login.requireAllowance(exchange);
+    String token = body.token();
+    Stored stored = token == null ? withRecoveryCode(exchange, body) : withLink(exchange, token);
+    StaffAccount account = stored.account();
+    boolean getsCodes =
+        account.keyRole() == KeyRole.OWNER
+            && account.secondFactor().recoveryCodes().isEmpty()
+            && !account.secondFactor().enabled();
+    List<String> codes = getsCodes ? SecondFactor.newRecoveryCodes() : null;
+    StaffAccount changed =
+        (codes == null ? account : account.with(account.secondFactor().withRecoveryCodes(codes)))
+            .withPassword(login.hashNew(stored, body.password(), "/password"))
+            .withRecovered(token == null && account.secondFactor().enabled())
+            .changedAt(time.millis());
+    store.save(stored, changed);
+    login.resetWaits(exchange, changed);
+    if (account.isActive()) {
+      emails.notifyOfChange(stored);
+    }
+    return AccountEndpoints.changed(changed, codes, null);
+  }
+
+  private Stored withLink(Exchange exchange, String token) {
+    Stored stored = store.byLink(token).orElse(null);
+    if (stored == null) {
+      login.countAttempt(exchange);
+      throw Problem.of(
+              ProblemCode.LINK_INVALID,
+              "This link has expired, was revoked or was already used. Request a new one.")
+          .at("/token")
+          .thrown();
+    }
+    return stored;
+  }
+
+  /** The account without the code that was used. */
+  private Stored withRecoveryCode(Exchange exchange, NewPassword body) {
+    String mail = body.mail();
+    String code = body.recoveryCode();
+    if (mail == null || code == null) {
+      throw Problems.missingField("/token", "Provide token, or mail and recoveryCode.");
+    }
+    Stored stored = store.byLogin(mail).orElse(null);
+    SecondFactor after =
+        stored == null ? null : stored.account().secondFactor().afterRecoveryCode(code);
+    if (stored == null || after == null) {
+      login.countAttempt(exchange);
+      throw StaffLogin.failed();
+    }
+    return new Stored(stored.workspace(), stored.revision(), stored.account().with(after));
+  }
+
+  /** The response comes before the lookup, so it does not reveal who has an account. */
+  private ApiResponse requestReset(Exchange exchange) {
+    SessionCookie.refuseForeign(exchange.request());
+    String mail = exchange.body(Person.class).mail();
+    if (!emails.canSend()) {
+      throw Problem.of(
+              ProblemCode.MAIL_NOT_POSSIBLE,
+              "No mail server is set up. Use a recovery code, or ask an owner for a new"
+                  + " invitation.")
+          .thrown();
+    }
+    login.requireAllowance(exchange);
+    login.countAttempt(exchange);
+    guard.admit(exchange, mail, null, null);
+    StaffEmails.inBackground(() -> sendReset(mail));
+    return ApiResponse.empty(204);
+  }
+
+  private boolean sendReset(String mail) throws InterruptedException {
+    Stored stored = store.byLogin(mail).orElse(null);
+    StaffAccount.Link last = stored == null ? null : stored.account().link();
+    if (stored == null
+        || !stored.account().isActive()
+        || (last != null && time.millis() - last.sentMillis() < RESET_PAUSE_MILLIS)) {
+      return false;
+    }
+    PasswordLink link =
+        PasswordLink.validFor(PasswordLink.RESET, time.millis(), PasswordLink.NO_ISSUER);
+    store.save(stored, stored.account().withLink(link.stored()));
+    return emails.send(stored, "reset", link.token());
+  }
+}

@@ -1,0 +1,172 @@
+package io.seatkeeper.server.api.admin.staff;
+
+import io.avaje.jsonb.Json;
+import io.seatkeeper.core.command.KeyRole;
+import io.seatkeeper.server.auth.StaffGrants;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A staff account as it is stored in the personal data log. Its address is not called {@code mail},
+ * so a buyer's access or erasure request neither returns nor removes it.
+ *
+ * @param role the name of a {@link KeyRole}
+ * @param generation raised to end the account's sessions
+ * @param password its hash; empty until the invitation is accepted
+ * @param link the invitation or reset link that is valid; null for none
+ * @param keptSession the session that raised the generation and goes on; null for none
+ * @param changedMillis when it was invited or its credentials last changed, which a restore must
+ *     know; 0 if an earlier release stored it
+ * @param recovered whether a recovery code set the password, and the app has not been used since
+ */
+@Json
+record StaffAccount(
+    String id,
+    String name,
+    String login,
+    String language,
+    String role,
+    int generation,
+    String password,
+    @Nullable Link link,
+    SecondFactor secondFactor,
+    @Nullable String keptSession,
+    long changedMillis,
+    boolean recovered) {
+
+  /**
+   * A single-use link that sets the password.
+   *
+   * @param issuer the key or person that it ends with; empty if only the account's mailbox got it,
+   *     and null if an earlier release stored it
+   */
+  @Json
+  record Link(String tokenHash, long sentMillis, long untilMillis, @Nullable String issuer) {}
+
+  static StaffAccount invited(String id, String name, String login, String language, KeyRole role) {
+    return new StaffAccount(
+        id, name, login, language, role.name(), 0, "", null, SecondFactor.NONE, null, 0, false);
+  }
+
+  boolean isActive() {
+    return !password.isEmpty();
+  }
+
+  KeyRole keyRole() {
+    return KeyRole.valueOf(role);
+  }
+
+  StaffGrants.Grant grant() {
+    return new StaffGrants.Grant(id, role, generation, keptSession);
+  }
+
+  StaffAccount withRole(KeyRole other) {
+    return other == keyRole() ? this : withGrant(other.name(), generation + 1, null);
+  }
+
+  /** Ends the account's scanner codes, the links that it issued, and all sessions but one. */
+  StaffAccount endingSessions(@Nullable String except) {
+    return withGrant(role, generation + 1, except);
+  }
+
+  StaffAccount withGrant(String newRole, int newGeneration, @Nullable String session) {
+    return new StaffAccount(
+        id,
+        name,
+        login,
+        language,
+        newRole,
+        newGeneration,
+        password,
+        link,
+        secondFactor,
+        session,
+        changedMillis,
+        recovered);
+  }
+
+  /** A new password ends the account's sessions and its link. */
+  StaffAccount withPassword(String hash) {
+    return new StaffAccount(
+        id,
+        name,
+        login,
+        language,
+        role,
+        generation + 1,
+        hash,
+        null,
+        secondFactor,
+        null,
+        changedMillis,
+        false);
+  }
+
+  StaffAccount withLink(@Nullable Link other) {
+    return new StaffAccount(
+        id,
+        name,
+        login,
+        language,
+        role,
+        generation,
+        password,
+        other,
+        secondFactor,
+        keptSession,
+        changedMillis,
+        recovered);
+  }
+
+  StaffAccount with(SecondFactor other) {
+    return new StaffAccount(
+        id,
+        name,
+        login,
+        language,
+        role,
+        generation,
+        password,
+        link,
+        other,
+        keptSession,
+        changedMillis,
+        recovered && other.enabled());
+  }
+
+  StaffAccount withRecovered(boolean other) {
+    return new StaffAccount(
+        id,
+        name,
+        login,
+        language,
+        role,
+        generation,
+        password,
+        link,
+        secondFactor,
+        keptSession,
+        changedMillis,
+        other);
+  }
+
+  StaffAccount changedAt(long wallMillis) {
+    return new StaffAccount(
+        id,
+        name,
+        login,
+        language,
+        role,
+        generation,
+        password,
+        link,
+        secondFactor,
+        keptSession,
+        wallMillis,
+        recovered);
+  }
+
+  @Override
+  public String toString() {
+    return "staff account " + id;
+  }
+}

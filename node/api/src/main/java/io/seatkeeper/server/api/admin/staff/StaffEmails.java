@@ -1,0 +1,126 @@
+package io.seatkeeper.server.api.admin.staff;
+
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.quarantine.Restores;
+import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
+import io.seatkeeper.server.api.admin.staff.StaffStore.Stored;
+import io.seatkeeper.server.mail.ActiveMailServer;
+import io.seatkeeper.server.mail.DirectMail;
+import io.seatkeeper.server.mail.EmailBody;
+import io.seatkeeper.server.mail.MailSettings;
+import io.seatkeeper.server.mail.SmtpClient;
+import io.seatkeeper.server.text.Letterhead;
+import io.seatkeeper.server.ticketing.page.EmailTexts;
+import io.seatkeeper.server.ticketing.page.PageTexts;
+import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+import io.seatkeeper.server.ticketing.personaldata.UndeliveredMails;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Sends the emails to staff. They bypass the outbox, which stores no links. */
+final class StaffEmails {
+  static final List<String> KINDS = List.of("invited", "reset", "changed");
+
+  private static final Logger LOG = LoggerFactory.getLogger(StaffEmails.class);
+
+  private final ActiveMailServer server;
+  private final UndeliveredMails undelivered;
+  private final Restores restores;
+  private final OrganiserProfileStore profiles;
+  private final PageTexts texts;
+
+  StaffEmails(
+      PersonalDataStore personalData,
+      ActiveMailServer server,
+      Restores restores,
+      TimeSource time,
+      OrganiserProfileStore profiles,
+      PageTexts texts) {
+    this.server = server;
+    this.undelivered = new UndeliveredMails(personalData, time);
+    this.restores = restores;
+    this.profiles = profiles;
+    this.texts = texts;
+  }
+
+  /** The page that sets a password. Behind the hash, the token reaches no log. */
+  static String link(String origin, String token) {
+    return origin + "/admin#password=" + token;
+  }
+
+  boolean canSend() {
+    return server.sends();
+  }
+
+  /**
+   * Sends an email, and returns whether the mail server accepted it.
+   *
+   * @param kind one of {@link #KINDS}
+   * @param token for the link that sets a password; null for none
+   */
+  boolean send(Stored to, String kind, @Nullable String token) throws InterruptedException {
+    MailSettings settings = server.settings();
+    if (settings == null || restores.isQuarantined()) {
+      return false;
+    }
+    StaffAccount account = to.account();
+    Letterhead house = profiles.letterhead(to.workspace());
+    EmailTexts words = new EmailTexts(texts, account.language());
+    EmailBody body =
+        new EmailBody()
+            .from(house)
+            .paragraph(words.greeting(account.name()))
+            .paragraph(words.staff(kind, house.name()));
+    if (token != null) {
+      // Never the request's own host, which its sender chooses.
+      body.button(words.staff("setPassword", house.name()), link(settings.pages(), token));
+    }
+    SmtpClient.Answer answer =
+        DirectMail.send(
+            settings,
+            account.login(),
+            words.staff(kind + "Subject", house.name()),
+            body,
+            words.language());
+    boolean sent = answer.delivery() == SmtpClient.Delivery.SENT;
+    if (!sent) {
+      LOG.warn("The mail server did not accept an email to {}", account);
+    }
+    BuyerMail result =
+        new BuyerMail(
+            "staff-" + kind,
+            1,
+            sent ? BuyerMail.SENT : BuyerMail.REFUSED,
+            undelivered.time().instant().toString(),
+            answer.reason());
+    var email = new UndeliveredMails.Failure(account.login(), result, "", null);
+    undelivered
+        .people()
+        .change(
+            undelivered.noting(to.workspace(), account.id() + "/" + kind, email, Long.MAX_VALUE));
+    return sent;
+  }
+
+  /** Tells a person that their login has changed, without delaying the response. */
+  void notifyOfChange(Stored to) {
+    inBackground(() -> send(to, "changed", null));
+  }
+
+  static void inBackground(Callable<?> work) {
+    Thread.ofVirtual()
+        .name("staff-mail")
+        .start(
+            () -> {
+              try {
+                var _ = work.call();
+              } catch (Exception e) {
+                // Without its text, which may have an address in it.
+                LOG.warn("Could not send an email to staff: {}", e.getClass().getSimpleName());
+              }
+            });
+  }
+}

@@ -1,0 +1,211 @@
+package io.seatkeeper.server.api.admin.staff;
+
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+import static io.seatkeeper.server.route.RouteTrait.ALLOWED_IN_QUARANTINE;
+
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.version.VersionedFeature;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.context.CommandVersionGuard;
+import io.seatkeeper.server.api.admin.staff.StaffBodies.Invitation;
+import io.seatkeeper.server.api.admin.staff.StaffBodies.NewStaffMember;
+import io.seatkeeper.server.api.admin.staff.StaffBodies.Reinvitation;
+import io.seatkeeper.server.api.admin.staff.StaffBodies.StaffMember;
+import io.seatkeeper.server.api.admin.staff.StaffBodies.StaffMembers;
+import io.seatkeeper.server.api.admin.staff.StaffBodies.StaffRole;
+import io.seatkeeper.server.api.admin.staff.StaffStore.Stored;
+import io.seatkeeper.server.auth.ApiKeyCache;
+import io.seatkeeper.server.auth.KeyRoleNames;
+import io.seatkeeper.server.auth.StaffGrants;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.text.NormalizedText;
+import io.seatkeeper.server.ticketing.personaldata.MailAddress;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+import io.seatkeeper.server.ticketing.ticket.TicketQrCode;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+
+/** Endpoints with which an owner invites, lists, changes and removes staff. */
+final class StaffEndpoints {
+  private static final String PATH = "/v1/staff";
+  private static final String ONE = PATH + "/{account}";
+  private static final int MAX_ACCOUNTS = 500;
+  private static final int ID_BYTES = 6;
+
+  private final Shard catalogue;
+  private final PersonalDataStore personalData;
+  private final TimeSource time;
+  private final StaffStore store;
+  private final StaffEmails emails;
+  private final ApiKeyCache keys;
+
+  StaffEndpoints(
+      Shard catalogue,
+      PersonalDataStore personalData,
+      TimeSource time,
+      StaffStore store,
+      StaffEmails emails,
+      ApiKeyCache keys) {
+    this.catalogue = catalogue;
+    this.personalData = personalData;
+    this.time = time;
+    this.keys = keys;
+    this.store = store;
+    this.emails = emails;
+  }
+
+  List<Route> routes() {
+    return List.of(
+        Route.get(PATH, WORKSPACE, SECRET).returning(200, StaffMembers.class).handle(this::list),
+        Route.post(PATH, WORKSPACE, SECRET)
+            .with(ALLOWED_IN_QUARANTINE)
+            .accepting(NewStaffMember.class)
+            .returning(201, Invitation.class)
+            .handle(this::invite),
+        Route.put(ONE + "/role", WORKSPACE, SECRET)
+            .with(ALLOWED_IN_QUARANTINE)
+            .accepting(StaffRole.class)
+            .returning(204)
+            .handle(this::setRole),
+        Route.post(ONE + "/invitations", WORKSPACE, SECRET)
+            .with(ALLOWED_IN_QUARANTINE)
+            .accepting(Reinvitation.class)
+            .returning(201, Invitation.class)
+            .handle(this::inviteAgain),
+        Route.delete(ONE, WORKSPACE, SECRET)
+            .with(ALLOWED_IN_QUARANTINE)
+            .returning(204)
+            .handle(this::remove));
+  }
+
+  private String workspace(Exchange exchange) {
+    String workspace = store.workspace().workspace();
+    if (!exchange.credential().workspace().equals(workspace)) {
+      throw Problem.of(
+              ProblemCode.REAL_WORKSPACE_NEEDED,
+              "Staff accounts belong to the live workspace. Use one of its keys.")
+          .thrown();
+    }
+    return workspace;
+  }
+
+  private ApiResponse list(Exchange exchange) {
+    var _ = workspace(exchange);
+    List<StaffMember> items =
+        store.all().stream()
+            .map(each -> StaffMember.of(each.account()))
+            .sorted(Comparator.comparing(StaffMember::name, String.CASE_INSENSITIVE_ORDER))
+            .toList();
+    return ApiResponse.json(200, new StaffMembers(items));
+  }
+
+  private ApiResponse invite(Exchange exchange) throws InterruptedException {
+    NewStaffMember body = exchange.body(NewStaffMember.class);
+    String workspace = workspace(exchange);
+    CommandVersionGuard.require(catalogue, VersionedFeature.CHECKOUT_AND_STAFF);
+    String name = NormalizedText.clean(body.name());
+    String mail = MailAddress.checked(body.mail(), "/mail");
+    if (name.isBlank() || NormalizedText.hasControls(name) || mail.isEmpty()) {
+      throw Problems.invalidValue(
+          mail.isEmpty() ? "/mail" : "/name",
+          "Enter the person's name, on one line, and email address.");
+    }
+    personalData.catchUp(workspace);
+    if (store.byLogin(mail).isPresent()) {
+      throw Problem.of(
+              ProblemCode.STAFF_EXISTS,
+              "This address already has an account. Send it a new invitation instead.")
+          .at("/mail")
+          .thrown();
+    }
+    if (store.all().size() >= MAX_ACCOUNTS) {
+      throw Problem.of(Rejection.TOO_MUCH_STATE, "staff accounts").thrown();
+    }
+    StaffAccount account =
+        StaffAccount.invited(
+            HexFormat.of().formatHex(StaffSecrets.random(ID_BYTES)),
+            name,
+            mail,
+            Objects.requireNonNullElse(body.language(), ""),
+            KeyRoleNames.of(Objects.requireNonNullElse(body.role(), "door")));
+    return invitation(
+        exchange, new Stored(workspace, 0, account), account.changedAt(time.millis()));
+  }
+
+  private ApiResponse inviteAgain(Exchange exchange) throws InterruptedException {
+    boolean reset = Boolean.TRUE.equals(exchange.body(Reinvitation.class).resetSecondFactor());
+    Stored stored = other(exchange);
+    return invitation(
+        exchange,
+        stored,
+        reset
+            ? stored.account().with(SecondFactor.NONE).endingSessions(null).changedAt(time.millis())
+            : stored.account());
+  }
+
+  private ApiResponse invitation(Exchange exchange, Stored stored, StaffAccount account)
+      throws InterruptedException {
+    PasswordLink link =
+        PasswordLink.validFor(
+            PasswordLink.INVITATION, time.millis(), keys.issuerOf(exchange.credential()));
+    store.save(stored, account.withLink(link.stored()));
+    String url = StaffEmails.link(exchange.buyersOrigin(), link.token());
+    TicketQrCode code = TicketQrCode.of(url);
+    Invitation invitation =
+        new Invitation(
+            account.id(),
+            url,
+            code.path(),
+            code.size(),
+            emails.send(stored, "invited", link.token()));
+    return ApiResponse.json(201, invitation).with("cache-control", "no-store");
+  }
+
+  private ApiResponse setRole(Exchange exchange) throws InterruptedException {
+    StaffRole body = exchange.body(StaffRole.class);
+    Stored stored = other(exchange);
+    StaffAccount account = stored.account().withRole(KeyRoleNames.of(body.role()));
+    // An invitation has no grant from which a restore could learn its earlier role.
+    store.save(stored, account.isActive() ? account : account.changedAt(time.millis()));
+    return ApiResponse.empty(204);
+  }
+
+  private ApiResponse remove(Exchange exchange) throws InterruptedException {
+    store.remove(other(exchange));
+    return ApiResponse.empty(204);
+  }
+
+  /**
+   * The path's account. Owners cannot lock themselves out, or change their login without their
+   * password.
+   */
+  private Stored other(Exchange exchange) throws InterruptedException {
+    personalData.catchUp(workspace(exchange));
+    String id = exchange.param("account");
+    if (id.equals(StaffGrants.accountOf(exchange.credential()))) {
+      throw Problem.of(
+              ProblemCode.VALUE_INVALID,
+              "This is your own account. Ask another owner, or use a secret key.")
+          .about("account")
+          .thrown();
+    }
+    return store
+        .byId(id)
+        .orElseThrow(
+            () ->
+                Problem.of(
+                        ProblemCode.STAFF_UNKNOWN,
+                        "There is no staff account with this id. List them with GET /v1/staff.")
+                    .about("account")
+                    .thrown());
+  }
+}

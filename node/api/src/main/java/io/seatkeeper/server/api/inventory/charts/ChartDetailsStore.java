@@ -1,0 +1,74 @@
+package io.seatkeeper.server.api.inventory.charts;
+
+import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.version.VersionedFeature;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore;
+import io.seatkeeper.server.api.inventory.documents.DocumentStores;
+import io.seatkeeper.server.chartdetails.ChartDetails;
+import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.OnGoLive;
+
+/**
+ * Stores the details of each chart's latest Seats.io drawing, and the order in which charts were
+ * created.
+ */
+public final class ChartDetailsStore {
+
+  public static final DocumentKind<ChartDetails> KIND =
+      new DocumentKind<>(
+          "chartdetails/",
+          ChartDetails.class,
+          ChartDetails.NONE,
+          new DocumentOwner.Chart(),
+          OnGoLive.COPY,
+          OnRestore.ROLL_BACK,
+          Archiving.NEVER,
+          QuotaClass.NORMAL);
+
+  /** Below the default maximum size of a log entry. */
+  private static final int MAX_BYTES = 1_000_000;
+
+  private final Shard catalogue;
+  private final DocumentStore<ChartDetails> documents;
+
+  ChartDetailsStore(Shard catalogue, DocumentStores stores) {
+    this.catalogue = catalogue;
+    this.documents = stores.of(KIND);
+  }
+
+  public DocumentStore.Kept<ChartDetails> of(String workspace, String chart) {
+    return documents.of(workspace, chart);
+  }
+
+  /**
+   * Call before the chart is stored, so that a box is never on sale without its limits. A version
+   * from the chart editor has no details, and keeps those of the imported one.
+   */
+  void store(String workspace, String chart, ChartDetails details) throws InterruptedException {
+    if (!VersionedFeature.TOKEN_DEADLINES.isIn(catalogue.read(ShardView::behaviourVersion))) {
+      return;
+    }
+    ChartDetails before = of(workspace, chart).record();
+    boolean isNew =
+        before.id() == 0 && catalogue.read(view -> view.chart(workspace, chart)) == null;
+    boolean keeps =
+        details.equals(ChartDetails.NONE)
+            || Json.type(ChartDetails.class).toJsonBytes(details).length > MAX_BYTES;
+    ChartDetails next = (keeps ? before : details).withId(isNew ? nextId(chart) : before.id());
+    if (!next.equals(before)) {
+      documents.store(workspace, chart, PaperCommand.ANY_REVISION, next);
+    }
+  }
+
+  /** Above the ids of earlier releases' charts. The key tells concurrent imports apart. */
+  private long nextId(String chart) {
+    return (1L << 31) + (catalogue.status().index() << 10) + (chart.hashCode() & 1023);
+  }
+}

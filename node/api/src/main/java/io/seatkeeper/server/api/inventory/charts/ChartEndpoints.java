@@ -1,0 +1,383 @@
+package io.seatkeeper.server.api.inventory.charts;
+
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.OPEN;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
+
+import io.seatkeeper.core.codec.VenueCodec;
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.Command.StoreChartChunk;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.core.engine.SeatEngine;
+import io.seatkeeper.core.outcome.Outcome.ChartStored;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.ChartView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.StoredDocument;
+import io.seatkeeper.core.state.VenueSummary;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.server.api.inventory.charts.ChartResponses.Chart;
+import io.seatkeeper.server.api.inventory.charts.ChartResponses.Charts;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.SetupListener;
+import io.seatkeeper.server.api.inventory.export.SeatListQuery;
+import io.seatkeeper.server.cells.CellPrice;
+import io.seatkeeper.server.chartdetails.ChartDetails;
+import io.seatkeeper.server.charts.DraftDrawingReader;
+import io.seatkeeper.server.charts.DrawingImporter;
+import io.seatkeeper.server.charts.ImportError;
+import io.seatkeeper.server.charts.ImportResult;
+import io.seatkeeper.server.charts.ImportResult.Imported;
+import io.seatkeeper.server.charts.SeatListImporter;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.Problem.DrawingFault;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.question.ListSample;
+import io.seatkeeper.server.question.SeatListImportQuestion;
+import io.seatkeeper.server.route.Content;
+import io.vertx.core.http.HttpHeaders;
+import java.io.ByteArrayInputStream;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.regex.Pattern;
+import java.util.zip.GZIPInputStream;
+import org.jspecify.annotations.Nullable;
+
+/** Endpoints that import and list seating charts, and serve a venue's drawing to the map. */
+public final class ChartEndpoints {
+  private static final Pattern KEY = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{0,63}");
+  private static final String NO_GROUP = "";
+  private static final int CHUNK_BYTES = 512 * 1024;
+
+  private final ShardRouter shards;
+  private final EventDirectory events;
+  private final CommandDispatcher dispatcher;
+  private final SetupListener setups;
+  private final VenueJsonCache cache = new VenueJsonCache();
+  private final ImportLimiter importLimiter;
+  private final ChartDetailsStore details;
+
+  public ChartEndpoints(
+      ShardRouter shards,
+      EventDirectory events,
+      CommandDispatcher dispatcher,
+      SetupListener setups,
+      ImportLimiter importLimiter,
+      ChartDetailsStore details) {
+    this.details = details;
+    this.shards = shards;
+    this.events = events;
+    this.dispatcher = dispatcher;
+    this.setups = setups;
+    this.importLimiter = importLimiter;
+  }
+
+  public List<Route> routes() {
+    return List.of(
+        SeatListQuery.addTo(Route.post("/v1/charts/{chart}", WORKSPACE, SECRET))
+            .with(RETURNS_TOKEN)
+            .acceptingUpload(Content.ANY_JSON, DrawingImporter.MAX_BYTES)
+            .returning(201, Chart.class)
+            .handle(this::store),
+        SeatListQuery.addTo(Route.postUnkeyed("/v1/drawings/preview", WORKSPACE, SECRET))
+            .acceptingUpload(Content.ANY_JSON, DrawingImporter.MAX_BYTES)
+            .returning(200, Content.schema("DrawingPreview", ListSample.class))
+            .handle(this::preview),
+        Route.read("/v1/charts", WORKSPACE, SECRET)
+            .allowing(READER, BOX_OFFICE)
+            .returning(200, Charts.class)
+            .handle(this::list),
+        Route.read("/v1/charts/{chart}", WORKSPACE, SECRET)
+            .allowing(READER, BOX_OFFICE)
+            .returning(200, Chart.class)
+            .handle(this::read),
+        Route.read("/v1/events/{event}/chart", EVENT, OPEN)
+            .integerQuery("version")
+            .header("If-None-Match")
+            .returning(200, Content.schema("Drawing"))
+            .returning(304)
+            .handle(this::drawing));
+  }
+
+  private ApiResponse store(Exchange exchange) throws InterruptedException, ExecutionException {
+    String chart = keyOf(exchange);
+    begin(exchange);
+    try {
+      Ready ready = ImportLimiter.compute(() -> ready(exchange));
+      details.store(exchange.credential().workspace(), chart, ready.details);
+      Reply reply = send(exchange, chart, ready.pieces);
+      int version = ((ChartStored) reply.outcome()).version();
+      Chart stored = describe(chart, version, ready.facts, ready.notes, ready.prices);
+      return CommandDispatcher.stamped(ApiResponse.json(201, stored), reply);
+    } finally {
+      importLimiter.end();
+    }
+  }
+
+  /**
+   * Makes the drawing that was saved on the drawing table the next version of its chart.
+   *
+   * @return whether one was saved
+   */
+  public boolean publish(Exchange exchange, String chart, DraftDrawingStore drawings)
+      throws InterruptedException, ExecutionException {
+    StoredDocument saved = drawings.paper(exchange.credential().workspace(), chart);
+    if (saved == null) {
+      return false;
+    }
+    importLimiter.begin(
+        ImportLimiter.patienceMillis(0), ImportLimiter.needed(DraftDrawingReader.MAX_BYTES, false));
+    try {
+      List<Bytes> pieces =
+          ImportLimiter.compute(
+              () -> {
+                ImportResult read =
+                    DrawingImporter.read(
+                        () ->
+                            new GZIPInputStream(new ByteArrayInputStream(saved.bytes().toArray())),
+                        behaviour());
+                return pieces(VenueCodec.encode(imported(read).venue()));
+              });
+      send(exchange, chart, pieces);
+      return true;
+    } finally {
+      importLimiter.end();
+    }
+  }
+
+  /**
+   * A drawing that was read, as it is stored: its venue takes fifty times as much, and is needed by
+   * nobody here while the state makes one of its own.
+   */
+  private record Ready(
+      List<Bytes> pieces,
+      VenueSummary facts,
+      List<String> notes,
+      List<ChartResponses.ListedPrice> prices,
+      ChartDetails details) {}
+
+  private Ready ready(Exchange exchange) {
+    Imported imported = imported(exchange, false);
+    exchange.keys().requestKey(NO_GROUP, null);
+    return new Ready(
+        pieces(VenueCodec.encode(imported.venue())),
+        VenueSummary.of(imported.venue()),
+        imported.notes(),
+        imported.prices().entrySet().stream()
+            .map(
+                price ->
+                    new ChartResponses.ListedPrice(
+                        price.getKey(), CellPrice.amount(price.getValue()), price.getValue()))
+            .toList(),
+        imported.details());
+  }
+
+  private static List<Bytes> pieces(byte[] bytes) {
+    List<Bytes> pieces = new ArrayList<>();
+    for (int from = 0; from < bytes.length; from += CHUNK_BYTES) {
+      int to = Math.min(bytes.length, from + CHUNK_BYTES);
+      pieces.add(Bytes.copyOf(Arrays.copyOfRange(bytes, from, to)));
+    }
+    return pieces;
+  }
+
+  /** Takes one of the places for imports, which need much memory. */
+  private void begin(Exchange exchange) throws InterruptedException {
+    if (exchange.body().isEmpty()) {
+      throw Problem.of(ProblemCode.BODY_EMPTY, "The body is empty. Send a drawing or a seat list.")
+          .thrown();
+    }
+    long bytes = exchange.body().bytes();
+    importLimiter.begin(
+        ImportLimiter.patienceMillis(bytes), ImportLimiter.needed(bytes, exchange.hasTable()));
+  }
+
+  /** Reads what {@link #store} would, and answers with the drawing. */
+  private ApiResponse preview(Exchange exchange) throws InterruptedException, ExecutionException {
+    begin(exchange);
+    try {
+      byte[] preview = ImportLimiter.compute(() -> ImportPreview.of(imported(exchange, true)));
+      return ApiResponse.json(200, preview).with("cache-control", "no-store");
+    } finally {
+      importLimiter.end();
+    }
+  }
+
+  /** The key that a request gives a chart, which may be new. */
+  static String keyOf(Exchange exchange) {
+    String chart = exchange.param("chart");
+    if (!KEY.matcher(chart).matches()) {
+      throw Problem.of(
+              ProblemCode.VALUE_INVALID,
+              "A chart key must be up to 64 letters, digits, _ and -, beginning with a letter or"
+                  + " digit.")
+          .about("chart")
+          .thrown();
+    }
+    return chart;
+  }
+
+  private Imported imported(Exchange exchange, boolean asks) {
+    exchange.body().requireAtMost(DrawingImporter.MAX_BYTES);
+    return imported(
+        exchange.hasTable()
+            ? SeatListImporter.read(
+                exchange.body()::open, SeatListQuery.read(exchange, asks), behaviour())
+            : DrawingImporter.read(exchange.body()::open, behaviour()));
+  }
+
+  private int behaviour() {
+    return shards.shards().stream()
+        .mapToInt(shard -> shard.read(ShardView::behaviourVersion))
+        .min()
+        .orElse(SeatEngine.OLDEST_BEHAVIOUR);
+  }
+
+  private static Imported imported(ImportResult result) {
+    return switch (result) {
+      case Imported imported -> imported;
+      case ImportResult.Refused refused -> throw faulty(refused.faults(), refused.question());
+    };
+  }
+
+  /** What to answer when a drawing has faults, and a question about it where there is one. */
+  static RuntimeException faulty(
+      List<ImportError> faults, @Nullable SeatListImportQuestion question) {
+    List<DrawingFault> listed =
+        faults.stream()
+            .map(
+                fault ->
+                    new DrawingFault(
+                        fault.place(), fault.label(), fault.message(), fault.code().name()))
+            .toList();
+    ImportError first = faults.getFirst();
+    return switch (first.code()) {
+      case BAD_JSON ->
+          Problem.of(ProblemCode.JSON_MALFORMED, first.message())
+              .with(listed)
+              .asking(question)
+              .thrown();
+      case TOO_LARGE ->
+          Problem.of(ProblemCode.BODY_TOO_LARGE, first.message())
+              .with(listed)
+              .asking(question)
+              .thrown();
+      case UNKNOWN_FORMAT, UNCLEAR ->
+          Problem.of(ProblemCode.CHART_FAULTY, first.message())
+              .with(listed)
+              .asking(question)
+              .thrown();
+      default ->
+          Problem.of(
+                  ProblemCode.CHART_FAULTY,
+                  "The drawing cannot be used for sales: it has "
+                      + (faults.size() == 1
+                          ? "an error, listed with its location. Correct it"
+                          : faults.size() + " errors, each listed with its location. Correct them")
+                      + " and send it again.")
+              .with(listed)
+              .asking(question)
+              .thrown();
+    };
+  }
+
+  /** Sends the pieces in order; asked again under the same key, those that arrived are repeated. */
+  private Reply send(Exchange exchange, String chart, List<Bytes> pieces)
+      throws InterruptedException {
+    Shard shard = shards.catalogue();
+    String workspace = exchange.credential().workspace();
+    int chunks = pieces.size();
+    RequestKey first = exchange.keys().requestKey(NO_GROUP, null, 0);
+    long upload = first.identityLow() ^ first.digestHigh();
+    int chunk = 0;
+    while (true) {
+      StoreChartChunk command =
+          new StoreChartChunk(workspace, chart, upload, chunk, chunks, pieces.get(chunk));
+      Reply reply =
+          dispatcher.submit(
+              shard, new Request(command, exchange.keys().requestKey(NO_GROUP, null, chunk)));
+      setups.carriedOut(command);
+      chunk++;
+      if (chunk == chunks) {
+        return reply;
+      }
+    }
+  }
+
+  private ApiResponse list(Exchange exchange) {
+    List<ChartView> charts =
+        shards.catalogue().read(view -> view.charts(exchange.credential().workspace()));
+    List<Chart> items = new ArrayList<>();
+    for (ChartView chart : charts) {
+      items.add(describe(chart));
+    }
+    return ApiResponse.json(200, new Charts(items));
+  }
+
+  private ApiResponse read(Exchange exchange) {
+    String key = exchange.param("chart");
+    ChartView chart =
+        shards.catalogue().read(view -> view.chart(exchange.credential().workspace(), key));
+    if (chart == null) {
+      throw Problem.of(Rejection.CHART_UNKNOWN, key).thrown();
+    }
+    return ApiResponse.json(200, describe(chart));
+  }
+
+  private static Chart describe(ChartView chart) {
+    return describe(chart.chart(), chart.version(), chart.facts(), List.of(), List.of());
+  }
+
+  private static Chart describe(
+      String chart,
+      int version,
+      VenueSummary venue,
+      List<String> notes,
+      List<ChartResponses.ListedPrice> prices) {
+    return new Chart(
+        chart,
+        version,
+        venue.name(),
+        venue.places(),
+        venue.seats(),
+        notes.isEmpty() ? null : notes,
+        prices.isEmpty() ? null : prices);
+  }
+
+  private ApiResponse drawing(Exchange exchange) {
+    EventMetadata metadata = events.find(exchange);
+    long wanted = exchange.query("version", 1, Integer.MAX_VALUE, metadata.chartVersion());
+    VenueJsonCache.Document document = cache.of(metadata);
+    String known = exchange.header(HttpHeaders.IF_NONE_MATCH);
+    String accepted = exchange.header(HttpHeaders.ACCEPT_ENCODING);
+    boolean gzip = accepted != null && accepted.contains("gzip");
+    ApiResponse response;
+    if (known != null && known.contains(document.tag())) {
+      response = ApiResponse.empty(304);
+    } else {
+      response =
+          new ApiResponse(
+              200, ApiResponse.JSON, gzip ? document.gzipped() : document.plain(), List.of());
+      response = gzip ? response.with("content-encoding", "gzip") : response;
+    }
+    return response
+        .with("etag", document.tag())
+        .with(
+            "cache-control", wanted == metadata.chartVersion() ? "public, max-age=60" : "no-store")
+        .with("vary", "accept-encoding");
+  }
+}

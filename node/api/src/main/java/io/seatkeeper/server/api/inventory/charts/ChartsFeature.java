@@ -1,0 +1,48 @@
+package io.seatkeeper.server.api.inventory.charts;
+
+import io.seatkeeper.server.api.inventory.wiring.ApiContext;
+import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
+import io.seatkeeper.server.metrics.HeapUsage;
+
+/** The routes for seating charts and their drawings. */
+public final class ChartsFeature extends ApiFeature {
+  private final ChartEndpoints charts;
+  private final DraftDrawingStore drawings;
+  private final ImportLimiter importLimiter;
+  private final ChartDetailsStore chartDetails;
+
+  public ChartsFeature(ApiContext context) {
+    HeapUsage heap = new HeapUsage(context.shards());
+    HeapGuard guard = new HeapGuard(heap, context.time());
+    context.dispatcher().listen(guard);
+    importLimiter = new ImportLimiter(heap.maxBytes(), guard);
+    chartDetails = new ChartDetailsStore(context.catalogue(), context.stores());
+    charts =
+        new ChartEndpoints(
+            context.shards(),
+            context.events(),
+            context.dispatcher(),
+            context.setups(),
+            importLimiter,
+            chartDetails);
+    addRoutes(charts.routes());
+    drawings = new DraftDrawingStore(context.shards(), context.dispatcher());
+    addRoutes(new DrawingEndpoints(context.shards(), drawings, importLimiter).routes());
+  }
+
+  public ChartEndpoints charts() {
+    return charts;
+  }
+
+  public DraftDrawingStore drawings() {
+    return drawings;
+  }
+
+  public ImportLimiter importLimiter() {
+    return importLimiter;
+  }
+
+  public ChartDetailsStore chartDetails() {
+    return chartDetails;
+  }
+}

@@ -1,0 +1,163 @@
+package io.seatkeeper.server.api.inventory.charts;
+
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.command.Command.RemovePaper;
+import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.engine.Limits;
+import io.seatkeeper.core.outcome.Outcome.PaperStored;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.ChartView;
+import io.seatkeeper.core.state.StoredDocument;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.server.api.inventory.charts.ChartResponses.DrawingItem;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.charts.DraftDrawingReader;
+import io.seatkeeper.server.charts.DraftDrawingReader.Draft;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.OnGoLive;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.ProblemException;
+import java.io.ByteArrayInputStream;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.zip.GZIPInputStream;
+import org.jspecify.annotations.Nullable;
+
+/** Stores draft drawings in the catalogue, gzipped. */
+public final class DraftDrawingStore {
+
+  public static final DocumentKind<Bytes> KIND =
+      new DocumentKind<>(
+          "drawing/",
+          Bytes.class,
+          Bytes.EMPTY,
+          new DocumentOwner.Chart(),
+          OnGoLive.COPY,
+          OnRestore.ROLL_BACK,
+          Archiving.NEVER,
+          QuotaClass.BULKY);
+
+  private final Shard catalogue;
+  private final CommandDispatcher dispatcher;
+  private final Map<Saved, Draft> drafts = new ConcurrentHashMap<>();
+
+  public DraftDrawingStore(ShardRouter shards, CommandDispatcher dispatcher) {
+    this.catalogue = shards.catalogue();
+    this.dispatcher = dispatcher;
+  }
+
+  /** A drawing as it was saved once: a revision is never used again. */
+  private record Saved(String workspace, String name, long revision) {}
+
+  /** What a chart's drawing is now; null when nobody has saved one. */
+  @Nullable StoredDocument paper(String workspace, String chart) {
+    return catalogue.read(view -> view.paper(workspace, KIND.prefix() + chart));
+  }
+
+  /** All that were saved, by the keys of their charts. */
+  List<DrawingItem> list(String workspace) {
+    List<StoredDocument> papers = catalogue.read(view -> view.papers(workspace, KIND.prefix()));
+    List<DrawingItem> items = new ArrayList<>();
+    for (StoredDocument document : papers) {
+      String chart = KIND.stripPrefix(document.name());
+      ChartView sold = catalogue.read(view -> view.chart(workspace, chart));
+      Draft draft = drafts.computeIfAbsent(savedAs(document), _ -> draft(document));
+      items.add(
+          new DrawingItem(
+              chart,
+              draft.name(),
+              draft.places(),
+              document.revision(),
+              Instant.ofEpochMilli(document.storedWallMillis()).toString(),
+              sold == null ? null : sold.version()));
+    }
+    Set<Saved> there =
+        papers.stream().map(DraftDrawingStore::savedAs).collect(Collectors.toUnmodifiableSet());
+    drafts.keySet().removeIf(saved -> saved.workspace.equals(workspace) && !there.contains(saved));
+    return items;
+  }
+
+  private static Saved savedAs(StoredDocument document) {
+    return new Saved(document.workspace(), document.name(), document.revision());
+  }
+
+  private static Draft draft(StoredDocument document) {
+    return DraftDrawingReader.read(
+        () -> new GZIPInputStream(new ByteArrayInputStream(document.bytes().toArray())));
+  }
+
+  /**
+   * Refuses a drawing that is too large to be kept.
+   *
+   * @param packedBytes of the drawing as gzip
+   */
+  static void requireRoom(long packedBytes) {
+    if (packedBytes > Limits.PAPER_BYTES) {
+      throw Problem.of(
+              ProblemCode.BODY_TOO_LARGE,
+              "The draft exceeds the maximum of "
+                  + (Limits.PAPER_BYTES >> 20)
+                  + " MiB after gzip compression. Remove pictures or split the venue.")
+          .thrown();
+    }
+  }
+
+  /**
+   * Saves a drawing over the revision that its author has seen, and returns the new one. Saved a
+   * second time, because the first answer was lost, the same gzip stays as it is.
+   *
+   * @param packed the drawing as gzip, for which there is room
+   * @throws ProblemException when somebody else has saved one meanwhile
+   */
+  long save(String workspace, String chart, long revision, byte[] packed)
+      throws InterruptedException {
+    Bytes bytes = Bytes.copyOf(packed);
+    try {
+      Reply reply = change(new StorePaper(workspace, KIND.prefix() + chart, revision, bytes));
+      return ((PaperStored) reply.outcome()).revision();
+    } catch (ProblemException refused) {
+      StoredDocument there = paper(workspace, chart);
+      if (refused.problem().is(Rejection.PAPER_CHANGED)
+          && there != null
+          && there.bytes().equals(bytes)) {
+        return there.revision();
+      }
+      throw refused.problem().is(Rejection.PAPER_CHANGED) ? changed() : refused;
+    }
+  }
+
+  /** Forgets a drawing that its author has seen. */
+  void forget(String workspace, String chart, long revision) throws InterruptedException {
+    try {
+      change(new RemovePaper(workspace, KIND.prefix() + chart, revision));
+    } catch (ProblemException refused) {
+      throw refused.problem().is(Rejection.PAPER_CHANGED) ? changed() : refused;
+    }
+  }
+
+  private Reply change(PaperCommand command) throws InterruptedException {
+    return dispatcher.submit(catalogue, Request.unkeyed(command));
+  }
+
+  private static ProblemException changed() {
+    return Problem.of(
+            ProblemCode.DRAWING_CHANGED,
+            "Someone else has saved this drawing since you read it. Read it again, or save yours"
+                + " under another key.")
+        .thrown();
+  }
+}

@@ -1,0 +1,196 @@
+package io.seatkeeper.server.api.inventory.charts;
+
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.OPEN;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.NODE;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+
+import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.ChartView;
+import io.seatkeeper.core.state.StoredDocument;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.server.api.inventory.charts.ChartResponses.DrawingItems;
+import io.seatkeeper.server.api.inventory.charts.ChartResponses.SavedDrawing;
+import io.seatkeeper.server.api.inventory.context.ClasspathFile;
+import io.seatkeeper.server.charts.DraftDrawingReader;
+import io.seatkeeper.server.charts.DraftDrawingReader.Draft;
+import io.seatkeeper.server.charts.NativeDrawingWriter;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.ReceivedBody;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.route.Content;
+import io.vertx.core.http.HttpHeaders;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.zip.GZIPInputStream;
+
+/** Endpoints that read, save and delete the chart editor's draft drawings. */
+public final class DrawingEndpoints {
+  private static final String PATH = "/v1/charts/{chart}/drawing";
+  private static final String VERSION = "version";
+  private static final String ANY = "*";
+
+  /** The drawing table saves while somebody draws: it is not to fail for an import. */
+  private static final long PATIENCE_MILLIS = 10_000;
+
+  private static final Pattern REVISION = Pattern.compile("\"?(\\d{1,18})\"?");
+
+  private final ShardRouter shards;
+  private final DraftDrawingStore store;
+  private final ImportLimiter importLimiter;
+
+  public DrawingEndpoints(
+      ShardRouter shards, DraftDrawingStore store, ImportLimiter importLimiter) {
+    this.shards = shards;
+    this.store = store;
+    this.importLimiter = importLimiter;
+  }
+
+  public List<Route> routes() {
+    return List.of(
+        Route.get("/v1/drawing.schema.json", NODE, OPEN)
+            .returning(200, Content.ANY_JSON)
+            .handle(_ -> Schema.ANSWER),
+        Route.read("/v1/drawings", WORKSPACE, SECRET)
+            .allowing(READER, BOX_OFFICE)
+            .returning(200, DrawingItems.class)
+            .handle(this::list),
+        Route.read(PATH, WORKSPACE, SECRET)
+            .allowing(READER, BOX_OFFICE)
+            .integerQuery(VERSION)
+            .returning(200, Content.schema("OwnDrawing"))
+            .handle(this::read),
+        Route.put(PATH, WORKSPACE, SECRET)
+            .requiredHeader("If-Match")
+            .acceptingUpload(Content.schema("OwnDrawing"), DraftDrawingReader.MAX_BYTES)
+            .returning(200, SavedDrawing.class)
+            .handle(this::save),
+        Route.delete(PATH, WORKSPACE, SECRET)
+            .requiredHeader("If-Match")
+            .returning(204)
+            .handle(this::forget));
+  }
+
+  private ApiResponse list(Exchange exchange) {
+    return ApiResponse.json(200, new DrawingItems(store.list(exchange.credential().workspace())));
+  }
+
+  /** The tag is what the next save must name, wherever the drawing comes from. */
+  private ApiResponse read(Exchange exchange)
+      throws IOException, InterruptedException, ExecutionException {
+    String workspace = exchange.credential().workspace();
+    String chart = exchange.param("chart");
+    int version = (int) exchange.query(VERSION, 1, Integer.MAX_VALUE, 0);
+    StoredDocument document = store.paper(workspace, chart);
+    ApiResponse response =
+        document == null || version > 0
+            ? ApiResponse.json(200, written(chart(workspace, chart, version)))
+            : saved(exchange, document);
+    return response
+        .with("etag", "\"" + (document == null ? 0 : document.revision()) + "\"")
+        .with("cache-control", "no-store");
+  }
+
+  private static byte[] written(ChartView chart) throws InterruptedException, ExecutionException {
+    return ImportLimiter.compute(() -> NativeDrawingWriter.write(chart.venue()));
+  }
+
+  private ChartView chart(String workspace, String chart, int version) {
+    ChartView found =
+        shards
+            .catalogue()
+            .read(
+                view ->
+                    version == 0
+                        ? view.chart(workspace, chart)
+                        : view.chart(workspace, chart, version));
+    if (found == null) {
+      throw Problem.of(Rejection.CHART_UNKNOWN, chart).thrown();
+    }
+    return found;
+  }
+
+  private static ApiResponse saved(Exchange exchange, StoredDocument document) throws IOException {
+    byte[] packed = document.bytes().toArray();
+    String accepted = exchange.header(HttpHeaders.ACCEPT_ENCODING);
+    if (accepted != null && accepted.contains("gzip")) {
+      return ApiResponse.json(200, packed).with("content-encoding", "gzip");
+    }
+    try (InputStream plain = new GZIPInputStream(new ByteArrayInputStream(packed))) {
+      return ApiResponse.json(200, plain.readAllBytes());
+    }
+  }
+
+  private ApiResponse save(Exchange exchange) throws InterruptedException, ExecutionException {
+    String chart = ChartEndpoints.keyOf(exchange);
+    long revision = revision(exchange);
+    if (exchange.hasTable()) {
+      throw Problem.of(
+              ProblemCode.CONTENT_TYPE_UNSUPPORTED,
+              "A draft must be a drawing in JSON. Import seat lists with POST /v1/charts/{chart}.")
+          .about("Content-Type")
+          .thrown();
+    }
+    if (exchange.body().isEmpty()) {
+      throw Problem.of(ProblemCode.BODY_EMPTY, "The body is empty. Send a drawing.").thrown();
+    }
+    DraftDrawingStore.requireRoom(exchange.body().packedBytes());
+    Draft draft = read(exchange.body());
+    if (!draft.faults().isEmpty()) {
+      throw ChartEndpoints.faulty(draft.faults(), null);
+    }
+    long saved =
+        store.save(exchange.credential().workspace(), chart, revision, exchange.body().packed());
+    return ApiResponse.json(200, new SavedDrawing(saved)).with("etag", "\"" + saved + "\"");
+  }
+
+  private Draft read(ReceivedBody body) throws InterruptedException, ExecutionException {
+    importLimiter.begin(PATIENCE_MILLIS, ImportLimiter.needed(body.bytes(), false));
+    try {
+      return ImportLimiter.compute(() -> DraftDrawingReader.read(body::open));
+    } finally {
+      importLimiter.end();
+    }
+  }
+
+  private ApiResponse forget(Exchange exchange) throws InterruptedException {
+    store.forget(
+        exchange.credential().workspace(), ChartEndpoints.keyOf(exchange), revision(exchange));
+    return ApiResponse.empty(204);
+  }
+
+  /** The revision that the author has seen. */
+  private static long revision(Exchange exchange) {
+    String seen = exchange.header(HttpHeaders.IF_MATCH);
+    if (ANY.equals(seen)) {
+      return PaperCommand.ANY_REVISION;
+    }
+    Matcher matcher = REVISION.matcher(seen == null ? "" : seen);
+    if (!matcher.matches()) {
+      throw Problem.of(
+              ProblemCode.REVISION_MISSING,
+              "The If-Match header is required, to avoid overwriting someone else's changes. Send"
+                  + " the ETag that the drawing had when you read it, or \"0\" for a new drawing.")
+          .about("If-Match")
+          .thrown();
+    }
+    return Long.parseLong(matcher.group(1));
+  }
+
+  /** Read for the first who asks. */
+  private static final class Schema {
+    static final ApiResponse ANSWER =
+        ApiResponse.json(200, ClasspathFile.read("drawing.schema.json"));
+  }
+}

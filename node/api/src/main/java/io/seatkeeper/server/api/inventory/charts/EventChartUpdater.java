@@ -1,0 +1,164 @@
+package io.seatkeeper.server.api.inventory.charts;
+
+import io.seatkeeper.core.chart.IndexPreservingVenueRevision;
+import io.seatkeeper.core.chart.Venue;
+import io.seatkeeper.core.chartchange.ChartChangeConflictFinder;
+import io.seatkeeper.core.codec.VenueCodec;
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.Command.ChangeChart;
+import io.seatkeeper.core.command.Command.StoreChartChunk;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.core.outcome.Outcome.ChartStored;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.ChartView;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.version.VersionedFeature;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.SetupListener;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.rebalance.ShardProvisioner;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Moves events to another version of their chart. Objects must keep their indexes, so a drawing
+ * that numbers them differently is stored again in the event's order.
+ */
+public final class EventChartUpdater {
+  private static final int CHUNK_BYTES = 512 * 1024;
+
+  /** How many of a chart's newest versions may be such a copy that was made before. */
+  private static final int LOOKED_AT = 8;
+
+  private final ShardRouter shards;
+  private final CommandDispatcher dispatcher;
+  private final SetupListener setups;
+  private final ShardProvisioner provisioner;
+
+  public EventChartUpdater(ShardRouter shards, CommandDispatcher dispatcher, SetupListener setups) {
+    this.shards = shards;
+    this.dispatcher = dispatcher;
+    this.setups = setups;
+    this.provisioner =
+        new ShardProvisioner((shard, command) -> send(shard, Request.unkeyed(command)));
+  }
+
+  /**
+   * Gives an event a version of its chart.
+   *
+   * @param version 0 for the newest
+   * @throws ProblemException when the chart has no room for what is taken; it names those places
+   */
+  public Reply change(RequestKey key, EventMetadata metadata, int version)
+      throws InterruptedException {
+    for (Shard shard : List.of(shards.catalogue(), metadata.shard())) {
+      if (!VersionedFeature.RECHARTING.isIn(shard.read(ShardView::behaviourVersion))) {
+        String needed = Integer.toString(VersionedFeature.RECHARTING.since());
+        throw Problem.of(Rejection.BEHAVIOUR_TOO_OLD, needed).thrown();
+      }
+    }
+    ChartView wanted = chart(metadata, version);
+    if (wanted == null) {
+      throw Problem.of(Rejection.CHART_UNKNOWN, metadata.chart()).thrown();
+    }
+    Venue now = metadata.shard().read(view -> venueOf(view, metadata));
+    ChartView next = continuing(metadata, now, wanted);
+    provisioner.chart(metadata.shard(), next);
+    ChangeChart command = new ChangeChart(metadata.number(), next.version());
+    try {
+      return dispatcher.submit(metadata, new Request(command, key));
+    } catch (ProblemException refused) {
+      throw naming(refused, metadata, next.venue());
+    }
+  }
+
+  private @Nullable ChartView chart(EventMetadata metadata, int version) {
+    return shards
+        .catalogue()
+        .read(view -> view.chart(metadata.workspace(), metadata.chart(), version));
+  }
+
+  /** The version that is wanted, or one with the same drawing and the indexes of an event's. */
+  private ChartView continuing(EventMetadata metadata, Venue now, ChartView wanted)
+      throws InterruptedException {
+    if (IndexPreservingVenueRevision.continues(now, wanted.venue())) {
+      return wanted;
+    }
+    Venue renewed = IndexPreservingVenueRevision.of(now, wanted.venue());
+    long hash = VenueCodec.hash(renewed);
+    ChartView newest = chart(metadata, 0);
+    int last = newest == null ? 0 : newest.version();
+    for (int version = last; version > Math.max(0, last - LOOKED_AT); version--) {
+      ChartView known = chart(metadata, version);
+      if (known != null
+          && known.facts().objects() == renewed.objectCount()
+          && VenueCodec.hash(known.venue()) == hash) {
+        return known;
+      }
+    }
+    int stored = store(metadata, VenueCodec.encode(renewed));
+    return new ChartView(metadata.workspace(), metadata.chart(), stored, renewed);
+  }
+
+  private int store(EventMetadata metadata, byte[] bytes) throws InterruptedException {
+    long upload = ThreadLocalRandom.current().nextLong();
+    int chunks = Math.ceilDiv(bytes.length, CHUNK_BYTES);
+    for (int chunk = 0; ; chunk++) {
+      int from = chunk * CHUNK_BYTES;
+      byte[] piece = Arrays.copyOfRange(bytes, from, Math.min(bytes.length, from + CHUNK_BYTES));
+      StoreChartChunk command =
+          new StoreChartChunk(
+              metadata.workspace(), metadata.chart(), upload, chunk, chunks, Bytes.copyOf(piece));
+      Reply reply = send(shards.catalogue(), Request.unkeyed(command));
+      if (reply.outcome() instanceof ChartStored stored) {
+        return stored.version();
+      }
+    }
+  }
+
+  private Reply send(Shard shard, Request request) throws InterruptedException {
+    Reply reply = dispatcher.submit(shard, request);
+    setups.carriedOut(request.command());
+    return reply;
+  }
+
+  /** All places that are in the way, where the engine names the first ones. */
+  private static ProblemException naming(
+      ProblemException refused, EventMetadata metadata, Venue next) {
+    Integer number = refused.problem().number();
+    if (number == null || number != Rejection.PLACES_IN_USE.number()) {
+      return refused;
+    }
+    List<String> labels =
+        metadata
+            .shard()
+            .read(
+                view -> {
+                  EventView seen = view.event(metadata.number());
+                  return seen == null
+                      ? List.of()
+                      : ChartChangeConflictFinder.lostIn(next, seen).stream()
+                          .map(object -> seen.venue().object(object).label())
+                          .toList();
+                });
+    return labels.isEmpty() ? refused : refused.problem().naming(labels).thrown();
+  }
+
+  private static Venue venueOf(ShardView view, EventMetadata metadata) {
+    EventView seen = view.event(metadata.number());
+    if (seen == null) {
+      throw Problems.eventUnknown(metadata.key()).thrown();
+    }
+    return seen.venue();
+  }
+}

@@ -1,0 +1,99 @@
+package io.seatkeeper.server.api.inventory.charts;
+
+import io.seatkeeper.core.chart.Venue;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.auth.WorkspaceKeys;
+import io.seatkeeper.server.charts.VenueJson;
+import io.vertx.core.buffer.Buffer;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.HexFormat;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.zip.GZIPOutputStream;
+
+/**
+ * Caches the most recently requested venue documents for the map, plain and compressed. They are
+ * immutable, and most requests are for the same few.
+ */
+final class VenueJsonCache {
+  private static final int KEPT = 8;
+  private static final int TAG_BYTES = 12;
+
+  /** The part of the heap that they may take: those of the largest houses have 15 MB each. */
+  private static final int HEAP_PART = 16;
+
+  private final long mostBytes;
+  private final Map<Chart, Document> kept = new LinkedHashMap<>(16, 0.75f, true);
+
+  VenueJsonCache() {
+    this(Runtime.getRuntime().maxMemory() / HEAP_PART);
+  }
+
+  VenueJsonCache(long mostBytes) {
+    this.mostBytes = mostBytes;
+  }
+
+  /** What a document is kept under. */
+  record Chart(String workspace, String chart, int version) {}
+
+  /**
+   * A venue's document.
+   *
+   * @param tag changes with the content, in the quotes that an ETag has
+   */
+  record Document(Buffer plain, Buffer gzipped, String tag) {
+    private long bytes() {
+      return (long) plain.length() + gzipped.length();
+    }
+  }
+
+  /** The drawing that an event is pinned to. May take a while; not for event loops. */
+  Document of(EventMetadata metadata) {
+    return of(
+        new Chart(metadata.workspace(), metadata.chart(), metadata.chartVersion()),
+        metadata.venue());
+  }
+
+  synchronized Document of(Chart chart, Venue venue) {
+    Document document = kept.computeIfAbsent(chart, _ -> document(venue, chart.version));
+    forget();
+    return document;
+  }
+
+  /** Forgets those that nobody has asked for since, but for one. */
+  private void forget() {
+    long bytes = kept.values().stream().mapToLong(Document::bytes).sum();
+    Iterator<Document> eldest = kept.values().iterator();
+    while (kept.size() > 1 && (kept.size() > KEPT || bytes > mostBytes)) {
+      bytes -= eldest.next().bytes();
+      eldest.remove();
+    }
+  }
+
+  /** How many are kept. */
+  synchronized int count() {
+    return kept.size();
+  }
+
+  private static Document document(Venue venue, int version) {
+    byte[] plain = VenueJson.write(venue, version);
+    byte[] hash = WorkspaceKeys.sha256().digest(plain);
+    return new Document(
+        Buffer.buffer(plain),
+        Buffer.buffer(gzip(plain)),
+        '"' + HexFormat.of().formatHex(hash, 0, TAG_BYTES) + '"');
+  }
+
+  private static byte[] gzip(byte[] plain) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream(plain.length / 4 + 64);
+    try (GZIPOutputStream gzip = new GZIPOutputStream(bytes)) {
+      gzip.write(plain);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return bytes.toByteArray();
+  }
+}

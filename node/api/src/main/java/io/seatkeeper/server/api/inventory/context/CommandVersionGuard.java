@@ -1,0 +1,121 @@
+package io.seatkeeper.server.api.inventory.context;
+
+import io.seatkeeper.core.command.Caller;
+import io.seatkeeper.core.command.ChannelAccess;
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.BookObjects;
+import io.seatkeeper.core.command.Command.DeleteEvent;
+import io.seatkeeper.core.command.Command.HoldBestAvailable;
+import io.seatkeeper.core.command.Command.HoldObjects;
+import io.seatkeeper.core.command.OrderCommand.RecordPayment;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.engine.SeatEngine;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.version.MinimumCommandVersion;
+import io.seatkeeper.core.version.VersionedFeature;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.problem.Problem;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Holds back commands that a shard's feature version does not support: replicas on an older build
+ * could not read them from their log, and would stop.
+ *
+ * <p>A shard's version never decreases, so it is not checked again once it is high enough.
+ */
+public final class CommandVersionGuard {
+  private final Map<Shard, Integer> reached = new ConcurrentHashMap<>();
+
+  /**
+   * A request as the shard takes it. Where events have no sale states yet, buyers take places as
+   * the organiser does.
+   *
+   * @throws io.seatkeeper.server.problem.ProblemException when there is nothing like it there
+   */
+  Request fitting(Shard shard, Request request) {
+    if (!request.by().isEmpty() && !has(shard, VersionedFeature.NAMING.since())) {
+      return fitting(shard, request.by(""));
+    }
+    Command command = request.command();
+    if (command instanceof DeleteEvent deleted
+        && !has(shard, VersionedFeature.KEEPING.since())
+        && shard.read(view -> hasPaidOrders(view, deleted.event()))) {
+      // It cannot bring an event back, and would forget them for good.
+      throw Problem.of(
+              Rejection.BEHAVIOUR_TOO_OLD, Integer.toString(VersionedFeature.KEEPING.since()))
+          .thrown();
+    }
+    int needed = MinimumCommandVersion.of(command);
+    if (has(shard, needed)) {
+      return request;
+    }
+    if (access(command).caller().equals(new Caller.Buyer(""))) {
+      return new Request(asOrganiser(command), request.key(), request.by());
+    }
+    if (command instanceof DeleteEvent deleted) {
+      return new Request(new DeleteEvent(deleted.event()), request.key(), request.by());
+    }
+    if (command instanceof RecordPayment paid && paid.evenSecond() && paid.taken() == 0) {
+      Command plain = new RecordPayment(paid.event(), paid.order(), paid.payment());
+      return fitting(shard, new Request(plain, request.key(), request.by()));
+    }
+    throw Problem.of(Rejection.BEHAVIOUR_TOO_OLD, Integer.toString(needed)).thrown();
+  }
+
+  /** Rejects a request for a feature that older nodes would store or serve wrongly. */
+  public static void require(Shard shard, VersionedFeature feature) {
+    if (!feature.isIn(shard.read(ShardView::behaviourVersion))) {
+      throw Problem.of(Rejection.BEHAVIOUR_TOO_OLD, Integer.toString(feature.since())).thrown();
+    }
+  }
+
+  private boolean has(Shard shard, int needed) {
+    if (needed == SeatEngine.OLDEST_BEHAVIOUR || reached.getOrDefault(shard, 0) >= needed) {
+      return true;
+    }
+    int version = shard.read(ShardView::behaviourVersion);
+    reached.put(shard, version);
+    return version >= needed;
+  }
+
+  private static ChannelAccess access(Command command) {
+    return switch (command) {
+      case HoldObjects hold -> hold.access();
+      case HoldBestAvailable hold -> hold.access();
+      case BookObjects book -> book.access();
+      default -> ChannelAccess.GENERAL;
+    };
+  }
+
+  private static Command asOrganiser(Command command) {
+    ChannelAccess asked = access(command);
+    ChannelAccess access = new ChannelAccess(asked.everyChannel(), asked.channels());
+    return switch (command) {
+      case HoldObjects hold -> new HoldObjects(hold.lease(), hold.selections(), access);
+      case HoldBestAvailable hold ->
+          new HoldBestAvailable(
+              hold.lease(),
+              hold.event(),
+              hold.count(),
+              hold.categories(),
+              hold.section(),
+              hold.zone(),
+              hold.accessible(),
+              hold.scattered(),
+              hold.acrossSections(),
+              hold.area(),
+              access);
+      case BookObjects book ->
+          new BookObjects(book.token(), book.order(), book.buyer(), book.selections(), access);
+      default -> throw new IllegalArgumentException("not a hold or booking command: " + command);
+    };
+  }
+
+  /** Whether people have paid for an event. */
+  public static boolean hasPaidOrders(ShardView view, int event) {
+    return view.orders(event).stream().anyMatch(OrderView::isPaid);
+  }
+}

@@ -1,0 +1,46 @@
+package io.seatkeeper.server.api.inventory.context;
+
+import io.avaje.jsonb.Json;
+import io.seatkeeper.core.engine.Limits;
+import io.seatkeeper.server.json.ApiDoc;
+import io.seatkeeper.server.json.FieldLimits;
+import io.seatkeeper.server.json.StringShorthand;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Request bodies shared across API v1. */
+public final class CommonRequests {
+  public static final int LABEL = 200;
+  public static final int KEY = 129;
+  public static final int TOKEN = 400;
+  public static final int ORDER = 64;
+  public static final int CHANNEL = 64;
+  public static final int STATUS = 32;
+
+  public static final String PRESALE_CODE = "A presale code, for use with the public key.";
+  public static final String OBJECTS = "The objects, at most 100 per request.";
+
+  private CommonRequests() {}
+
+  /** An object by its label, alone as a string, or with a quantity. */
+  @StringShorthand(most = LABEL, says = "The object's label.")
+  @ApiDoc("An object's label, or a label with a quantity (for areas).")
+  public record ObjectRef(
+      @ApiDoc("An object's label, such as Stalls-A-1.") @FieldLimits(least = 1, most = LABEL)
+          String label,
+      @ApiDoc("For areas, the number of places; defaults to 1.") @FieldLimits(least = 1)
+          @Nullable Integer quantity) {
+    /** How many: 1 when nothing is said. */
+    public int count() {
+      return quantity == null ? 1 : quantity;
+    }
+  }
+
+  /** Objects of one event. */
+  @Json
+  @ApiDoc
+  public record EventObjects(
+      @ApiDoc("The event's key.") @FieldLimits(least = 1, most = KEY) String event,
+      @ApiDoc(OBJECTS) @FieldLimits(most = Limits.OBJECTS_PER_COMMAND, later = true)
+          List<ObjectRef> objects) {}
+}

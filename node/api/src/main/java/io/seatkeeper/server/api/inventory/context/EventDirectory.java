@@ -1,0 +1,437 @@
+package io.seatkeeper.server.api.inventory.context;
+
+import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.core.command.GroupState;
+import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.core.outcome.Change;
+import io.seatkeeper.core.outcome.Change.EventChanged;
+import io.seatkeeper.core.outcome.Change.EventFact;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.PlacementGroupView;
+import io.seatkeeper.core.state.ShardPlacementView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.workspace.WorkspaceView;
+import io.seatkeeper.replication.ChangeListener;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardException;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.server.auth.PagePublicApiKey;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.problem.Problems;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds events by key within a {@link WorkspaceScope}. The events in memory are loaded at startup
+ * and kept up to date; an event that is not cached, such as an archived one, is read on demand.
+ */
+public final class EventDirectory implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(EventDirectory.class);
+
+  private static final Duration ARRIVAL = Duration.ofSeconds(2);
+
+  /** No event has it in its key. */
+  private static final char DELETED_MARK = '~';
+
+  private final ShardRouter shards;
+  private final Predicate<Mode> pageSells;
+  private final Map<String, EventMetadata> known = new ConcurrentHashMap<>();
+  private final AtomicLong deletions = new AtomicLong();
+  private final Shard.Subscription subscription;
+
+  /**
+   * A directory of every shard's events.
+   *
+   * @param pageSells whether the built-in page sells in workspaces of a mode
+   */
+  public EventDirectory(ShardRouter shards, Predicate<Mode> pageSells) {
+    this.shards = shards;
+    this.pageSells = pageSells;
+    this.subscription = shards.subscribe(Follower::new);
+    shards.ofEvents().forEach(this::readAll);
+  }
+
+  /**
+   * The event; empty when the scope has none. Does not block: an event that was created a moment
+   * ago is read elsewhere first.
+   */
+  public CompletionStage<Optional<EventMetadata>> findLater(WorkspaceScope scope, String key) {
+    EventMetadata found = known.get(key);
+    CompletionStage<Optional<EventMetadata>> read =
+        found != null
+            ? CompletableFuture.completedStage(Optional.of(found))
+            : CompletableFuture.supplyAsync(
+                () -> Optional.ofNullable(readAhead(key)), Thread::startVirtualThread);
+    return read.thenApply(event -> event.filter(each -> scope.includes(each.workspace())));
+  }
+
+  /** The number of an event, 0 when none with that key is known here. Does not block. */
+  public int numberOf(WorkspaceScope scope, String key) {
+    EventMetadata found = known(scope, key);
+    return found == null ? 0 : found.number();
+  }
+
+  /** The event, if it has been read before; does not block. */
+  public @Nullable EventMetadata known(WorkspaceScope scope, String key) {
+    EventMetadata found = known.get(key);
+    return found != null && scope.includes(found.workspace()) ? found : null;
+  }
+
+  /** The event, or null when the scope has none; may block. */
+  public @Nullable EventMetadata findOrNull(WorkspaceScope scope, String key) {
+    EventMetadata found = known.containsKey(key) ? known(scope, key) : readAhead(key);
+    return found != null && scope.includes(found.workspace()) ? found : null;
+  }
+
+  /** Drops archived events from the cache, so that it does not grow with history. */
+  public void evictArchived() {
+    known.values().stream()
+        .collect(Collectors.groupingBy(EventMetadata::shard))
+        .forEach(
+            (shard, events) ->
+                shard
+                    .read(view -> events.stream().filter(each -> isArchived(view, each)).toList())
+                    .forEach(this::forget));
+  }
+
+  private static boolean isArchived(ShardView view, EventMetadata event) {
+    EventView seen = view.event(event.number());
+    return seen != null && seen.archived();
+  }
+
+  /** The event that a request's path names, in the request's scope; may block. */
+  public EventMetadata find(Exchange exchange) {
+    return find(WorkspaceScope.of(exchange), exchange.param("event"));
+  }
+
+  /**
+   * The event, read when it has not been yet; may block.
+   *
+   * @throws io.seatkeeper.server.problem.ProblemException when the scope has none
+   */
+  public EventMetadata find(WorkspaceScope scope, String key) {
+    return scope.require(lookUp(key));
+  }
+
+  private EventMetadata lookUp(String key) {
+    EventMetadata found = known.get(key);
+    if (found != null) {
+      return found;
+    }
+    long deletionsBefore = deletions.get();
+    EventMetadata read = readWhereItIs(key);
+    if (read == null && awaitArrival(groupOf(key))) {
+      read = readWhereItIs(key);
+    }
+    EventMetadata there = read;
+    if (read == null) {
+      requireCaughtUp(groupOf(key));
+      throw Problems.eventUnknown(key).thrown();
+    }
+    known.compute(key, (_, _) -> deletions.get() == deletionsBefore ? there : null);
+    return read;
+  }
+
+  /**
+   * The deleted events that had a key, the last one first; may block. Where several had the same
+   * one, each has a name of its own besides, such as {@code gala~17}.
+   */
+  public List<EventMetadata> deleted(WorkspaceScope scope, String name) {
+    String key = keyOf(name);
+    return shards.ofEvents().stream()
+        .flatMap(shard -> shard.read(view -> deleted(shard, view, key)).stream())
+        .filter(
+            event ->
+                scope.includes(event.workspace()) && isNamed(name, event.key(), event.number()))
+        .toList();
+  }
+
+  /** By which name a deleted event is found, whoever has its key now. */
+  public static String nameOfDeleted(String key, int number) {
+    return key + DELETED_MARK + number;
+  }
+
+  /** The key that a deleted event had, by either of its names. */
+  public static String keyOf(String name) {
+    int mark = name.indexOf(DELETED_MARK);
+    return mark < 0 ? name : name.substring(0, mark);
+  }
+
+  /** Whether that is one of the names of a deleted event. */
+  public static boolean isNamed(String name, String key, int number) {
+    return name.equals(key) || name.equals(nameOfDeleted(key, number));
+  }
+
+  private List<EventMetadata> deleted(Shard shard, ShardView view, String key) {
+    return view.deletedEvents().stream()
+        .filter(event -> event.key().equals(key))
+        .filter(event -> view.group(event.group()).state() != GroupState.MOVED)
+        .sorted(
+            Comparator.comparingLong(EventView::createdWallMillis)
+                .thenComparingInt(EventView::event)
+                .reversed())
+        .map(event -> describe(shard, event, workspaceOf(view, event.workspace())))
+        .toList();
+  }
+
+  /**
+   * The event with a key or, when there is none, the last that was deleted; may block.
+   *
+   * @throws io.seatkeeper.server.problem.ProblemException when there is neither
+   */
+  public EventMetadata findKept(WorkspaceScope scope, String name) {
+    try {
+      return find(scope, name);
+    } catch (ProblemException e) {
+      List<EventMetadata> deleted = e.problem().status() == 404 ? deleted(scope, name) : List.of();
+      if (deleted.isEmpty()) {
+        throw e;
+      }
+      return deleted.getFirst();
+    }
+  }
+
+  /**
+   * The event where it is by now, whatever was known of it; may block.
+   *
+   * @throws io.seatkeeper.server.problem.ProblemException when there is none any more
+   */
+  public EventMetadata findAgain(EventMetadata event) {
+    forget(event);
+    return find(WorkspaceScope.of(event), event.key());
+  }
+
+  /** Whether the event, as far as this node has heard, is stopped by a move. */
+  static boolean isFrozen(EventMetadata event) {
+    return event.shard().read(view -> view.group(event.group()).state()) == GroupState.FROZEN;
+  }
+
+  /** Whether an event is deleted, and can be brought back. */
+  public static boolean isDeleted(EventMetadata event) {
+    return event
+        .shard()
+        .read(
+            view -> {
+              EventView seen = view.event(event.number());
+              return seen != null && seen.deleted();
+            });
+  }
+
+  /** A node lacks events of a shard that is new to it, or had no leader when it started. */
+  private void requireCaughtUp(String group) {
+    ShardPlacementView placed = shards.catalogue().read(view -> view.placement(group));
+    Shard shard = placed == null ? null : shards.named(placed.shard());
+    if (placed != null && (shard == null || !shard.hasCaughtUp())) {
+      throw notCaughtUp();
+    }
+  }
+
+  /** The error for an event whose shard this node cannot read yet. */
+  public static ProblemException notCaughtUp() {
+    return Problem.of(
+            ProblemCode.NOT_CAUGHT_UP,
+            "The node has not caught up with the event's shard. Retry shortly.")
+        .thrown();
+  }
+
+  private @Nullable EventMetadata readWhereItIs(String key) {
+    List<Shard> all = shards.ofEvents();
+    Shard shard = all.size() == 1 ? all.getFirst() : shards.having(key);
+    return shard == null ? null : shard.read(view -> read(shard, view, key));
+  }
+
+  /**
+   * Waits until this node has heard of a group's arrival, where it has heard of its departure only.
+   *
+   * @return whether there was something to wait for
+   */
+  private boolean awaitArrival(String group) {
+    for (Shard shard : shards.ofEvents()) {
+      PlacementGroupView left = shard.read(view -> view.group(group));
+      String target = left.toShard();
+      Shard to = left.state() == GroupState.MOVED && target != null ? shards.named(target) : null;
+      if (to != null && to.read(view -> view.group(group).epoch()) < left.epoch()) {
+        try {
+          to.awaitLatest(ARRIVAL).join();
+        } catch (CompletionException e) {
+          throw Problems.of(e).thrown();
+        }
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /**
+   * The event of a change; may block. A retry gets the first outcome, so it also finds an event
+   * that was deleted since.
+   */
+  public EventMetadata findForChange(WorkspaceScope scope, String key, RequestKey request) {
+    try {
+      return find(scope, key);
+    } catch (ProblemException refused) {
+      return deleted(scope, key).stream()
+          .filter(event -> event.shard().read(view -> view.outcomeOf(request) != null))
+          .findFirst()
+          .orElseThrow(() -> refused);
+    }
+  }
+
+  /** Reads all events again: the page may sell others by now, as somebody else takes cards. */
+  public void readAgain() {
+    deletions.incrementAndGet();
+    known.clear();
+    shards.ofEvents().forEach(this::readAll);
+  }
+
+  /** Forgets an event that turned out to be gone. */
+  public void forget(EventMetadata event) {
+    known.remove(event.key(), event);
+  }
+
+  /** The placement group of an event's key: what stands before the first dot, or all of it. */
+  public static String groupOf(String key) {
+    int dot = key.indexOf('.');
+    return dot < 0 ? key : key.substring(0, dot);
+  }
+
+  @Override
+  public void close() {
+    subscription.close();
+  }
+
+  private void readAll(Shard shard) {
+    List<EventMetadata> all =
+        shard.read(
+            view ->
+                view.residentEvents().stream()
+                    .filter(event -> view.group(event.group()).state() == GroupState.ACTIVE)
+                    .map(event -> describe(shard, event, workspaceOf(view, event.workspace())))
+                    .toList());
+    all.forEach(event -> known.putIfAbsent(event.key(), event));
+  }
+
+  /** Hears what happens to the events of one shard. */
+  private final class Follower implements ChangeListener {
+    private final Shard shard;
+
+    Follower(Shard shard) {
+      this.shard = shard;
+    }
+
+    @Override
+    public void onEntry(long index, long logMillis, long wallMillis, List<Change> changes) {
+      follow(shard, changes);
+    }
+
+    @Override
+    public void onReplaced(long index) {
+      deletions.incrementAndGet();
+      known.values().removeIf(event -> event.shard().equals(shard));
+      Thread.ofVirtual().start(() -> readAll(shard));
+    }
+  }
+
+  /** Runs on the apply thread: forgets at once, reads elsewhere. */
+  private void follow(Shard shard, List<Change> changes) {
+    for (Change change : changes) {
+      if (change instanceof EventChanged event) {
+        if (event.fact() == EventFact.DELETED || event.fact() == EventFact.MOVED_AWAY) {
+          deletions.incrementAndGet();
+          known.remove(event.detail());
+        } else if (event.fact() == EventFact.MOVED_HERE || event.fact() == EventFact.BROUGHT_BACK) {
+          deletions.incrementAndGet();
+          known.remove(event.detail());
+          Thread.ofVirtual().start(() -> readAhead(event.detail()));
+        } else if (event.fact() == EventFact.CHART_CHANGED) {
+          chartChanged(shard, event.event());
+        } else if (event.fact() == EventFact.CREATED) {
+          Thread.ofVirtual().start(() -> readAhead(event.detail()));
+        } else if (event.fact() == EventFact.ROOM_CHANGED) {
+          roomChanged(shard, event);
+        }
+      }
+    }
+  }
+
+  /** What was made for the old chart is still right: places keep their indexes. */
+  private void chartChanged(Shard shard, int number) {
+    deletions.incrementAndGet();
+    for (EventMetadata event : known.values()) {
+      if (event.number() == number && event.shard().equals(shard)) {
+        forget(event);
+        Thread.ofVirtual().start(() -> readAhead(event.key()));
+      }
+    }
+  }
+
+  /** What is read meanwhile may be from before, and is not kept. */
+  private void roomChanged(Shard shard, EventChanged change) {
+    if (change.detail().equals("ON") || change.detail().equals("OFF")) {
+      deletions.incrementAndGet();
+      known.replaceAll(
+          (_, event) ->
+              event.number() == change.event() && event.shard().equals(shard)
+                  ? event.withRoom(change.detail().equals("ON"))
+                  : event);
+    }
+  }
+
+  private @Nullable EventMetadata readAhead(String key) {
+    try {
+      return lookUp(key);
+    } catch (ProblemException | ShardException e) {
+      LOG.debug("Could not preload event {}: {}", key, e.getMessage());
+      return null;
+    }
+  }
+
+  private @Nullable EventMetadata read(Shard shard, ShardView view, String key) {
+    EventView event = view.eventByKey(key);
+    return event == null ? null : describe(shard, event, workspaceOf(view, event.workspace()));
+  }
+
+  private EventMetadata describe(Shard shard, EventView event, WorkspaceView workspace) {
+    return new EventMetadata(
+        shard,
+        event.event(),
+        event.key(),
+        event.workspace(),
+        workspace.mode(),
+        event.group(),
+        event.chart(),
+        event.chartVersion(),
+        event.venue(),
+        new LabelResolver(event.venue()),
+        pageSells.test(workspace.mode())
+            ? PagePublicApiKey.of(workspace.mode(), workspace.tokenSecret().toArray())
+            : "",
+        PagePublicApiKey.ofLine(workspace.mode(), workspace.tokenSecret().toArray()),
+        event.room() != null && event.room().plan().on());
+  }
+
+  private static WorkspaceView workspaceOf(ShardView view, String workspace) {
+    for (WorkspaceView candidate : view.workspaces()) {
+      if (candidate.workspace().equals(workspace)) {
+        return candidate;
+      }
+    }
+    throw new IllegalStateException("event belongs to an unknown workspace: " + workspace);
+  }
+}

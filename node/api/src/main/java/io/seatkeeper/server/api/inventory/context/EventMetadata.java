@@ -1,0 +1,145 @@
+package io.seatkeeper.server.api.inventory.context;
+
+import io.seatkeeper.core.chart.Venue;
+import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.core.command.Selection;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.api.inventory.context.CommonRequests.ObjectRef;
+import io.seatkeeper.server.auth.Credential;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * The cached metadata of an event, which does not change while the event stays on its shard.
+ *
+ * @param labels finds the venue's objects by what people call them
+ * @param pageKey the public key with which the built-in page sells it; empty for none
+ * @param lineKey the public key with which the page of its line has people come in
+ * @param hasRoom whether buyers come in through a waiting room, as far as this node has heard
+ */
+public record EventMetadata(
+    Shard shard,
+    int number,
+    String key,
+    String workspace,
+    Mode mode,
+    String group,
+    String chart,
+    int chartVersion,
+    Venue venue,
+    LabelResolver labels,
+    String pageKey,
+    String lineKey,
+    boolean hasRoom) {
+
+  /** The event once its waiting room was turned on or off. */
+  EventMetadata withRoom(boolean on) {
+    return new EventMetadata(
+        shard,
+        number,
+        key,
+        workspace,
+        mode,
+        group,
+        chart,
+        chartVersion,
+        venue,
+        labels,
+        pageKey,
+        lineKey,
+        on);
+  }
+
+  /** The venue, or the newer one that an object has come with since the event was read. */
+  public Venue venueWith(int object) {
+    if (object < venue.objectCount()) {
+      return venue;
+    }
+    Venue newer =
+        shard.read(
+            view -> {
+              EventView event = view.event(number);
+              return event == null ? null : event.venue();
+            });
+    if (newer == null) {
+      throw Problems.eventUnknown(key).thrown();
+    }
+    return newer;
+  }
+
+  /**
+   * Refuses the key of somebody else.
+   *
+   * @throws io.seatkeeper.server.problem.ProblemException when the event is not the workspace's
+   */
+  public void permit(Credential credential) {
+    if (credential.workspace().equals(workspace)) {
+      return;
+    }
+    if (credential.mode() != mode) {
+      throw Problem.of(
+              ProblemCode.KEY_MODE_MIXED,
+              "Event "
+                  + key
+                  + " is a "
+                  + mode.name().toLowerCase(Locale.ROOT)
+                  + " event. Test and live keys are not interchangeable: use a key from the event's"
+                  + " workspace.")
+          .about("Authorization")
+          .thrown();
+    }
+    throw Problem.of(
+            ProblemCode.KEY_OF_ANOTHER_WORKSPACE,
+            "Event " + key + " belongs to another workspace. Use a key from that workspace.")
+        .about("Authorization")
+        .thrown();
+  }
+
+  /**
+   * The objects by their indexes.
+   *
+   * @throws io.seatkeeper.server.problem.ProblemException when a label is unknown; it names all
+   *     such
+   */
+  public Selection select(List<ObjectRef> refs) {
+    int[] objects = new int[refs.size()];
+    int[] quantities = new int[refs.size()];
+    for (int position = 0; position < objects.length; position++) {
+      ObjectRef ref = refs.get(position);
+      objects[position] = labels.indexOf(ref.label());
+      quantities[position] = ref.count();
+      if (objects[position] < 0) {
+        throw unknown(refs);
+      }
+    }
+    return Selection.withQuantities(number, objects, quantities);
+  }
+
+  /**
+   * The index of an object.
+   *
+   * @throws io.seatkeeper.server.problem.ProblemException when the label is unknown
+   */
+  public int object(String label) {
+    int object = labels.indexOf(label);
+    if (object < 0) {
+      throw Problems.objectsUnknown(List.of(label)).thrown();
+    }
+    return object;
+  }
+
+  private RuntimeException unknown(List<ObjectRef> refs) {
+    List<String> labels = new ArrayList<>();
+    for (ObjectRef ref : refs) {
+      if (labels.indexOf(ref.label()) < 0) {
+        labels.add(ref.label());
+      }
+    }
+    return Problems.objectsUnknown(labels).thrown();
+  }
+}

@@ -1,0 +1,108 @@
+package io.seatkeeper.server.api.inventory.context;
+
+import io.seatkeeper.core.chart.Venue;
+import io.seatkeeper.server.text.NormalizedText;
+import java.util.Arrays;
+import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds a venue's objects by labels as people type them: an exact match first, otherwise the only
+ * label that matches after normalisation.
+ */
+public final class LabelResolver {
+  private static final Pattern WORD = Pattern.compile("\\d+|[^\\d ,;\"-]+");
+
+  private final Venue venue;
+  private final Index alike = new Index(NormalizedText::fold);
+  private final Index inWords = new Index(LabelResolver::words);
+
+  LabelResolver(Venue venue) {
+    this.venue = venue;
+  }
+
+  /** The index of the object that is meant, or -1. In a large house the first may take a while. */
+  public int indexOf(String typed) {
+    int exact = venue.indexOf(typed);
+    return exact >= 0 ? exact : alike.find(typed);
+  }
+
+  /** The same, whatever stands between section, row and seat: "Stalls A1", or cells of a table. */
+  public int indexOfPasted(String pasted) {
+    int found = indexOf(pasted);
+    return found >= 0 ? found : inWords.find(pasted);
+  }
+
+  /** A label as words and numbers with one blank between them. */
+  public static String words(String label) {
+    return WORD.matcher(NormalizedText.fold(label))
+        .results()
+        .map(MatchResult::group)
+        .collect(Collectors.joining(" "));
+  }
+
+  /** Finds the only object whose label has a form. */
+  private final class Index {
+    private final UnaryOperator<String> form;
+
+    /**
+     * For each object the hash of its label's form, above the object's index; sorted. Made when it
+     * is first needed.
+     */
+    private volatile long @Nullable [] entries;
+
+    Index(UnaryOperator<String> form) {
+      this.form = form;
+    }
+
+    int find(String typed) {
+      String wanted = form.apply(typed);
+      long[] index = entries();
+      int found = -1;
+      int at = Arrays.binarySearch(index, entry(wanted, 0));
+      for (at = at < 0 ? -at - 1 : at;
+          at < index.length && (int) (index[at] >> Integer.SIZE) == wanted.hashCode();
+          at++) {
+        int object = (int) index[at];
+        if (form.apply(venue.object(object).label()).equals(wanted)) {
+          if (found >= 0) {
+            return -1;
+          }
+          found = object;
+        }
+      }
+      return found;
+    }
+
+    private long[] entries() {
+      long[] known = entries;
+      if (known == null) {
+        known = new long[venue.spotCount()];
+        for (int spot = 0; spot < known.length; spot++) {
+          known[spot] = entry(form.apply(venue.drawn(spot).label()), venue.objectAt(spot));
+        }
+        Arrays.sort(known);
+        entries = known;
+      }
+      return known;
+    }
+  }
+
+  private static long entry(String label, int object) {
+    return ((long) label.hashCode() << Integer.SIZE) | object;
+  }
+
+  /** Events are compared by their venues, whatever has been looked for there. */
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof LabelResolver labels && labels.venue.equals(venue);
+  }
+
+  @Override
+  public int hashCode() {
+    return venue.hashCode();
+  }
+}

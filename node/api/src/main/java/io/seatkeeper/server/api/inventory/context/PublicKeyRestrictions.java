@@ -1,0 +1,132 @@
+package io.seatkeeper.server.api.inventory.context;
+
+import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.server.auth.Credential;
+import io.seatkeeper.server.auth.HoldToken;
+import io.seatkeeper.server.auth.HoldTokenSigner;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
+import org.jspecify.annotations.Nullable;
+
+/** Rejects operations that a public key may not perform. */
+public final class PublicKeyRestrictions {
+  /** The longest lease that a browser gets by itself: an hour. */
+  public static final long LONGEST_HOLD_MILLIS = 3_600_000;
+
+  private PublicKeyRestrictions() {}
+
+  /** A public key books what its own token holds, and only in test workspaces. */
+  public static void permitBooking(
+      Credential credential, @Nullable HoldToken token, @Nullable String buyer) {
+    requireTestMode(credential);
+    if (token == null) {
+      throw tokenNeeded("book");
+    }
+    if (buyer != null) {
+      throw secretNeeded("buyer");
+    }
+  }
+
+  /** Refuses to book for a public key of a live workspace. */
+  public static void requireTestMode(Credential credential) {
+    if (credential.mode() != Mode.TEST) {
+      throw Problem.of(
+              ProblemCode.TEST_MODE_ONLY,
+              "In live workspaces, booking requires the shop's secret key. Send the hold token to"
+                  + " the shop.")
+          .about("Authorization")
+          .thrown();
+    }
+  }
+
+  /** A public key releases what its own token holds. */
+  public static void permitRelease(@Nullable HoldToken token) {
+    if (token == null) {
+      throw tokenNeeded("release");
+    }
+  }
+
+  public static RuntimeException tooLong() {
+    return Problems.invalidValue(
+        "/holdMillis",
+        "With a public key, a hold token lasts at most an hour. Request less time and extend it"
+            + " later, or have the shop create the token.");
+  }
+
+  /**
+   * Refuses, in live workspaces, a buyer whom the shop does not vouch for.
+   *
+   * @param credential with which somebody asks; null for none
+   * @param mode of the workspace
+   */
+  public static void requireSignature(
+      @Nullable Credential credential, Mode mode, @Nullable String signature) {
+    boolean organiser = credential != null && credential.secret();
+    if (signature == null && !organiser && mode == Mode.LIVE) {
+      throw Problems.missingField(
+          "/buyerSignature",
+          "Only buyers signed by the shop may hold seats here. Have your server put buyer and"
+              + " buyerSignature into the page, or create the hold token itself.");
+    }
+  }
+
+  /**
+   * The buyer of a new hold token: whom the shop names, or has signed; empty for the token itself.
+   *
+   * @throws io.seatkeeper.server.problem.ProblemException when the shop has not signed it
+   */
+  public static String buyer(
+      Credential credential, @Nullable String buyer, @Nullable String signature) {
+    if (buyer == null) {
+      if (signature != null) {
+        throw Problems.missingField("/buyer", "Specify the buyer that the signature is for.");
+      }
+      return "";
+    }
+    checkBuyer(buyer);
+    boolean vouchedFor =
+        signature == null ? credential.secret() : credential.buyers().verify(buyer, signature);
+    if (!vouchedFor) {
+      throw Problem.of(
+              ProblemCode.BUYER_SIGNATURE_INVALID,
+              "With a public key, a buyer's pseudonym needs the shop's signature: its HMAC-SHA-256"
+                  + " in hexadecimal, keyed with the SHA-256 of the secret key. Compute it on your"
+                  + " server.")
+          .at("/buyerSignature")
+          .thrown();
+    }
+    return buyer;
+  }
+
+  /** Refuses buyers' names that stand for tokens. */
+  public static void checkBuyer(String buyer) {
+    if (buyer.startsWith(HoldTokenSigner.TOKEN_BUYER)) {
+      throw Problems.invalidValue(
+          "/buyer",
+          "A buyer's pseudonym cannot begin with "
+              + HoldTokenSigner.TOKEN_BUYER
+              + ". Use another.");
+    }
+  }
+
+  public static RuntimeException secretNeeded(String field) {
+    return Problem.of(
+            ProblemCode.SECRET_KEY_NEEDED,
+            "Only the secret key may set "
+                + field
+                + ". Omit it, or have the shop send the request.")
+        .at("/" + field)
+        .thrown();
+  }
+
+  private static RuntimeException tokenNeeded(String what) {
+    return Problem.of(
+            ProblemCode.HOLD_TOKEN_NEEDED,
+            "With a public key you can "
+                + what
+                + " only what your hold token holds. Send the token in holdToken.")
+        .at("/holdToken")
+        .thrown();
+  }
+}

@@ -1,0 +1,15 @@
+package io.seatkeeper.server.api.inventory.context;
+
+import io.seatkeeper.core.command.Command;
+
+/**
+ * Is notified after each command that imports a chart or creates an event. Tests throw from it to
+ * simulate a node failure between two commands.
+ */
+@FunctionalInterface
+public interface SetupListener {
+  /** Hears nothing. */
+  SetupListener NONE = _ -> {};
+
+  void carriedOut(Command command);
+}

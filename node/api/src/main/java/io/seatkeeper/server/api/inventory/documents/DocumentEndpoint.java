@@ -1,0 +1,91 @@
+package io.seatkeeper.server.api.inventory.documents;
+
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+
+import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore.Kept;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.route.RouteAccess;
+import io.seatkeeper.server.route.RouteScope;
+import io.seatkeeper.server.route.RouteTrait;
+import java.util.List;
+
+/**
+ * Endpoints that read and write a document stored under an event's key. The record declares the
+ * limits of its values.
+ */
+public final class DocumentEndpoint<T extends Record> {
+  private final TimeSource time;
+  private final EventDirectory events;
+  private final DocumentStore<T> folder;
+  private final Check<T> check;
+  private final View<T> view;
+
+  /** What no bounds can say. */
+  @FunctionalInterface
+  public interface Check<T> {
+    /**
+     * What is kept of what was typed.
+     *
+     * @throws io.seatkeeper.server.problem.ProblemException when it cannot be right
+     */
+    T checked(EventMetadata metadata, T typed);
+  }
+
+  /** What somebody reads of a paper. */
+  @FunctionalInterface
+  public interface View<T> {
+    ApiResponse shown(Exchange exchange, EventMetadata metadata, Kept<T> kept);
+  }
+
+  public DocumentEndpoint(
+      EventDirectory events,
+      DocumentStore<T> folder,
+      Check<T> check,
+      View<T> view,
+      TimeSource time) {
+    this.time = time;
+    this.events = events;
+    this.folder = folder;
+    this.check = check;
+    this.view = view;
+  }
+
+  /** Declares a GET for {@code readers} and a PUT for owners, which both return the view. */
+  public List<Route> routes(
+      String path, RouteAccess readers, Class<? extends Record> viewType, RouteTrait... putTraits) {
+    return List.of(
+        Route.read(path, RouteScope.EVENT, readers)
+            .allowing(READER, BOX_OFFICE)
+            .returning(200, viewType)
+            .handle(this::read),
+        Route.put(path, RouteScope.EVENT, RouteAccess.SECRET)
+            .with(putTraits)
+            .accepting(folder.kind().type())
+            .returning(200, viewType)
+            .handle(this::set));
+  }
+
+  private ApiResponse read(Exchange exchange) {
+    EventMetadata metadata = events.find(exchange);
+    return view.shown(exchange, metadata, folder.of(metadata.workspace(), metadata.key()));
+  }
+
+  private ApiResponse set(Exchange exchange) throws InterruptedException {
+    T typed = exchange.body(folder.kind().type());
+    EventMetadata metadata = events.find(exchange);
+    T record = check.checked(metadata, typed);
+    Reply reply =
+        folder.store(metadata.workspace(), metadata.key(), PaperCommand.ANY_REVISION, record);
+    Kept<T> kept = Kept.of(metadata, DocumentStore.revisionOf(reply), time.millis(), record);
+    return CommandDispatcher.stamped(view.shown(exchange, metadata, kept), reply);
+  }
+}

@@ -1,0 +1,270 @@
+package io.seatkeeper.server.api.inventory.documents;
+
+import io.avaje.json.JsonException;
+import io.avaje.jsonb.JsonType;
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.command.Command.RemovePaper;
+import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.outcome.Outcome.PaperStored;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.StoredDocument;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.index.DocumentMirror;
+import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.OnGoLive;
+import io.seatkeeper.server.problem.ProblemException;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Stores JSON documents of one kind in the catalogue, by workspace and name. */
+public final class DocumentStore<T> {
+
+  /** The documents of deleted events, each of which keeps the type of its original kind. */
+  public static final DocumentKind<Bytes> DELETED =
+      new DocumentKind<>(
+          "deleted/",
+          Bytes.class,
+          Bytes.EMPTY,
+          new DocumentOwner.EventNumber(),
+          OnGoLive.SKIP_ENDED_EVENTS,
+          OnRestore.ROLL_BACK,
+          Archiving.NEVER,
+          QuotaClass.NORMAL);
+
+  private static final Logger LOG = LoggerFactory.getLogger(DocumentStore.class);
+
+  private static final int MAX_TRIES = 10;
+  private static final int MIN_SWEEP = 256;
+
+  private final Shard catalogue;
+  private final CommandDispatcher dispatcher;
+  private final DocumentKind<T> kind;
+  private final JsonType<T> written;
+  private final JsonType<T> lenient;
+  private final Map<String, Kept<T>> parsed = new ConcurrentHashMap<>();
+  private final AtomicLong stores = new AtomicLong();
+  private volatile int sweepAbove = MIN_SWEEP;
+
+  DocumentStore(Shard catalogue, CommandDispatcher dispatcher, DocumentKind<T> kind) {
+    this.catalogue = catalogue;
+    this.dispatcher = dispatcher;
+    this.kind = kind;
+    this.written = Json.type(kind.type());
+    this.lenient = Json.lenient(kind.type());
+  }
+
+  /**
+   * A record as it was stored.
+   *
+   * @param revision 0 when nothing was
+   * @param storedWallMillis when that was; 0 for never
+   */
+  public record Kept<T>(
+      String workspace, String name, long revision, long storedWallMillis, T record) {
+    /** What was just stored about an event. */
+    static <T> Kept<T> of(EventMetadata event, long revision, long nowMillis, T record) {
+      return new Kept<>(event.workspace(), event.key(), revision, nowMillis, record);
+    }
+  }
+
+  /** The record with a name. */
+  public Kept<T> of(String workspace, String name) {
+    StoredDocument document = catalogue.read(view -> view.paper(workspace, kind.prefix() + name));
+    return document == null ? new Kept<>(workspace, name, 0, 0, kind.absent()) : read(document);
+  }
+
+  /** The record that waits with a deleted event. */
+  public T ofDeleted(String workspace, int event) {
+    String name = nameAfterDeletion(kind, event);
+    StoredDocument document = catalogue.read(view -> view.paper(workspace, name));
+    return document == null ? kind.absent() : parse(document);
+  }
+
+  /** All of a workspace, by their names. */
+  public Map<String, Kept<T>> all(String workspace) {
+    Map<String, Kept<T>> all = new TreeMap<>();
+    for (StoredDocument document : catalogue.read(view -> view.papers(workspace, kind.prefix()))) {
+      all.put(nameOf(document), read(document));
+    }
+    return all;
+  }
+
+  /** The names in a workspace that begin with a text. */
+  public List<String> names(String workspace, String beginning) {
+    return catalogue.read(view -> view.papers(workspace, kind.prefix() + beginning)).stream()
+        .map(this::nameOf)
+        .toList();
+  }
+
+  /** All of every workspace, without the archived ones. */
+  public List<Kept<T>> all() {
+    List<StoredDocument> papers = DocumentMirror.list(catalogue, kind.prefix());
+    return papers.stream().map(this::read).toList();
+  }
+
+  /** Reads one record from a backup's catalogue; null if it is not there. */
+  public static <T extends Record> @Nullable T read(
+      ShardView catalogue, String workspace, String name, Class<T> type) {
+    StoredDocument document = catalogue.paper(workspace, name);
+    return document == null ? null : Json.lenient(type).fromJson(document.bytes().toArray());
+  }
+
+  /** The command that stores a record in place of whatever is there. */
+  public static <T extends Record> StorePaper replace(
+      String workspace, String name, Class<T> type, T record) {
+    Bytes bytes = Bytes.copyOf(Json.type(type).toJsonBytes(record));
+    return new StorePaper(workspace, name, PaperCommand.ANY_REVISION, bytes);
+  }
+
+  private static String place(StoredDocument document) {
+    return document.workspace() + "/" + document.name();
+  }
+
+  private String nameOf(StoredDocument document) {
+    return kind.stripPrefix(document.name());
+  }
+
+  /**
+   * What a newer build wrote may have more in it; what cannot be read is as if it was not there.
+   */
+  private Kept<T> read(StoredDocument document) {
+    String place = place(document);
+    Kept<T> known = parsed.get(place);
+    if (known != null && known.revision == document.revision()) {
+      return known;
+    }
+    Kept<T> read =
+        new Kept<>(
+            document.workspace(),
+            nameOf(document),
+            document.revision(),
+            document.storedWallMillis(),
+            parse(document));
+    parsed.put(place, read);
+    if (parsed.size() > sweepAbove) {
+      sweep();
+    }
+    return read;
+  }
+
+  /**
+   * Drops what was removed or archived. Doubling the threshold keeps the cost per read constant.
+   */
+  private void sweep() {
+    parsed
+        .values()
+        .removeIf(
+            kept ->
+                catalogue.read(
+                    view ->
+                        view.indexes().residentDocument(kept.workspace, kind.prefix() + kept.name)
+                            == null));
+    sweepAbove = Math.max(MIN_SWEEP, 2 * parsed.size());
+  }
+
+  /** Parses a document of this kind, without caching it. */
+  public T parse(StoredDocument document) {
+    try {
+      return lenient.fromJson(document.bytes().toArray());
+    } catch (JsonException | IllegalStateException e) {
+      LOG.warn("Could not read stored document {}", document.name(), e);
+      return kind.absent();
+    }
+  }
+
+  /**
+   * Stores a record in place of one that was read, or of whatever is there.
+   *
+   * @param revision of what was read; {@link PaperCommand#ANY_REVISION} for whatever is there
+   * @throws io.seatkeeper.server.problem.ProblemException when it is refused
+   */
+  public Reply store(String workspace, String name, long revision, T record)
+      throws InterruptedException {
+    Bytes bytes = Bytes.copyOf(written.toJsonBytes(record));
+    Reply reply =
+        dispatcher.submit(
+            catalogue,
+            Request.unkeyed(new StorePaper(workspace, kind.prefix() + name, revision, bytes)));
+    stores.incrementAndGet();
+    return reply;
+  }
+
+  /** A record that was stored, with the log's answer. */
+  public record Changed<T>(T record, Reply reply) {}
+
+  /**
+   * Changes a record, again if somebody else has just done so.
+   *
+   * @throws ProblemException when it is refused
+   */
+  public Changed<T> change(String workspace, String name, UnaryOperator<T> change)
+      throws InterruptedException {
+    for (int attempt = 1; ; attempt++) {
+      Kept<T> kept = of(workspace, name);
+      T record = change.apply(kept.record);
+      try {
+        return new Changed<>(record, store(workspace, name, kept.revision, record));
+      } catch (ProblemException refused) {
+        if (attempt == MAX_TRIES || !refused.problem().is(Rejection.PAPER_CHANGED)) {
+          throw refused;
+        }
+      }
+    }
+  }
+
+  /** How many records were stored through this node. Does not block. */
+  public long stores() {
+    return stores.get();
+  }
+
+  /** The revision under which something was stored. */
+  public static long revisionOf(Reply reply) {
+    return ((PaperStored) reply.outcome()).revision();
+  }
+
+  /** Removes a record, if there is one. */
+  public void forget(String workspace, String name) throws InterruptedException {
+    if (of(workspace, name).revision != 0) {
+      parsed.remove(workspace + "/" + kind.prefix() + name);
+      dispatcher.submit(
+          catalogue,
+          Request.unkeyed(
+              new RemovePaper(workspace, kind.prefix() + name, PaperCommand.ANY_REVISION)));
+    }
+  }
+
+  public DocumentKind<T> kind() {
+    return kind;
+  }
+
+  /** Copies a document, if it exists, to another name. */
+  public void copy(String workspace, String from, String to) throws InterruptedException {
+    Kept<T> kept = of(workspace, from);
+    if (kept.revision != 0) {
+      store(workspace, to, PaperCommand.ANY_REVISION, kept.record);
+    }
+  }
+
+  /** For example, {@code show/gala} of event 17 becomes {@code deleted/17.show}. */
+  public static String nameAfterDeletion(DocumentKind<?> kind, int event) {
+    return DELETED.prefix() + event + "." + kind.prefix().replace("/", "");
+  }
+}

@@ -1,0 +1,101 @@
+package io.seatkeeper.server.api.inventory.export;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.math.BigDecimal;
+import java.time.Instant;
+
+/**
+ * A table of comma-separated values (RFC 4180) for programs. To protect spreadsheet users from
+ * formula injection, text that looks like a formula is prefixed with an apostrophe.
+ */
+public final class CsvTable implements TableExport {
+  private static final String FORMULA = "=+-@\t\r";
+
+  private final StringBuilder text = new StringBuilder();
+  private boolean inRow;
+
+  @Override
+  public String type() {
+    return "text/csv; charset=utf-8; header=present";
+  }
+
+  @Override
+  public String ending() {
+    return "csv";
+  }
+
+  /** Nothing: times say themselves that they are UTC. */
+  @Override
+  public String timesIn() {
+    return "";
+  }
+
+  @Override
+  public CsvTable head(String... names) {
+    for (String each : names) {
+      cell(each);
+    }
+    return end();
+  }
+
+  @Override
+  public CsvTable cell(String value) {
+    separate();
+    boolean formula = !value.isEmpty() && FORMULA.indexOf(value.charAt(0)) >= 0;
+    String plain = formula ? "'" + value : value;
+    if (plain
+        .chars()
+        .noneMatch(each -> each == '"' || each == ',' || each == '\n' || each == '\r')) {
+      text.append(plain);
+    } else {
+      text.append('"').append(plain.replace("\"", "\"\"")).append('"');
+    }
+    return this;
+  }
+
+  @Override
+  public CsvTable cell(long value) {
+    separate();
+    text.append(value);
+    return this;
+  }
+
+  @Override
+  public CsvTable amount(long minorUnits, int digits) {
+    separate();
+    text.append(BigDecimal.valueOf(minorUnits, Math.max(0, digits)).toPlainString());
+    return this;
+  }
+
+  @Override
+  public CsvTable time(long wallMillis) {
+    return cell(Instant.ofEpochMilli(wallMillis).toString());
+  }
+
+  @Override
+  public CsvTable end() {
+    text.append("\r\n");
+    inRow = false;
+    return this;
+  }
+
+  private void separate() {
+    if (inRow) {
+      text.append(',');
+    }
+    inRow = true;
+  }
+
+  @Override
+  public byte[] take() {
+    byte[] taken = text.toString().getBytes(UTF_8);
+    text.setLength(0);
+    return taken;
+  }
+
+  @Override
+  public byte[] finish() {
+    return take();
+  }
+}

@@ -1,0 +1,35 @@
+package io.seatkeeper.server.api.inventory.export;
+
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.problem.Problems;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Semaphore;
+
+/** Limits concurrent downloads, each of which keeps its list in memory until it ends. */
+public final class DownloadSlots {
+  private static final int AT_ONCE = 4;
+
+  private final Semaphore slots = new Semaphore(AT_ONCE);
+
+  /** Prepares a download away from the loop, and streams it. Call on the loop. */
+  public void send(Exchange exchange, String fileName, Callable<Download> prepare) {
+    exchange.offload(
+        () -> acquire(prepare),
+        table -> TableDownload.send(exchange, fileName, table, slots::release));
+  }
+
+  private Download acquire(Callable<Download> prepare) throws Exception {
+    if (!slots.tryAcquire()) {
+      throw Problems.overloaded(2).thrown();
+    }
+    Download table = null;
+    try {
+      table = prepare.call();
+      return table;
+    } finally {
+      if (table == null) {
+        slots.release();
+      }
+    }
+  }
+}

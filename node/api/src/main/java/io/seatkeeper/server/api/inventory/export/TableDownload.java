@@ -1,0 +1,107 @@
+package io.seatkeeper.server.api.inventory.export;
+
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.RequestAborter;
+import io.vertx.core.Context;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerResponse;
+
+/** Streams a table to the client in chunks, generated as fast as the client reads them. */
+public final class TableDownload {
+  private static final long STANDSTILL_MILLIS = 30_000;
+
+  private final Exchange exchange;
+  private final HttpServerResponse response;
+  private final Download table;
+  private final Runnable over;
+  private final Context context;
+  private long timer;
+  private boolean making;
+  private boolean ended;
+
+  private TableDownload(Exchange exchange, Download table, Runnable over) {
+    Context current = Vertx.currentContext();
+    if (current == null) {
+      throw new IllegalStateException("downloads are written on an event loop");
+    }
+    this.context = current;
+    this.exchange = exchange;
+    this.response = exchange.stream();
+    this.table = table;
+    this.over = over;
+  }
+
+  /**
+   * Sends a table. Call on the loop.
+   *
+   * @param fileName without its ending
+   * @param over runs once when the download has ended, however
+   */
+  public static void send(Exchange exchange, String fileName, Download table, Runnable over) {
+    new TableDownload(exchange, table, over).begin(fileName);
+  }
+
+  private void begin(String fileName) {
+    response.headers().set(HttpHeaders.CONTENT_TYPE, table.type());
+    response.headers().set("content-disposition", table.disposition(fileName));
+    if (exchange.request().method().equals(HttpMethod.HEAD)) {
+      end();
+      response.end();
+      return;
+    }
+    response.setChunked(true);
+    response.exceptionHandler(_ -> end());
+    response.closeHandler(_ -> end());
+    response.drainHandler(_ -> go());
+    go();
+  }
+
+  /** Has the next part made, away from the loop: packing takes a while. */
+  private void go() {
+    if (response.closed()) {
+      end();
+    }
+    if (ended || making) {
+      return;
+    }
+    context.owner().cancelTimer(timer);
+    timer = context.owner().setTimer(STANDSTILL_MILLIS, _ -> cutOff());
+    if (!response.writeQueueFull()) {
+      making = true;
+      exchange.finish(table::next, this::write);
+    }
+  }
+
+  /** Gives up when nobody reads, or the next part could not be made. */
+  private void cutOff() {
+    end();
+    RequestAborter.cutOff(exchange.request());
+  }
+
+  private void write(byte[] part) {
+    making = false;
+    if (ended) {
+      return;
+    }
+    if (part.length > 0) {
+      response.write(Buffer.buffer(part));
+    }
+    if (table.isFinished()) {
+      end();
+      response.end();
+    } else {
+      go();
+    }
+  }
+
+  private void end() {
+    if (!ended) {
+      ended = true;
+      context.owner().cancelTimer(timer);
+      over.run();
+    }
+  }
+}

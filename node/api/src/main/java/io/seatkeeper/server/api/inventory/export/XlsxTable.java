@@ -1,0 +1,223 @@
+package io.seatkeeper.server.api.inventory.export;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
+import org.dhatim.fastexcel.TimestampUtil;
+import org.dhatim.fastexcel.Workbook;
+import org.dhatim.fastexcel.Worksheet;
+
+/**
+ * A table in .xlsx format for spreadsheet users. Cells are typed, so no locale mistakes a seat
+ * label for a date, a reference for a number, or an amount for text.
+ */
+public final class XlsxTable implements TableExport {
+  private static final String TIME_FORMAT = "yyyy-mm-dd hh:mm:ss";
+  private static final int AMOUNT_WIDTH = 12;
+  private static final int LEAST_WIDTH = 8;
+  private static final int MAX_WIDTH = 50;
+
+  private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+  private final Workbook book = new Workbook(bytes, "Seatkeeper", null);
+  private final String name;
+  private final ZoneId zone;
+  private final int rowsOfSheet;
+  private Worksheet sheet;
+  private int sheets = 1;
+  private String[] names = {};
+  private int[] widths = {};
+  private int row;
+  private int column;
+
+  /** How the row's cells from {@link #formattedFrom} on are to look. */
+  private String format = "";
+
+  private int formattedFrom;
+
+  /**
+   * An empty table.
+   *
+   * @param name what its sheet is called
+   * @param zone where clocks show the times that it tells
+   */
+  public XlsxTable(String name, ZoneId zone) {
+    this(name, zone, Worksheet.MAX_ROWS);
+  }
+
+  /** The same with smaller sheets: what does not fit on one goes on on the next. */
+  XlsxTable(String name, ZoneId zone, int rowsOfSheet) {
+    this.name = name;
+    this.zone = zone;
+    this.rowsOfSheet = rowsOfSheet;
+    this.sheet = book.newWorksheet(name);
+  }
+
+  @Override
+  public String type() {
+    return "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
+  }
+
+  @Override
+  public String ending() {
+    return "xlsx";
+  }
+
+  @Override
+  public String timesIn() {
+    return " (" + zone.getId() + ")";
+  }
+
+  @Override
+  public XlsxTable head(String... columns) {
+    names = columns;
+    widths = new int[columns.length];
+    return head();
+  }
+
+  /** Adds a row that stands out, for sheets with several tables. Call {@link #head} first. */
+  public XlsxTable heading(String... texts) {
+    for (String each : texts) {
+      cell(each);
+    }
+    sheet.range(row, 0, row, texts.length - 1).style().bold().set();
+    return end();
+  }
+
+  /** Has the sheet printed across, as wide as one page. */
+  public XlsxTable onOnePage() {
+    sheet.pageOrientation("landscape");
+    sheet.setFitToPage(true);
+    sheet.fitToWidth((short) 1);
+    sheet.fitToHeight((short) 0);
+    return this;
+  }
+
+  private XlsxTable head() {
+    for (String each : names) {
+      cell(each);
+    }
+    sheet.range(0, 0, 0, names.length - 1).style().bold().set();
+    sheet.freezePane(0, 1);
+    return end();
+  }
+
+  @Override
+  public XlsxTable cell(String value) {
+    beginRow();
+    if (!value.isEmpty()) {
+      // Inline, because texts that cells share stay in memory until the end.
+      sheet.inlineString(row, column, value);
+    }
+    return next("", value.length());
+  }
+
+  @Override
+  public XlsxTable cell(long value) {
+    return number(value, "", LEAST_WIDTH);
+  }
+
+  @Override
+  public XlsxTable amount(long minorUnits, int digits) {
+    int behindPoint = Math.max(0, digits);
+    return number(
+        BigDecimal.valueOf(minorUnits, behindPoint),
+        behindPoint == 0 ? "#,##0" : "#,##0." + "0".repeat(behindPoint),
+        AMOUNT_WIDTH);
+  }
+
+  @Override
+  public XlsxTable time(long wallMillis) {
+    Instant second = Instant.ofEpochMilli(wallMillis).truncatedTo(ChronoUnit.SECONDS);
+    return number(
+        TimestampUtil.convertDate(LocalDateTime.ofInstant(second, zone)),
+        TIME_FORMAT,
+        TIME_FORMAT.length());
+  }
+
+  private XlsxTable number(Number value, String cellFormat, int width) {
+    beginRow();
+    sheet.value(row, column, value);
+    return next(cellFormat, width);
+  }
+
+  private void beginRow() {
+    if (row == rowsOfSheet) {
+      writing(Worksheet::finish);
+      sheets++;
+      sheet = book.newWorksheet(name + " " + sheets);
+      row = 0;
+      head();
+    }
+  }
+
+  private XlsxTable next(String cellFormat, int width) {
+    if (!cellFormat.equals(format)) {
+      applyFormat();
+      format = cellFormat;
+    }
+    widths[column] = Math.clamp(width, Math.max(LEAST_WIDTH, widths[column]), MAX_WIDTH);
+    column++;
+    return this;
+  }
+
+  /** Neighbours are formatted at once: a call costs more than a cell. */
+  private void applyFormat() {
+    if (!format.isEmpty()) {
+      sheet.range(row, formattedFrom, row, column - 1).style().format(format).set();
+    }
+    formattedFrom = column;
+  }
+
+  @Override
+  public XlsxTable end() {
+    applyFormat();
+    format = "";
+    formattedFrom = 0;
+    column = 0;
+    row++;
+    return this;
+  }
+
+  @Override
+  public byte[] take() {
+    writing(Worksheet::flush);
+    return taken();
+  }
+
+  @Override
+  public byte[] finish() {
+    writing(
+        last -> {
+          last.finish();
+          book.finish();
+        });
+    return taken();
+  }
+
+  private byte[] taken() {
+    byte[] taken = bytes.toByteArray();
+    bytes.reset();
+    return taken;
+  }
+
+  /** Columns are as wide as what has come before the sheet's first rows are written needs. */
+  private void writing(Writing step) {
+    for (int each = 0; each < widths.length; each++) {
+      sheet.width(each, widths[each] + 2);
+    }
+    try {
+      step.on(sheet);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private interface Writing {
+    void on(Worksheet sheet) throws IOException;
+  }
+}

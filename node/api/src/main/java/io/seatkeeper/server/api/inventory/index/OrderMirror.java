@@ -1,0 +1,197 @@
+package io.seatkeeper.server.api.inventory.index;
+
+import io.seatkeeper.core.command.ArchiveCommand;
+import io.seatkeeper.core.log.ChangeJournal.Changes;
+import io.seatkeeper.core.log.ChangeJournal.Cursor;
+import io.seatkeeper.core.state.ArchivedGroup;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.ShardView.OrderKey;
+import io.seatkeeper.replication.ArchiveDamagedException;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.server.readmodel.Mirror;
+import io.seatkeeper.server.readmodel.Sql;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the table of orders up to date, shard by shard. It follows each shard's change journal.
+ * After a start or a gap, it compares the hashes of placement groups and rewrites those that
+ * differ.
+ */
+final class OrderMirror implements Mirror {
+  private static final String SCHEMA =
+      """
+      CREATE TABLE orders (
+        id INTEGER PRIMARY KEY, shard TEXT, placement_group TEXT, reference TEXT, workspace TEXT,
+        UNIQUE (shard, placement_group, reference));
+      CREATE TABLE order_hashes (
+        shard TEXT, placement_group TEXT, hash INTEGER,
+        PRIMARY KEY (shard, placement_group)) WITHOUT ROWID;
+      """;
+
+  /** Orders read under one lock. */
+  private static final int BATCH = 500;
+
+  private final ShardRouter shards;
+  private final List<OrderProjection> projections = new CopyOnWriteArrayList<>();
+  private final Map<Shard, Cursor> cursors = new HashMap<>();
+
+  /** Groups whose archive is damaged. They are tried again at each call, and stop no others. */
+  private final Set<Located> unreadable = new HashSet<>();
+
+  private record Located(Shard shard, String group) {}
+
+  /** The hashes of the changed groups are read with the keys, so the rows are at least as new. */
+  private record Seen(Changes<OrderKey> changes, Map<String, Long> hashes) {
+    static Seen of(ShardView.Indexes state, @Nullable Cursor after) {
+      Changes<OrderKey> changes = state.changedOrders(after);
+      List<OrderKey> keys = changes.keys();
+      Map<String, Long> hashes = new HashMap<>();
+      (keys == null ? state.groupsWithOrders().stream() : keys.stream().map(OrderKey::group))
+          .forEach(group -> hashes.computeIfAbsent(group, state::hashOfOrders));
+      return new Seen(changes, hashes);
+    }
+  }
+
+  private record Group(long hash, List<OrderView> orders) {}
+
+  OrderMirror(ShardRouter shards) {
+    this.shards = shards;
+  }
+
+  void add(OrderProjection projection) {
+    projections.add(projection);
+  }
+
+  @Override
+  public String schema() {
+    return SCHEMA + projections.stream().map(OrderProjection::schema).collect(Collectors.joining());
+  }
+
+  @Override
+  public void reset() {
+    cursors.clear();
+  }
+
+  @Override
+  public void catchUp(Sql sql) throws SQLException {
+    for (Shard shard : shards.ofEvents()) {
+      Seen seen = shard.read(view -> Seen.of(view.indexes(), cursors.get(shard)));
+      List<OrderKey> keys = seen.changes.keys();
+      if (keys == null) {
+        reconcile(sql, shard, seen.hashes);
+      } else {
+        Map<String, List<OrderKey>> groups =
+            keys.stream().distinct().collect(Collectors.groupingBy(OrderKey::group));
+        for (Map.Entry<String, Long> group : seen.hashes.entrySet()) {
+          try {
+            update(sql, shard, Objects.requireNonNull(groups.get(group.getKey())));
+            storeHash(sql, shard, group.getKey(), group.getValue());
+          } catch (ArchiveDamagedException _) {
+            unreadable.add(new Located(shard, group.getKey()));
+          }
+        }
+      }
+      cursors.put(shard, seen.changes.next());
+    }
+    for (Located group : List.copyOf(unreadable)) {
+      rewrite(sql, group.shard, group.group);
+    }
+  }
+
+  /** See {@link OrderIndex#queryComplete}. */
+  void requireComplete(long fromMillis, long untilMillis) {
+    for (Located each : unreadable) {
+      String name = ArchiveCommand.nameOfGroup(each.group);
+      if (each.shard.read(view -> view.indexes().archive(name)) instanceof ArchivedGroup archive
+          && archive.firstOrderWallMillis() <= untilMillis
+          && archive.lastOrderWallMillis() >= fromMillis) {
+        throw new ArchiveDamagedException(name);
+      }
+    }
+  }
+
+  private void update(Sql sql, Shard shard, List<OrderKey> keys) throws SQLException {
+    for (List<OrderKey> batch : keys.stream().gather(Gatherers.windowFixed(BATCH)).toList()) {
+      List<OrderView> orders =
+          shard.read(
+              view -> batch.stream().map(view.indexes()::order).filter(Objects::nonNull).toList());
+      for (OrderKey key : batch) {
+        sql.update(
+            "DELETE FROM orders WHERE shard = ? AND placement_group = ? AND reference = ?",
+            shard.name(),
+            key.group(),
+            key.reference());
+      }
+      insert(sql, shard, orders);
+    }
+  }
+
+  private void reconcile(Sql sql, Shard shard, Map<String, Long> hashes) throws SQLException {
+    Set<String> stale = new TreeSet<>();
+    sql.scan(
+        "SELECT placement_group, hash FROM order_hashes WHERE shard = ?",
+        row -> {
+          if (!hashes.remove(row.getString(1), row.getLong(2))) {
+            stale.add(row.getString(1));
+          }
+          return true;
+        },
+        shard.name());
+    stale.addAll(hashes.keySet());
+    for (String name : stale) {
+      rewrite(sql, shard, name);
+    }
+  }
+
+  private void rewrite(Sql sql, Shard shard, String name) throws SQLException {
+    try {
+      Group group =
+          shard.read(
+              view ->
+                  new Group(view.indexes().hashOfOrders(name), view.indexes().ordersOfGroup(name)));
+      sql.update("DELETE FROM orders WHERE shard = ? AND placement_group = ?", shard.name(), name);
+      insert(sql, shard, group.orders);
+      storeHash(sql, shard, name, group.hash);
+      unreadable.remove(new Located(shard, name));
+    } catch (ArchiveDamagedException _) {
+      unreadable.add(new Located(shard, name));
+    }
+  }
+
+  private void insert(Sql sql, Shard shard, List<OrderView> orders) throws SQLException {
+    for (OrderView order : orders) {
+      long id =
+          sql.insert(
+              "INSERT INTO orders VALUES (NULL, ?, ?, ?, ?)",
+              shard.name(),
+              order.group(),
+              order.reference(),
+              order.workspace());
+      for (OrderProjection projection : projections) {
+        projection.insert(sql, id, order);
+      }
+    }
+  }
+
+  private static void storeHash(Sql sql, Shard shard, String group, long hash) throws SQLException {
+    if (hash == 0) {
+      sql.update(
+          "DELETE FROM order_hashes WHERE shard = ? AND placement_group = ?", shard.name(), group);
+    } else {
+      sql.update("REPLACE INTO order_hashes VALUES (?, ?, ?)", shard.name(), group, hash);
+    }
+  }
+}

@@ -1,0 +1,257 @@
+package io.seatkeeper.server.api.inventory.prices;
+
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.OPEN;
+import static io.seatkeeper.server.route.RouteAccess.OPTIONAL;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteAccess.TOLERANT;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+import static io.seatkeeper.server.route.RouteScope.NODE;
+import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
+
+import io.seatkeeper.core.command.Command.SetPrices;
+import io.seatkeeper.core.command.Prices;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
+import io.seatkeeper.server.api.inventory.salesrules.EventPromoCodes;
+import io.seatkeeper.server.api.inventory.salesrules.PriceBodies.CurrencyList;
+import io.seatkeeper.server.api.inventory.salesrules.PriceBodies.NewPriceList;
+import io.seatkeeper.server.api.inventory.salesrules.PriceBodies.PriceList;
+import io.seatkeeper.server.api.inventory.salesrules.PriceBodies.TypeOfTicket;
+import io.seatkeeper.server.api.inventory.salesrules.PromoCodeRequests.CodeTerms;
+import io.seatkeeper.server.api.inventory.salesrules.PromoCodeRequests.TypedCode;
+import io.seatkeeper.server.api.inventory.salesrules.PromoCodeStore;
+import io.seatkeeper.server.api.inventory.salesrules.PromoCodeValidator;
+import io.seatkeeper.server.api.inventory.salesrules.TierAvailability;
+import io.seatkeeper.server.auth.Credential;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.payment.PaymentProvider;
+import io.seatkeeper.server.payment.Providers;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.problem.Problems;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Endpoints for an event's ticket prices, which anyone can read and the organiser sets. */
+public final class PriceEndpoints {
+  private static final String PATH = "/v1/events/{event}/prices";
+  private static final List<String> ORDERS_KEEP_PRICES = List.of("Open orders keep their prices.");
+
+  private final TimeSource time;
+  private final EventDirectory events;
+  private final CommandDispatcher dispatcher;
+  private final Providers providers;
+  private final PromoCodeStore codes;
+  private final PromoCodeValidator validator;
+
+  public PriceEndpoints(
+      EventDirectory events,
+      CommandDispatcher dispatcher,
+      Providers providers,
+      PromoCodeStore codes,
+      PromoCodeValidator validator,
+      TimeSource time) {
+    this.time = time;
+    this.events = events;
+    this.dispatcher = dispatcher;
+    this.providers = providers;
+    this.codes = codes;
+    this.validator = validator;
+  }
+
+  public List<Route> routes() {
+    ApiResponse currencies = ApiResponse.json(200, CurrencyList.all());
+    return List.of(
+        Route.get("/v1/currencies", NODE, OPEN)
+            .returning(200, CurrencyList.class)
+            .handleOnLoop(exchange -> exchange.answer(currencies)),
+        Route.read(PATH, EVENT, TOLERANT)
+            .allowing(READER, BOX_OFFICE)
+            .returning(200, PriceList.class)
+            .handle(this::read),
+        Route.postUnkeyed(PATH, EVENT, OPTIONAL)
+            .allowing(BOX_OFFICE)
+            .accepting(TypedCode.class)
+            .returning(200, PriceList.class)
+            .handle(this::readWithCode),
+        Route.put(PATH, EVENT, SECRET)
+            .with(RETURNS_TOKEN)
+            .accepting(NewPriceList.class)
+            .returning(200, PriceList.class)
+            .handle(this::set));
+  }
+
+  private ApiResponse read(Exchange exchange) {
+    EventMetadata metadata = events.find(exchange);
+    Credential credential = exchange.credentialOrNull();
+    boolean shop =
+        credential != null
+            && credential.secret()
+            && credential.workspace().equals(metadata.workspace());
+    TierAvailability prices = find(metadata).tiers();
+    EventPromoCodes kept = codes.of(metadata);
+    return answer(shop ? PriceList.ofAll(prices, kept, null) : PriceList.of(prices, kept));
+  }
+
+  /** What a buyer with a code sees and pays, unless others have used it up. */
+  private ApiResponse readWithCode(Exchange exchange) {
+    String typed = exchange.body(TypedCode.class).code();
+    EventMetadata metadata = events.find(exchange);
+    EventPromoCodes.Found code = validator.find(exchange, metadata, typed);
+    Seen seen = find(metadata, code.name());
+    if (code.mostOrders() > 0 && seen.codeUses() >= code.mostOrders()) {
+      throw Problem.of(Rejection.CODE_USED_UP, code.name()).at("/code").thrown();
+    }
+    return answer(PriceList.with(seen.tiers(), codes.of(metadata), code));
+  }
+
+  private ApiResponse set(Exchange exchange) throws InterruptedException {
+    NewPriceList body = exchange.body(NewPriceList.class);
+    EventMetadata metadata = events.find(exchange);
+    Prices prices = body.checked(PromoCodeStore.pricesOf(metadata));
+    PaymentProvider provider = providers.of(metadata.mode());
+    if (provider != null) {
+      check(prices, provider);
+      codes
+          .of(metadata)
+          .living(time.instant())
+          .forEach((code, terms) -> check(prices, provider, code, terms));
+    }
+    List<String> before = codes.of(metadata).hidden();
+    List<String> hidden = hidden(body, before);
+    Reply reply =
+        Set.copyOf(before).equals(Set.copyOf(hidden))
+            ? dispatcher.whileMoving(() -> set(metadata, prices))
+            : set(metadata, prices, before, hidden);
+    Seen seen = find(events.find(exchange));
+    return CommandDispatcher.stamped(
+        answer(
+            PriceList.ofAll(
+                seen.tiers(), codes.of(metadata), seen.ordered() ? ORDERS_KEEP_PRICES : null)),
+        reply);
+  }
+
+  /**
+   * Sets prices of which others than before need a code. What is hidden from now on is so before it
+   * has its price, and what is shown not before that.
+   */
+  private Reply set(EventMetadata metadata, Prices prices, List<String> before, List<String> hidden)
+      throws InterruptedException {
+    Set<String> both = new LinkedHashSet<>(before);
+    both.addAll(hidden);
+    hide(metadata, List.copyOf(both));
+    try {
+      dispatcher.whileMoving(() -> set(metadata, inOtherOrder(prices)));
+    } catch (ProblemException refused) {
+      hide(metadata, before);
+      throw refused;
+    }
+    hide(metadata, hidden);
+    return dispatcher.whileMoving(() -> set(metadata, prices));
+  }
+
+  /**
+   * The same prices, which the engine takes for others: so who watches the event is told of them
+   * once more when only codes have changed.
+   */
+  private static Prices inOtherOrder(Prices prices) {
+    List<Prices.Price> rotated = new ArrayList<>(prices.prices());
+    Collections.rotate(rotated, 1);
+    return new Prices(
+        prices.currency(),
+        prices.feePerTicket(),
+        prices.feePerOrder(),
+        prices.ticketTypes(),
+        rotated);
+  }
+
+  private Reply set(EventMetadata found, Prices prices) throws InterruptedException {
+    EventMetadata metadata = events.find(WorkspaceScope.of(found), found.key());
+    return dispatcher.submit(metadata, Request.unkeyed(new SetPrices(metadata.number(), prices)));
+  }
+
+  /** The ticket types that need a code; programs that know of none leave it as it is. */
+  private static List<String> hidden(NewPriceList body, List<String> before) {
+    return body.ticketTypes().stream()
+        .filter(type -> type.needsCode() == null ? before.contains(type.key()) : type.needsCode())
+        .map(TypeOfTicket::key)
+        .toList();
+  }
+
+  private void hide(EventMetadata metadata, List<String> types) throws InterruptedException {
+    codes.change(metadata.workspace(), metadata.key(), kept -> kept.withHidden(types));
+  }
+
+  private static void check(Prices prices, PaymentProvider provider, String code, CodeTerms terms) {
+    String fault = PromoCodeTermsCheck.fault(provider, prices, terms);
+    if (fault != null) {
+      throw Problems.invalidValue(
+          "/prices",
+          "With promo code "
+              + code
+              + ", a ticket would cost too little. End the code first. "
+              + fault);
+    }
+  }
+
+  /** The smallest order has one ticket: it has to be worth a payment. */
+  private static void check(Prices prices, PaymentProvider provider) {
+    for (Prices.Price price : prices.prices()) {
+      long least = price.amount() + prices.feePerTicket() + prices.feePerOrder();
+      String fault = price.amount() == 0 ? null : provider.amountFault(prices.currency(), least);
+      if (fault != null) {
+        throw Problems.invalidValue("/prices", fault);
+      }
+    }
+  }
+
+  /**
+   * What an event says of its prices.
+   *
+   * @param ordered whether there are open orders, which keep theirs
+   * @param codeUses how many orders use the code that was asked about
+   */
+  private record Seen(TierAvailability tiers, boolean ordered, int codeUses) {}
+
+  private Seen find(EventMetadata metadata) {
+    return find(metadata, "");
+  }
+
+  private Seen find(EventMetadata metadata, String code) {
+    Seen found =
+        metadata
+            .shard()
+            .read(
+                view -> {
+                  EventView seen = view.event(metadata.number());
+                  return seen == null
+                      ? null
+                      : new Seen(
+                          TierAvailability.of(seen, Math.max(view.wallMillis(), time.millis())),
+                          view.money(metadata.number()).open() > 0,
+                          code.isEmpty() ? 0 : seen.usesOf(code));
+                });
+    if (found == null) {
+      throw Problems.eventUnknown(metadata.key()).thrown();
+    }
+    return found;
+  }
+
+  private static ApiResponse answer(PriceList list) {
+    return ApiResponse.json(200, list);
+  }
+}

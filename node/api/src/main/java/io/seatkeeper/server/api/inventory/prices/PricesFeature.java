@@ -1,0 +1,32 @@
+package io.seatkeeper.server.api.inventory.prices;
+
+import io.seatkeeper.server.api.inventory.salesrules.PromoCodeStore;
+import io.seatkeeper.server.api.inventory.salesrules.PromoCodeValidator;
+import io.seatkeeper.server.api.inventory.wiring.ApiContext;
+import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
+import io.seatkeeper.server.payment.Providers;
+import io.seatkeeper.server.ticketing.personaldata.PromoCodeHolderStore;
+
+/** The routes for prices and promo codes. */
+public final class PricesFeature extends ApiFeature {
+  public PricesFeature(
+      ApiContext context, PromoCodeStore promoCodes, PromoCodeValidator codeValidator) {
+    Providers providers = context.payments().providers();
+    addRoutes(
+        new PriceEndpoints(
+                context.events(),
+                context.dispatcher(),
+                providers,
+                promoCodes,
+                codeValidator,
+                context.time())
+            .routes());
+    addRoutes(
+        new PromoCodeEndpoints(
+                context.events(),
+                promoCodes,
+                providers,
+                new PromoCodeHolderStore(context.personalData()))
+            .routes());
+  }
+}

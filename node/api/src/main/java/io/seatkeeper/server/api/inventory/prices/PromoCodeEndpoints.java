@@ -1,0 +1,347 @@
+package io.seatkeeper.server.api.inventory.prices;
+
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
+
+import io.seatkeeper.core.order.PromoCodeUsage;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.export.CsvTable;
+import io.seatkeeper.server.api.inventory.export.XlsxTable;
+import io.seatkeeper.server.api.inventory.salesrules.EventPromoCodes;
+import io.seatkeeper.server.api.inventory.salesrules.EventPromoCodes.KeptCode;
+import io.seatkeeper.server.api.inventory.salesrules.EventPromoCodes.KeptList;
+import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
+import io.seatkeeper.server.api.inventory.salesrules.PromoCodeRequests.Code;
+import io.seatkeeper.server.api.inventory.salesrules.PromoCodeRequests.CodeList;
+import io.seatkeeper.server.api.inventory.salesrules.PromoCodeRequests.CodeTerms;
+import io.seatkeeper.server.api.inventory.salesrules.PromoCodeRequests.Codes;
+import io.seatkeeper.server.api.inventory.salesrules.PromoCodeRequests.NewCodeList;
+import io.seatkeeper.server.api.inventory.salesrules.PromoCodeStore;
+import io.seatkeeper.server.api.inventory.salesrules.SaleRequests;
+import io.seatkeeper.server.auth.SignedPromoCodes;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.payment.Providers;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.route.Content;
+import io.seatkeeper.server.text.NormalizedText;
+import io.seatkeeper.server.ticketing.personaldata.PromoCodeHolderStore;
+import java.security.SecureRandom;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/**
+ * Endpoints that create, update, end and export an event's promo codes, and list them with their
+ * usage.
+ */
+public final class PromoCodeEndpoints {
+  static final int MAX_CODES = 200;
+  static final int MAX_LISTS = 100;
+
+  private static final String CODES = "/v1/events/{event}/codes";
+  private static final String CODE = CODES + "/{code}";
+  private static final String LIST = "/v1/events/{event}/code-lists/{list}";
+  private static final Pattern NUMBER = Pattern.compile("\\d+");
+  private static final Pattern LIST_KEY = Pattern.compile("[A-Za-z0-9_-]{1,64}");
+
+  private final EventDirectory events;
+  private final PromoCodeStore store;
+  private final PromoCodeTermsCheck check;
+  private final PromoCodeExport table;
+  private final SecureRandom random = new SecureRandom();
+
+  public PromoCodeEndpoints(
+      EventDirectory events,
+      PromoCodeStore store,
+      Providers providers,
+      PromoCodeHolderStore codeHolderStore) {
+    this.table = new PromoCodeExport(store, codeHolderStore);
+    this.events = events;
+    this.store = store;
+    this.check = new PromoCodeTermsCheck(providers);
+  }
+
+  public List<Route> routes() {
+    return List.of(
+        Route.read(CODES, EVENT, SECRET)
+            .allowing(BOX_OFFICE)
+            .returning(200, Codes.class)
+            .handle(this::read),
+        Route.put(CODE, EVENT, SECRET)
+            .with(RETURNS_TOKEN)
+            .accepting(CodeTerms.class)
+            .returning(200, Codes.class)
+            .handle(this::set),
+        Route.delete(CODE, EVENT, SECRET)
+            .with(RETURNS_TOKEN)
+            .returning(200, Codes.class)
+            .handle(this::end),
+        Route.put(LIST, EVENT, SECRET)
+            .with(RETURNS_TOKEN)
+            .accepting(NewCodeList.class)
+            .returning(200, Codes.class)
+            .handle(this::setList),
+        Route.delete(LIST, EVENT, SECRET)
+            .with(RETURNS_TOKEN)
+            .returning(200, Codes.class)
+            .handle(this::endList),
+        Route.read(LIST + "/codes.csv", EVENT, SECRET)
+            .allowing(BOX_OFFICE)
+            .returning(200, Content.CSV)
+            .handle(exchange -> table.answer(exchange, event(exchange), new CsvTable())),
+        Route.read(LIST + "/codes.xlsx", EVENT, SECRET)
+            .allowing(BOX_OFFICE)
+            .returning(200, Content.XLSX)
+            .handle(
+                exchange ->
+                    table.answer(
+                        exchange, event(exchange), new XlsxTable("Codes", ZoneOffset.UTC))));
+  }
+
+  private EventMetadata event(Exchange exchange) {
+    EventMetadata metadata = events.find(exchange);
+    return metadata;
+  }
+
+  private ApiResponse read(Exchange exchange) {
+    return shown(exchange, event(exchange));
+  }
+
+  // ---- codes with a text of the organiser's choice ----
+
+  private ApiResponse set(Exchange exchange) throws InterruptedException {
+    CodeTerms terms = exchange.body(CodeTerms.class);
+    EventMetadata metadata = event(exchange);
+    String text = exchange.param("code").strip();
+    String plain = EventPromoCodes.plain(text);
+    if (plain.length() < SaleRequests.LEAST_CODE || text.length() > SaleRequests.CODE) {
+      throw Problem.of(
+              ProblemCode.VALUE_INVALID,
+              "A promo code must have "
+                  + SaleRequests.LEAST_CODE
+                  + " to "
+                  + SaleRequests.CODE
+                  + " characters, not counting spaces and hyphens.")
+          .about("code")
+          .thrown();
+    }
+    check.require(metadata, terms, "");
+    KeptList brought = store.ownListOf(metadata, text);
+    if (brought != null && !brought.ended()) {
+      throw Problem.of(
+              ProblemCode.VALUE_INVALID,
+              "The list "
+                  + brought.name()
+                  + " already contains this code. Change it there, or choose another.")
+          .about("code")
+          .thrown();
+    }
+    return changed(
+        exchange,
+        metadata,
+        kept -> {
+          // Orders know the code by its first spelling.
+          String first =
+              kept.codes().stream()
+                  .filter(code -> code.plain().equals(plain))
+                  .map(KeptCode::code)
+                  .findFirst()
+                  .orElse(text);
+          requireSameNumbers(first, text);
+          EventPromoCodes codes = kept.with(new KeptCode(first, plain, terms, false));
+          if (codes.codes().size() > MAX_CODES) {
+            throw full(
+                "An event can have at most "
+                    + MAX_CODES
+                    + " promo codes. For more, create a list.");
+          }
+          return codes;
+        });
+  }
+
+  /** Buyers may leave dashes out, so the members M-1-23 and M-12-3 would have one code. */
+  private static void requireSameNumbers(String first, String text) {
+    boolean hasParts = text.length() > EventPromoCodes.plain(text).length();
+    if (hasParts && !numbers(first).equals(numbers(text))) {
+      throw Problem.of(
+              ProblemCode.VALUE_INVALID,
+              "The event already has the promo code "
+                  + first
+                  + ", which is the same when spaces and hyphens are ignored. To change it, use"
+                  + " that spelling. To create another code, add a letter or zeros.")
+          .about("code")
+          .thrown();
+    }
+  }
+
+  private static List<String> numbers(String code) {
+    return NUMBER.matcher(NormalizedText.fold(code)).results().map(MatchResult::group).toList();
+  }
+
+  private ApiResponse end(Exchange exchange) throws InterruptedException {
+    EventMetadata metadata = event(exchange);
+    String plain = EventPromoCodes.plain(exchange.param("code"));
+    return changed(
+        exchange,
+        metadata,
+        kept -> {
+          for (KeptCode code : kept.codes()) {
+            if (code.plain().equals(plain)) {
+              return kept.with(new KeptCode(code.code(), plain, code.terms(), true));
+            }
+          }
+          throw Problem.of(
+                  ProblemCode.CODE_UNKNOWN,
+                  "The event has no promo code "
+                      + exchange.param("code")
+                      + ". To end a code from a list, end the list.")
+              .thrown();
+        });
+  }
+
+  // ---- lists ----
+
+  private ApiResponse setList(Exchange exchange) throws InterruptedException {
+    NewCodeList wanted = exchange.body(NewCodeList.class);
+    EventMetadata metadata = event(exchange);
+    String key = exchange.param("list");
+    if (!LIST_KEY.matcher(key).matches()) {
+      throw Problem.of(
+              ProblemCode.VALUE_INVALID,
+              "A list key must be 1 to 64 letters, digits, hyphens and underscores.")
+          .about("list")
+          .thrown();
+    }
+    check.require(metadata, wanted.terms(), "/terms");
+    String signing = SignedPromoCodes.newKey(random);
+    return changed(exchange, metadata, kept -> kept.with(list(kept, key, wanted, signing)));
+  }
+
+  /** A new list, or the one that is there with other terms: its codes stay what they are. */
+  private static KeptList list(
+      EventPromoCodes kept, String key, NewCodeList wanted, String signing) {
+    int next = 0;
+    for (KeptList list : kept.lists()) {
+      if (list.list().equals(key)) {
+        if (list.codes() != wanted.codes()) {
+          throw Problems.invalidValue(
+              "/codes",
+              list.isOwn()
+                  ? "The codes of this list are imported. Set codes to 0."
+                  : "This list has "
+                      + list.codes()
+                      + " codes, which cannot be changed. For other codes, create another"
+                      + " list.");
+        }
+        return new KeptList(
+            key, wanted.name(), list.first(), list.codes(), list.key(), wanted.terms(), false);
+      }
+      next = list.isOwn() ? next : Math.max(next, list.first() + list.codes());
+    }
+    if (kept.lists().size() >= MAX_LISTS || next + wanted.codes() > SignedPromoCodes.NUMBERS) {
+      throw full(
+          "An event can have at most "
+              + MAX_LISTS
+              + " lists, with "
+              + SignedPromoCodes.NUMBERS
+              + " codes in total.");
+    }
+    int first = wanted.codes() == 0 ? KeptList.OWN : next;
+    return new KeptList(key, wanted.name(), first, wanted.codes(), signing, wanted.terms(), false);
+  }
+
+  private static RuntimeException full(String detail) {
+    return Problem.of(ProblemCode.VALUE_INVALID, detail).thrown();
+  }
+
+  private ApiResponse endList(Exchange exchange) throws InterruptedException {
+    EventMetadata metadata = event(exchange);
+    return changed(
+        exchange,
+        metadata,
+        kept -> {
+          KeptList list = PromoCodeExport.list(kept, exchange);
+          return kept.with(
+              new KeptList(
+                  list.list(),
+                  list.name(),
+                  list.first(),
+                  list.codes(),
+                  list.key(),
+                  list.terms(),
+                  true));
+        });
+  }
+
+  // ---- what is told ----
+
+  private ApiResponse changed(
+      Exchange exchange, EventMetadata metadata, UnaryOperator<EventPromoCodes> change)
+      throws InterruptedException {
+    Reply reply = store.change(metadata.workspace(), metadata.key(), change);
+    return CommandDispatcher.stamped(shown(exchange, metadata), reply);
+  }
+
+  private ApiResponse shown(Exchange exchange, EventMetadata metadata) {
+    EventPromoCodes kept = store.of(metadata);
+    PromoCodeExport.Seen seen = PromoCodeExport.find(metadata);
+    Map<String, PromoCodeUsage> ofCodes = new HashMap<>();
+    Map<String, List<PromoCodeUsage>> ofLists = new HashMap<>();
+    for (PromoCodeUsage use : seen.used()) {
+      KeptList list = kept.listOf(SignedPromoCodes.number(EventPromoCodes.plain(use.code())));
+      list = list == null ? store.ownListOf(metadata, use.code()) : list;
+      ofCodes.put(use.code(), use);
+      if (list != null) {
+        ofLists.computeIfAbsent(list.list(), _ -> new ArrayList<>()).add(use);
+      }
+    }
+    return ApiResponse.json(
+        200,
+        new Codes(
+            kept.codes().stream()
+                .map(
+                    code ->
+                        document(
+                            code,
+                            ofCodes.getOrDefault(
+                                code.code(), new PromoCodeUsage(code.code(), 0, 0)),
+                            PromoCodeExport.url(exchange, metadata, code.code())))
+                .toList(),
+            kept.lists().stream()
+                .map(list -> document(metadata, list, ofLists.getOrDefault(list.list(), List.of())))
+                .toList(),
+            seen.prices().currency(),
+            PriceBodies.digits(seen.prices().currency())));
+  }
+
+  private static Code document(KeptCode code, PromoCodeUsage use, String url) {
+    return new Code(code.code(), code.terms(), code.ended(), use.orders(), use.saved(), url);
+  }
+
+  private CodeList document(EventMetadata metadata, KeptList list, List<PromoCodeUsage> uses) {
+    return new CodeList(
+        list.list(),
+        list.name(),
+        list.isOwn() ? store.own(metadata, list).codes().size() : list.codes(),
+        list.isOwn(),
+        list.terms(),
+        list.ended(),
+        uses.size(),
+        uses.stream().mapToInt(PromoCodeUsage::orders).sum(),
+        uses.stream().mapToLong(PromoCodeUsage::saved).sum());
+  }
+}

@@ -1,0 +1,131 @@
+package io.seatkeeper.server.api.inventory.prices;
+
+import io.seatkeeper.core.command.Prices;
+import io.seatkeeper.core.order.PromoCodeUsage;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.export.TableExport;
+import io.seatkeeper.server.api.inventory.salesrules.EventPromoCodes;
+import io.seatkeeper.server.api.inventory.salesrules.EventPromoCodes.KeptList;
+import io.seatkeeper.server.api.inventory.salesrules.ImportedCodes;
+import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
+import io.seatkeeper.server.api.inventory.salesrules.PromoCodeStore;
+import io.seatkeeper.server.auth.SignedPromoCodes;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.ticketing.personaldata.PromoCodeHolderStore;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Exports all promo codes of a list, each with a link to the event's page that applies it. */
+public final class PromoCodeExport {
+  private final PromoCodeStore store;
+  private final PromoCodeHolderStore codeHolderStore;
+
+  PromoCodeExport(PromoCodeStore store, PromoCodeHolderStore codeHolderStore) {
+    this.store = store;
+    this.codeHolderStore = codeHolderStore;
+  }
+
+  /** What an event knows of its codes. */
+  record Seen(Prices prices, List<PromoCodeUsage> used) {}
+
+  static Seen find(EventMetadata metadata) {
+    Seen found =
+        metadata
+            .shard()
+            .read(
+                view -> {
+                  EventView seen = view.event(metadata.number());
+                  return seen == null ? null : new Seen(seen.prices(), seen.codesUsed());
+                });
+    if (found == null) {
+      throw Problems.eventUnknown(metadata.key()).thrown();
+    }
+    return found;
+  }
+
+  /** What orders call the codes that they use, by how these are compared. */
+  public static Map<String, String> usedSpellings(EventMetadata metadata) {
+    return find(metadata).used().stream()
+        .collect(
+            Collectors.toMap(
+                use -> EventPromoCodes.plain(use.code()),
+                PromoCodeUsage::code,
+                (first, _) -> first));
+  }
+
+  /** The list that a request names. */
+  public static KeptList list(EventPromoCodes kept, Exchange exchange) {
+    String key = exchange.param("list");
+    KeptList list = kept.named(key);
+    if (list == null) {
+      throw Problem.of(
+              ProblemCode.CODE_UNKNOWN, "The event has no promo code list named " + key + ".")
+          .thrown();
+    }
+    return list;
+  }
+
+  ApiResponse answer(Exchange exchange, EventMetadata metadata, TableExport table) {
+    KeptList list = list(store.of(metadata), exchange);
+    Seen seen = find(metadata);
+    int digits = PriceBodies.digits(seen.prices().currency());
+    Map<String, PromoCodeUsage> uses = new HashMap<>();
+    seen.used().forEach(use -> uses.put(use.code(), use));
+    Consumer<String> line =
+        code -> {
+          PromoCodeUsage use = uses.getOrDefault(code, new PromoCodeUsage(code, 0, 0));
+          table
+              .cell(code)
+              .cell(url(exchange, metadata, code))
+              .cell(use.orders())
+              .amount(use.saved(), digits)
+              .cell(seen.prices().currency());
+        };
+    if (list.isOwn()) {
+      writeOwn(metadata, list, table, line);
+    } else {
+      table.head("code", "link", "orders", "saved", "currency");
+      SignedPromoCodes codes = new SignedPromoCodes(list.key());
+      for (int number = list.first(); list.has(number); number++) {
+        line.accept(codes.code(number));
+        table.end();
+      }
+    }
+    return table.answer("codes-" + metadata.key() + "-" + list.list());
+  }
+
+  /** So that the table can be brought again, its headers are those of such a list. */
+  private void writeOwn(
+      EventMetadata metadata, KeptList list, TableExport table, Consumer<String> line) {
+    table.head(
+        "code", "link", "orders", "saved", "currency", "name", "uses", "tickets", "from", "until");
+    ImportedCodes codes = store.own(metadata, list);
+    Map<String, String> names = codeHolderStore.of(metadata.workspace(), list.key());
+    for (int place = 0; place < codes.codes().size(); place++) {
+      ImportedCodes.OwnCode code = codes.at(place);
+      line.accept(code.code());
+      table.cell(names.getOrDefault(code.code(), ""));
+      ImportedCodes.OwnLimit limit = code.limit();
+      Stream.of(limit.mostOrders(), limit.mostTickets(), limit.from(), limit.until())
+          .forEach(said -> table.cell(Objects.toString(said, "")));
+      table.end();
+    }
+  }
+
+  static String url(Exchange exchange, EventMetadata metadata, String code) {
+    String inQuery = URLEncoder.encode(code, StandardCharsets.UTF_8).replace("+", "%20");
+    return exchange.buyersOrigin() + "/e/" + metadata.key() + "?code=" + inQuery;
+  }
+}

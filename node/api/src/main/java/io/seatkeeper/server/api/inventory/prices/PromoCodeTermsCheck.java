@@ -1,0 +1,104 @@
+package io.seatkeeper.server.api.inventory.prices;
+
+import io.seatkeeper.core.command.OrderCode;
+import io.seatkeeper.core.command.Prices;
+import io.seatkeeper.core.command.Prices.Price;
+import io.seatkeeper.core.command.Prices.TicketType;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.salesrules.EventPromoCodes.Found;
+import io.seatkeeper.server.api.inventory.salesrules.PromoCodeRequests.CodeTerms;
+import io.seatkeeper.server.api.inventory.salesrules.PromoCodeStore;
+import io.seatkeeper.server.api.inventory.salesrules.PromoCodeValidator;
+import io.seatkeeper.server.api.inventory.salesrules.SaleRequestSupport;
+import io.seatkeeper.server.api.inventory.salesrules.SaleScheduleBuilder;
+import io.seatkeeper.server.payment.PaymentProvider;
+import io.seatkeeper.server.payment.Providers;
+import io.seatkeeper.server.problem.Problems;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Rejects promo codes that would have no effect, or would reduce a price to an amount that cannot
+ * be charged.
+ */
+final class PromoCodeTermsCheck {
+  private final Providers providers;
+
+  PromoCodeTermsCheck(Providers providers) {
+    this.providers = providers;
+  }
+
+  /**
+   * Looks at what a code of an event is to do.
+   *
+   * @param place where the terms are in the body
+   * @throws io.seatkeeper.server.problem.ProblemException when something about it is wrong
+   */
+  void require(EventMetadata metadata, CodeTerms terms, String place) {
+    if (terms.percent() != null && terms.amount() != null) {
+      throw SaleRequestSupport.conflict("percent", "amount");
+    }
+    if (terms.opened().isEmpty() && !terms.takesOff()) {
+      throw Problems.invalidValue(
+          place + "/opens",
+          "This promo code has no effect. Specify the ticket types that it unlocks, or a"
+              + " discount.");
+    }
+    long from =
+        terms.from() == null ? 0 : SaleScheduleBuilder.millis(terms.from(), place + "/from");
+    long until =
+        terms.until() == null
+            ? Long.MAX_VALUE
+            : SaleScheduleBuilder.millis(terms.until(), place + "/until");
+    if (until <= from) {
+      throw Problems.invalidValue(
+          place + "/until", "The code's end time must be after its start time.");
+    }
+    Prices prices = PromoCodeStore.pricesOf(metadata);
+    requireTypes(prices, terms.opened(), place + "/opens/");
+    requireTypes(prices, terms.cheaper(), place + "/ticketTypes/");
+    if (terms.takesOff()) {
+      requirePayable(
+          metadata, prices, terms, place + (terms.percent() == null ? "/amount" : "/percent"));
+    }
+  }
+
+  private static void requireTypes(Prices prices, List<String> types, String place) {
+    List<String> known = prices.ticketTypes().stream().map(TicketType::key).toList();
+    for (int at = 0; at < types.size(); at++) {
+      if (!known.contains(types.get(at))) {
+        throw Problems.invalidValue(
+            place + at, "The event has no ticket type " + types.get(at) + ". Set its price first.");
+      }
+    }
+  }
+
+  private void requirePayable(
+      EventMetadata metadata, Prices prices, CodeTerms terms, String place) {
+    if (prices.isFree()) {
+      throw Problems.invalidValue(place, "This event is free, so there is nothing to discount.");
+    }
+    String fault = fault(providers.of(metadata.mode()), prices, terms);
+    if (fault != null) {
+      throw Problems.invalidValue(place, "With this code a ticket would cost too little. " + fault);
+    }
+  }
+
+  /** Why a ticket could not be paid with a code; null when all can. Nobody takes a few cents. */
+  static @Nullable String fault(
+      @Nullable PaymentProvider provider, Prices prices, CodeTerms terms) {
+    OrderCode code = PromoCodeValidator.forEngine(new Found("", terms, 0, false));
+    for (Price price : prices.prices()) {
+      long reduced = code.reduced(price.amount(), price.ticketType());
+      long least = reduced + prices.feePerTicket() + prices.feePerOrder();
+      String fault =
+          provider == null || reduced == 0 || reduced == price.amount()
+              ? null
+              : provider.amountFault(prices.currency(), least);
+      if (fault != null) {
+        return fault;
+      }
+    }
+    return null;
+  }
+}

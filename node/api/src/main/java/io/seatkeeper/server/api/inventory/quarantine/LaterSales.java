@@ -1,0 +1,187 @@
+package io.seatkeeper.server.api.inventory.quarantine;
+
+import io.avaje.jsonb.JsonType;
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.command.Command.RemovePaper;
+import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.OrderCommand.TicketAction;
+import io.seatkeeper.core.outcome.Change.OrderChanged;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.StoredDocument;
+import io.seatkeeper.replication.AuditReader.AuditRecord;
+import io.seatkeeper.server.api.inventory.quarantine.LaterSale.LaterOrder;
+import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.OnGoLive;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads and encodes the documents {@code later/00} to {@code later/ff}: a workspace's {@link
+ * LaterSale}s as compressed JSON. An order's reference determines its document.
+ */
+public final class LaterSales {
+
+  public static final DocumentKind<Bytes> KIND =
+      new DocumentKind<>(
+          "later/",
+          Bytes.class,
+          Bytes.EMPTY,
+          new DocumentOwner.Workspace(),
+          OnGoLive.SKIP_SALES,
+          OnRestore.CUSTOM,
+          Archiving.NEVER,
+          QuotaClass.NORMAL);
+
+  private static final JsonType<Bucket> WRITTEN = Json.type(Bucket.class);
+  private static final JsonType<Bucket> READ = Json.lenient(Bucket.class);
+
+  private final BiFunction<String, String, List<StoredDocument>> documents;
+  private final Map<String, Parsed> parsed = new ConcurrentHashMap<>();
+
+  @io.avaje.jsonb.Json
+  record Bucket(List<LaterSale> sales) {}
+
+  /**
+   * The content of one document.
+   *
+   * @param revision 0 if there is no such document
+   */
+  public record Parsed(long revision, List<LaterSale> sales) {}
+
+  /**
+   * @param documents a workspace's documents whose names have a prefix
+   */
+  public LaterSales(BiFunction<String, String, List<StoredDocument>> documents) {
+    this.documents = documents;
+  }
+
+  /** The name of the document for a reference. */
+  public static String documentOf(String reference) {
+    return KIND.prefix() + HexFormat.of().toHexDigits((byte) reference.hashCode());
+  }
+
+  /** The command that replaces a document's content. */
+  public static PaperCommand store(
+      String workspace, String document, long revision, List<LaterSale> sales) {
+    if (sales.isEmpty()) {
+      return new RemovePaper(workspace, document, revision);
+    }
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (OutputStream compressed = new GZIPOutputStream(bytes)) {
+      compressed.write(WRITTEN.toJsonBytes(new Bucket(sales)));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return new StorePaper(workspace, document, revision, Bytes.copyOf(bytes.toByteArray()));
+  }
+
+  public Parsed read(String workspace, String document) {
+    List<StoredDocument> found = documents.apply(workspace, document);
+    return found.isEmpty() ? new Parsed(0, List.of()) : parse(found.getFirst());
+  }
+
+  /** A workspace's pending sales, in no particular order. */
+  public Stream<LaterSale> pending(String workspace) {
+    return documents.apply(workspace, KIND.prefix()).stream()
+        .flatMap(document -> parse(document).sales.stream())
+        .filter(LaterSale::pending);
+  }
+
+  /** The pending sale with a reference; null for none. */
+  public @Nullable LaterSale pending(String workspace, String group, String reference) {
+    return of(workspace, group, reference).filter(LaterSale::pending).findFirst().orElse(null);
+  }
+
+  /**
+   * Whether an order is known to be outdated, and nobody has changed it since the restore. Nothing
+   * happens to such an order automatically.
+   */
+  public boolean isOnHold(OrderView order) {
+    LaterSale sale = pending(order.workspace(), order.group(), order.reference());
+    LaterOrder later = sale == null ? null : sale.order();
+    return later != null && later.replacesMillis() == order.changedWallMillis();
+  }
+
+  /**
+   * An order's audit records as its buyer knows them: where a later state was applied, the steps
+   * that led to it replace the restore's own.
+   */
+  public List<AuditRecord> withHistory(OrderView order, List<AuditRecord> records) {
+    Set<String> restores =
+        records.stream()
+            .map(record -> record.change().by())
+            .filter(by -> by.startsWith(LaterSale.BY_RESTORE) && !by.equals(LaterSale.BY_RESTORE))
+            .collect(Collectors.toSet());
+    if (restores.isEmpty()) {
+      return records;
+    }
+    List<AuditRecord> applied =
+        of(order.workspace(), order.group(), order.reference())
+            .filter(sale -> restores.contains(LaterSale.BY_RESTORE + sale.series()))
+            .flatMap(sale -> sale.history().stream())
+            .map(step -> step.toRecord(order.reference()))
+            .toList();
+    Stream<AuditRecord> own =
+        records.stream()
+            .filter(
+                record ->
+                    !record.change().by().startsWith(LaterSale.BY_RESTORE)
+                        && applied.stream().noneMatch(later -> isSameResale(record, later)));
+    return Stream.concat(own, applied.stream())
+        .sorted(Comparator.comparingLong(AuditRecord::wallMillis))
+        .toList();
+  }
+
+  /** A restore repeats a resale when it withholds the place, and a resale names no actor. */
+  private static boolean isSameResale(AuditRecord own, AuditRecord later) {
+    return own.change() instanceof OrderChanged first
+        && later.change() instanceof OrderChanged second
+        && first.action() == TicketAction.RESELL
+        && second.action() == TicketAction.RESELL
+        && first.total() == second.total()
+        && first.state().isBooked() == second.state().isBooked();
+  }
+
+  private Stream<LaterSale> of(String workspace, String group, String reference) {
+    return read(workspace, documentOf(reference)).sales.stream()
+        .filter(sale -> sale.reference().equals(reference) && sale.group().equals(group));
+  }
+
+  private Parsed parse(StoredDocument document) {
+    String name = document.workspace() + "/" + document.name();
+    Parsed known = parsed.get(name);
+    if (known != null && known.revision == document.revision()) {
+      return known;
+    }
+    try (InputStream in =
+        new GZIPInputStream(new ByteArrayInputStream(document.bytes().toArray()))) {
+      Parsed read = new Parsed(document.revision(), READ.fromJson(in.readAllBytes()).sales);
+      parsed.put(name, read);
+      return read;
+    } catch (IOException e) {
+      throw new UncheckedIOException(name + " cannot be read", e);
+    }
+  }
+}

@@ -1,0 +1,94 @@
+package io.seatkeeper.server.api.inventory.quarantine;
+
+import io.avaje.jsonb.JsonType;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.StoredDocument;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.json.Json;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The restores in this cluster's past, and whether it is quarantined. A restore needs a new data
+ * directory, so once a node has seen its cluster released, nothing here changes any more.
+ */
+public final class Restores {
+  private static final JsonType<RestoreRecord> RECORD = Json.lenient(RestoreRecord.class);
+
+  private final Shard catalogue;
+  private final LaterSales laterSales;
+  private volatile @Nullable List<Stored> settled;
+  private volatile boolean quarantined;
+
+  /** A record with the workspace that stores it. */
+  public record Stored(String workspace, RestoreRecord restore) {}
+
+  public Restores(Shard catalogue) {
+    this.catalogue = catalogue;
+    this.laterSales =
+        new LaterSales(
+            (workspace, prefix) ->
+                all().isEmpty()
+                    ? List.of()
+                    : catalogue.read(view -> view.papers(workspace, prefix)));
+  }
+
+  public LaterSales laterSales() {
+    return laterSales;
+  }
+
+  /** The latest restore; null if there was none. */
+  public @Nullable Stored latest() {
+    List<Stored> all = all();
+    return all.isEmpty() ? null : all.getLast();
+  }
+
+  public boolean isQuarantined() {
+    Stored latest = latest();
+    return latest != null && latest.restore.quarantined();
+  }
+
+  /** The last result of {@link #isQuarantined}. Takes no lock. */
+  public boolean wasQuarantined() {
+    return quarantined;
+  }
+
+  /** Whether this node may contact outside services. Not while its catalogue is still empty. */
+  public boolean isReleased() {
+    return !isQuarantined() && settled != null;
+  }
+
+  /** Whether something that happened at this time belongs to a history that a restore abandoned. */
+  public boolean isAbandoned(long wallMillis) {
+    return all().stream().anyMatch(each -> each.restore.abandoned(wallMillis));
+  }
+
+  /** The series of the last restore before a time; 0 for none. */
+  public int seriesAt(long wallMillis) {
+    int series = 0;
+    for (Stored each : all()) {
+      series = each.restore.restoredMillis() < wallMillis ? each.restore.series() : series;
+    }
+    return series;
+  }
+
+  private List<Stored> all() {
+    List<Stored> known = settled;
+    return known == null ? catalogue.read(this::read) : known;
+  }
+
+  private List<Stored> read(ShardView view) {
+    List<Stored> all =
+        view.workspaces().stream()
+            .flatMap(each -> view.papers(each.workspace(), RestoreRecord.KIND.prefix()).stream())
+            .sorted(Comparator.comparingLong(StoredDocument::revision))
+            .map(each -> new Stored(each.workspace(), RECORD.fromJson(each.bytes().toArray())))
+            .toList();
+    quarantined = !all.isEmpty() && all.getLast().restore.quarantined();
+    if (!quarantined && !view.workspaces().isEmpty()) {
+      settled = all;
+    }
+    return all;
+  }
+}

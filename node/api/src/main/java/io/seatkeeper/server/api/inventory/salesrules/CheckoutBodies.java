@@ -1,0 +1,93 @@
+package io.seatkeeper.server.api.inventory.salesrules;
+
+import io.avaje.jsonb.Json;
+import io.seatkeeper.server.json.ApiDoc;
+import io.seatkeeper.server.json.FieldLimits;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.DocumentOwner.OnDeletion;
+import io.seatkeeper.server.lifecycle.DocumentOwner.OnNewDate;
+import io.seatkeeper.server.lifecycle.OnGoLive;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The bodies of an event's checkout settings. */
+public final class CheckoutBodies {
+
+  public static final DocumentKind<CheckoutSettings> SETTINGS =
+      new DocumentKind<>(
+          "checkout/",
+          CheckoutSettings.class,
+          CheckoutSettings.NONE,
+          new DocumentOwner.EventKey(OnNewDate.COPY, OnDeletion.DELETE),
+          OnGoLive.COPY,
+          OnRestore.ROLL_BACK,
+          Archiving.WITH_EVENT,
+          QuotaClass.NORMAL);
+
+  private CheckoutBodies() {}
+
+  /** An event's checkout settings. */
+  @Json
+  @ApiDoc("All settings are off if omitted, except shortReceiptNumbers, which is unchanged.")
+  public record CheckoutSettings(
+      @ApiDoc(
+              "Whether the event's page lists ticket types with quantities instead of showing the"
+                  + " map. It needs a chart that has only standing areas.")
+          @Nullable Boolean ticketList,
+      @ApiDoc(
+              "Whether buyers can no longer hold tickets once the event has ended. An event without"
+                  + " an end time lasts three hours.")
+          @Nullable Boolean closesAfterEvent,
+      @ApiDoc("Whether purchaseLimit also counts all of a buyer's orders with one email address.")
+          @Nullable Boolean limitByMail,
+      @ApiDoc(
+              "Whether a buyer's payment is rejected until the seller's terms, if any, are"
+                  + " accepted.")
+          @Nullable Boolean requiresTerms,
+      @ApiDoc("Whether the checkout offers an unticked marketing consent.")
+          @Nullable Boolean asksMarketingConsent,
+      @ApiDoc(
+              "Whether receipts have numbers such as E12/0001. It cannot change once an order is"
+                  + " paid.")
+          @Nullable Boolean shortReceiptNumbers,
+      @ApiDoc("The questions asked once for each order.") @FieldLimits(most = 20)
+          @Nullable List<CheckoutQuestion> questions) {
+    public static final CheckoutSettings NONE =
+        new CheckoutSettings(null, null, null, null, null, null, null);
+
+    public List<CheckoutQuestion> questionsAsked() {
+      return questions == null ? List.of() : questions;
+    }
+
+    public CheckoutSettings withShortReceiptNumbers(@Nullable Boolean value) {
+      return new CheckoutSettings(
+          ticketList,
+          closesAfterEvent,
+          limitByMail,
+          requiresTerms,
+          asksMarketingConsent,
+          value,
+          questions);
+    }
+  }
+
+  /** A question of the organiser's. */
+  @Json
+  @ApiDoc
+  public record CheckoutQuestion(
+      @ApiDoc("Identifies the answers: up to 32 letters, digits, _ and -.")
+          @FieldLimits(least = 1, most = 32)
+          String key,
+      @ApiDoc("The question as buyers read it.") @FieldLimits(least = 1, most = 200) String label,
+      @ApiDoc("How it is answered. A ticked checkbox has the answer `yes`.")
+          @FieldLimits(words = {"text", "choice", "checkbox"})
+          String type,
+      @ApiDoc(value = "The possible answers of a choice.", each = "An answer.")
+          @FieldLimits(most = 50, each = 100)
+          @Nullable List<String> options,
+      @ApiDoc("Whether a buyer must answer before paying.") @Nullable Boolean required) {}
+}

@@ -1,0 +1,78 @@
+package io.seatkeeper.server.api.inventory.salesrules;
+
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.auth.Credential;
+import io.seatkeeper.server.auth.FailedAttemptLimiter;
+import io.seatkeeper.server.auth.WorkspaceKeys;
+import io.seatkeeper.server.exchange.ClientConnection;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.TrustedProxies;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * Rate limits invalid code attempts per IP address. All kinds of code share one limit, so an
+ * address that is blocked for one is blocked for all. Safe on event loops.
+ */
+public final class CodeGuessLimiter {
+  /** Wrong codes that an address may try in a minute: a whole school may be behind one. */
+  static final int MAX_WRONG = 30;
+
+  private final TimeSource time;
+  private final TrustedProxies proxies;
+  private final FailedAttemptLimiter limiter = new FailedAttemptLimiter(MAX_WRONG);
+
+  public CodeGuessLimiter(TrustedProxies proxies, TimeSource time) {
+    this.time = time;
+    this.proxies = proxies;
+  }
+
+  /**
+   * Call before a code is looked at.
+   *
+   * @param place where the request has it
+   * @throws io.seatkeeper.server.problem.ProblemException while the address has to wait
+   */
+  void permit(Exchange exchange, EventMetadata metadata, String place) {
+    int waitSeconds =
+        isShop(exchange, metadata) ? 0 : limiter.waitSeconds(caller(exchange), time.nanos());
+    if (waitSeconds > 0) {
+      throw Problem.of(
+              ProblemCode.TOO_MANY_REQUESTS,
+              "Too many invalid codes from your IP address. Try again in "
+                  + waitSeconds
+                  + " seconds.")
+          .at(place)
+          .retryAfter(waitSeconds)
+          .thrown();
+    }
+  }
+
+  /**
+   * A code was wrong. The same one counts once a minute: a page with a code in its address asks
+   * again whenever the map changes.
+   */
+  void wrong(Exchange exchange, EventMetadata metadata, String typed) {
+    if (!isShop(exchange, metadata)) {
+      String tried = metadata.key() + ' ' + EventPromoCodes.plain(typed);
+      byte[] hash = WorkspaceKeys.sha256().digest(tried.getBytes(StandardCharsets.UTF_8));
+      limiter.wrongOnce(caller(exchange), ByteBuffer.wrap(hash).getLong(), time.nanos());
+    }
+  }
+
+  /** The shop's own server asks for many buyers. */
+  private static boolean isShop(Exchange exchange, EventMetadata metadata) {
+    Credential credential = exchange.credentialOrNull();
+    return credential != null
+        && credential.secret()
+        && credential.workspace().equals(metadata.workspace());
+  }
+
+  private String caller(Exchange exchange) {
+    ClientConnection connection = proxies.connection(exchange.request());
+    return connection == null ? "nobody" : Long.toHexString(connection.network());
+  }
+}

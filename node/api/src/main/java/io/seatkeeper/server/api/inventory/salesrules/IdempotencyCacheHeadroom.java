@@ -1,0 +1,43 @@
+package io.seatkeeper.server.api.inventory.salesrules;
+
+import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.budget.ConcurrencyBudget;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.Problems;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reserves the last tenth of a shard's idempotency cache for purchases in progress, so buyers with
+ * holds can still pay when new holds are rejected.
+ */
+public final class IdempotencyCacheHeadroom {
+  private static final double OPEN_TO_ALL = 0.9;
+
+  /** So few that a storm of refused holds leaves payments the places for work that may block. */
+  private static final int MAX_LOOKS = 16;
+
+  private final ConcurrencyBudget looks = new ConcurrencyBudget(MAX_LOOKS);
+
+  /** A {@link SaleRequest.Stage} that admits only retries once just the reserve is left. */
+  public @Nullable Runnable requireHeadroom(SaleRequest request) {
+    Shard shard = request.events().getFirst().shard();
+    return shard.status().retryMemoryUse() < OPEN_TO_ALL
+        ? null
+        : () -> requireRemembered(shard, request.key());
+  }
+
+  private void requireRemembered(Shard shard, RequestKey key) {
+    if (!looks.take(1)) {
+      throw Problems.overloaded(1).thrown();
+    }
+    try {
+      if (shard.read(view -> view.outcomeOf(key) == null)) {
+        throw Problem.of(Rejection.REQUEST_LOG_FULL, "").thrown();
+      }
+    } finally {
+      looks.giveBack(1);
+    }
+  }
+}

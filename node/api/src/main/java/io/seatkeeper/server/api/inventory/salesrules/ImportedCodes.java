@@ -1,0 +1,88 @@
+package io.seatkeeper.server.api.inventory.salesrules;
+
+import io.avaje.jsonb.Json;
+import io.seatkeeper.server.api.inventory.salesrules.PromoCodeRequests.CodeTerms;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The stored form of a list of imported codes. One document fits fifty thousand.
+ *
+ * @param codes as they were written, in the order of how they are compared
+ * @param limits each that some of them have
+ * @param limitOf for each code, which of these it has
+ */
+@Json
+public record ImportedCodes(List<String> codes, List<OwnLimit> limits, List<Integer> limitOf) {
+  static final ImportedCodes NONE = new ImportedCodes(List.of(), List.of(), List.of());
+
+  /** What a line says of its code; the list's terms count for what it leaves out. */
+  @Json
+  public record OwnLimit(
+      @Nullable Integer mostOrders,
+      @Nullable Integer mostTickets,
+      @Nullable String from,
+      @Nullable String until) {
+
+    /** The terms of its list within this limit: a code is valid where both times say so. */
+    public CodeTerms over(CodeTerms list) {
+      return new CodeTerms(
+          list.opens(),
+          list.percent(),
+          list.amount(),
+          list.ticketTypes(),
+          mostOrders == null ? Objects.requireNonNullElse(list.mostOrders(), 1) : mostOrders,
+          mostTickets == null ? list.mostTickets() : mostTickets,
+          times(from, list.from())
+              .max(Comparator.naturalOrder())
+              .map(Instant::toString)
+              .orElse(null),
+          times(until, list.until())
+              .min(Comparator.naturalOrder())
+              .map(Instant::toString)
+              .orElse(null));
+    }
+
+    private static Stream<Instant> times(@Nullable String one, @Nullable String other) {
+      return Stream.of(one, other).filter(Objects::nonNull).map(Instant::parse);
+    }
+  }
+
+  /** A code with its limit. */
+  public record OwnCode(String code, OwnLimit limit) {}
+
+  /** Keeps codes, which are given by how they are compared. */
+  public static ImportedCodes of(SortedMap<String, OwnCode> byPlain) {
+    Map<OwnLimit, Integer> limits = new LinkedHashMap<>();
+    List<Integer> limitOf = new ArrayList<>();
+    for (OwnCode code : byPlain.values()) {
+      limits.putIfAbsent(code.limit(), limits.size());
+      limitOf.add(limits.get(code.limit()));
+    }
+    return new ImportedCodes(
+        byPlain.values().stream().map(OwnCode::code).toList(),
+        List.copyOf(limits.keySet()),
+        limitOf);
+  }
+
+  /** The code at a place of {@link #codes}. */
+  public OwnCode at(int place) {
+    return new OwnCode(codes.get(place), limits.get(limitOf.get(place)));
+  }
+
+  /** The code that somebody typed; null when there is none. */
+  public @Nullable OwnCode find(String typed) {
+    int place =
+        Collections.binarySearch(codes, typed, Comparator.comparing(EventPromoCodes::plain));
+    return place < 0 ? null : at(place);
+  }
+}

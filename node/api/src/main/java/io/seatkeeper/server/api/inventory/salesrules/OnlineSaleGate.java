@@ -1,0 +1,108 @@
+package io.seatkeeper.server.api.inventory.salesrules;
+
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import java.time.Instant;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Rejects buyers' holds when online booking has closed. Unlike a closed sale, this is not stored:
+ * correcting the date or the payment methods opens booking again.
+ */
+public final class OnlineSaleGate {
+  private static final long FRESH_MILLIS = 1000;
+  private static final int MAX_CACHED = 10_000;
+
+  private final TimeSource time;
+  private final Map<Integer, Cached> cache = new ConcurrentHashMap<>();
+  private volatile BiFunction<EventMetadata, Instant, Closed> rule = (_, _) -> Closed.NO;
+  private volatile LongSupplier changes = () -> 0;
+
+  /** For whom booking has closed. */
+  public enum Closed {
+    NO,
+    /** The built-in page has no payment method left. Shops take payments themselves. */
+    ON_THE_PAGE,
+    FOR_ALL_BUYERS
+  }
+
+  private record Cached(Closed closed, long atMillis, long changes) {}
+
+  OnlineSaleGate(TimeSource time) {
+    this.time = time;
+  }
+
+  /**
+   * Sets the rule, which needs features that depend on this one.
+   *
+   * @param changes grows when this node stores something that the rule reads; must not block
+   */
+  public void follow(BiFunction<EventMetadata, Instant, Closed> rule, LongSupplier changes) {
+    this.rule = rule;
+    this.changes = changes;
+  }
+
+  /** Whether the built-in page cannot sell the event. Not for event loops. */
+  public boolean isClosed(EventMetadata event) {
+    return read(event) != Closed.NO;
+  }
+
+  /** A {@link SaleRequest.Stage} that rejects buyers once booking has closed. */
+  public @Nullable Runnable requireOpen(SaleRequest request) {
+    Exchange exchange = request.exchange();
+    if (exchange.credential().secret()) {
+      return null;
+    }
+    for (EventMetadata event : request.events()) {
+      Closed closed = cached(event);
+      if (closed == null) {
+        return () -> request.events().forEach(each -> check(exchange, each, read(each)));
+      }
+      check(exchange, event, closed);
+    }
+    return null;
+  }
+
+  /** Null for the one request that is to read it again; the others use the old value meanwhile. */
+  private @Nullable Closed cached(EventMetadata event) {
+    Cached known = cache.get(event.number());
+    if (known == null || known.changes != changes.getAsLong()) {
+      return null;
+    }
+    long now = time.millis();
+    boolean renews =
+        Math.abs(now - known.atMillis) > FRESH_MILLIS
+            && cache.replace(event.number(), known, new Cached(known.closed, now, known.changes));
+    return renews ? null : known.closed;
+  }
+
+  private Closed read(EventMetadata event) {
+    long seen = changes.getAsLong();
+    Instant now = time.instant();
+    Closed closed = rule.apply(event, now);
+    if (cache.size() >= MAX_CACHED) {
+      cache.clear();
+    }
+    cache.put(event.number(), new Cached(closed, now.toEpochMilli(), seen));
+    return closed;
+  }
+
+  private static void check(Exchange exchange, EventMetadata event, Closed closed) {
+    boolean builtInPage = exchange.credential().name().isEmpty();
+    if (closed == Closed.FOR_ALL_BUYERS || (closed == Closed.ON_THE_PAGE && builtInPage)) {
+      throw Problem.of(
+              ProblemCode.ONLINE_BOOKING_CLOSED,
+              "Online booking for event "
+                  + event.key()
+                  + " has closed. Contact the organiser for tickets.")
+          .thrown();
+    }
+  }
+}

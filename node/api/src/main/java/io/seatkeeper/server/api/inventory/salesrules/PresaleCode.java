@@ -1,0 +1,83 @@
+package io.seatkeeper.server.api.inventory.salesrules;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.seatkeeper.core.command.Caller;
+import io.seatkeeper.core.command.SaleSchedule.PresaleWindow;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.auth.WorkspaceKeys;
+import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.text.NormalizedText;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A presale code as entered. Only its hash is passed on.
+ *
+ * @param hash SHA-256 of the code as people see it, hexadecimal; empty for no code
+ * @param earlierHash what the code was announced with by builds that compared its characters
+ */
+public record PresaleCode(String hash, String earlierHash) {
+  /** No code. */
+  public static final PresaleCode NONE = new PresaleCode("", "");
+
+  /**
+   * The code that a request gives.
+   *
+   * @throws io.seatkeeper.server.problem.ProblemException when it cannot be a code
+   */
+  public static PresaleCode of(@Nullable String typed, String place) {
+    if (typed == null) {
+      return NONE;
+    }
+    String plain = typed.strip().toUpperCase(Locale.ROOT);
+    String seen = NormalizedText.fold(typed);
+    if (plain.length() < SaleRequests.LEAST_CODE
+        || plain.length() > SaleRequests.CODE
+        || seen.isEmpty()) {
+      throw Problems.invalidValue(
+          place,
+          "A presale code must have "
+              + SaleRequests.LEAST_CODE
+              + " to "
+              + SaleRequests.CODE
+              + " characters, not counting surrounding spaces.");
+    }
+    return new PresaleCode(sha256(seen), sha256(plain));
+  }
+
+  /** Whether a code was given at all. */
+  public boolean isGiven() {
+    return !hash.isEmpty();
+  }
+
+  /** Whether it is the code of a presale. */
+  public boolean opens(PresaleWindow window) {
+    return window.codeHash().equals(hash) || window.codeHash().equals(earlierHash);
+  }
+
+  /** Who has the code, by the hash that the events know. */
+  Caller buyer(List<EventMetadata> about) {
+    boolean earlier = !hash.equals(earlierHash) && about.stream().anyMatch(this::isEarlierIn);
+    return new Caller.Buyer(earlier ? earlierHash : hash);
+  }
+
+  private boolean isEarlierIn(EventMetadata metadata) {
+    return metadata
+        .shard()
+        .read(
+            view -> {
+              EventView seen = view.event(metadata.number());
+              return seen != null
+                  && seen.sale().schedule().presales().stream()
+                      .anyMatch(window -> window.codeHash().equals(earlierHash));
+            });
+  }
+
+  private static String sha256(String text) {
+    return HexFormat.of().formatHex(WorkspaceKeys.sha256().digest(text.getBytes(UTF_8)));
+  }
+}

@@ -1,0 +1,287 @@
+package io.seatkeeper.server.api.inventory.salesrules;
+
+import io.seatkeeper.core.command.OrderCode;
+import io.seatkeeper.core.command.Prices;
+import io.seatkeeper.core.command.Prices.Price;
+import io.seatkeeper.core.command.Prices.TicketType;
+import io.seatkeeper.core.engine.Limits;
+import io.seatkeeper.core.outcome.Change.EventFact;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.salesrules.TierBodies.PriceTier;
+import io.seatkeeper.server.api.inventory.salesrules.TierBodies.TypeAvailability;
+import io.seatkeeper.server.json.ApiDoc;
+import io.seatkeeper.server.json.FieldLimits;
+import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.json.ResponseSchema;
+import io.seatkeeper.server.live.LiveAnnouncement;
+import io.seatkeeper.server.problem.Problems;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Currency;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The request and response bodies of ticket prices. */
+public final class PriceBodies {
+  private PriceBodies() {}
+
+  /** What who watches an event is told at first, and whenever its prices change. */
+  public static LiveAnnouncement announcement(PromoCodeStore codes, TimeSource time) {
+    return new LiveAnnouncement(
+        "prices",
+        Set.of(EventFact.PRICED),
+        false,
+        true,
+        (view, event) -> {
+          TierAvailability prices =
+              TierAvailability.of(event, Math.max(view.wallMillis(), time.millis()));
+          String workspace = event.workspace();
+          String key = event.key();
+          // The codes are another shard's, perhaps: they are read without this one's lock.
+          return () ->
+              Json.type(PriceList.class)
+                  .toJsonBytes(PriceList.of(prices, codes.of(workspace, key)));
+        });
+  }
+
+  /** Prices as everybody may see them. */
+  @io.avaje.jsonb.Json
+  @ResponseSchema
+  public record PriceList(
+      @ApiDoc("ISO 4217; empty for a free event.") String currency,
+      @ApiDoc("The currency's number of decimal places.") int currencyDigits,
+      @ApiDoc("Booking fee for each ticket, in minor units.") long feePerTicket,
+      @ApiDoc("Booking fee for each order, in minor units.") long feePerOrder,
+      @ApiDoc("The ticket types. The first is the default.") List<TypeOfTicket> ticketTypes,
+      @ApiDoc("The prices. Combinations that are not listed are not offered.")
+          List<PriceOfTicket> prices,
+      @ApiDoc(value = "Notes on the change made by this request.", each = "A sentence.")
+          @Nullable List<String> notes,
+      @ApiDoc("Whether the event has promo codes that a buyer could enter; absent if not.")
+          @Nullable Boolean takesCodes,
+      @ApiDoc("The promo code applied to these prices.") @Nullable TakenCode code,
+      @ApiDoc("The prices without the promo code; absent if no code is applied.")
+          @Nullable List<PriceOfTicket> fullPrices,
+      @ApiDoc("The status of each ticket type; absent if the event has no tiers.")
+          @Nullable List<TypeAvailability> availability,
+      @ApiDoc("Time until a tier starts or ends by its date; absent if none will.")
+          @Nullable Long tiersChangeInMillis) {
+    /** The prices that everybody may see. */
+    public static PriceList of(TierAvailability tiers, EventPromoCodes codes) {
+      Prices shown = PromoCodeStore.without(tiers.prices(), codes.hidden());
+      return of(shown, tiers, types(shown, List.of()), null, codes, null, null);
+    }
+
+    /** All prices, for the organiser. */
+    public static PriceList ofAll(
+        TierAvailability tiers, EventPromoCodes codes, @Nullable List<String> notes) {
+      Prices prices = tiers.prices();
+      return of(prices, tiers, types(prices, codes.hidden()), notes, codes, null, null);
+    }
+
+    /** What a buyer with a code sees and pays. */
+    public static PriceList with(
+        TierAvailability tiers, EventPromoCodes codes, EventPromoCodes.Found code) {
+      Prices prices = tiers.prices();
+      List<String> opened = code.terms().opened();
+      Prices shown =
+          PromoCodeStore.without(
+              prices, codes.hidden().stream().filter(type -> !opened.contains(type)).toList());
+      OrderCode reducing = PromoCodeValidator.forEngine(code);
+      Prices reduced =
+          new Prices(
+              shown.currency(),
+              shown.feePerTicket(),
+              shown.feePerOrder(),
+              shown.ticketTypes(),
+              shown.prices().stream()
+                  .map(
+                      price ->
+                          new Price(
+                              price.category(),
+                              price.ticketType(),
+                              reducing.reduced(price.amount(), price.ticketType())))
+                  .toList());
+      return of(
+          reduced,
+          tiers,
+          types(reduced, List.of()),
+          null,
+          codes,
+          new TakenCode(
+              code.name(),
+              opened,
+              code.mostOrders() == 0 ? null : Integer.valueOf(code.mostOrders()),
+              code.terms().mostTickets()),
+          amounts(shown));
+    }
+
+    private static PriceList of(
+        Prices prices,
+        TierAvailability tiers,
+        List<TypeOfTicket> types,
+        @Nullable List<String> notes,
+        EventPromoCodes codes,
+        @Nullable TakenCode code,
+        @Nullable List<PriceOfTicket> fullPrices) {
+      return new PriceList(
+          prices.currency(),
+          digits(prices.currency()),
+          prices.feePerTicket(),
+          prices.feePerOrder(),
+          types,
+          amounts(prices),
+          notes,
+          codes.isEmpty() ? null : Boolean.TRUE,
+          code,
+          fullPrices,
+          tiers.prices().hasTiers()
+              ? prices.ticketTypes().stream().map(type -> TypeAvailability.of(type, tiers)).toList()
+              : null,
+          tiers.changesInMillis());
+    }
+
+    private static List<TypeOfTicket> types(Prices prices, List<String> hidden) {
+      return prices.ticketTypes().stream()
+          .map(
+              type ->
+                  new TypeOfTicket(
+                      type.key(),
+                      type.name(),
+                      hidden.contains(type.key()) ? Boolean.TRUE : null,
+                      PriceTier.of(type.tier())))
+          .toList();
+    }
+
+    private static List<PriceOfTicket> amounts(Prices prices) {
+      return prices.prices().stream()
+          .map(price -> new PriceOfTicket(price.category(), price.ticketType(), price.amount()))
+          .toList();
+    }
+  }
+
+  /** A code that is valid now. */
+  @io.avaje.jsonb.Json
+  public record TakenCode(
+      @ApiDoc("The code as the organiser entered it.") String code,
+      @ApiDoc("The hidden ticket types that it unlocks.") List<String> opens,
+      @ApiDoc("The maximum number of orders that may use it; absent if unlimited.")
+          @Nullable Integer mostOrders,
+      @ApiDoc("The maximum number of tickets per order that it applies to; absent if unlimited.")
+          @Nullable Integer mostTickets) {}
+
+  /** Prices to set. */
+  @io.avaje.jsonb.Json
+  @ApiDoc
+  public record NewPriceList(
+      @ApiDoc("ISO 4217; empty for a free event.") @FieldLimits(most = 3) String currency,
+      @ApiDoc("Booking fee for each ticket, in minor units.") @FieldLimits(most = Limits.AMOUNT)
+          long feePerTicket,
+      @ApiDoc("Booking fee for each order, in minor units.") @FieldLimits(most = Limits.AMOUNT)
+          long feePerOrder,
+      @ApiDoc("The ticket types. The first is the default.")
+          @FieldLimits(most = Limits.TICKET_TYPES)
+          List<TypeOfTicket> ticketTypes,
+      @ApiDoc("The prices. Combinations that are not listed are not offered.")
+          @FieldLimits(most = Limits.PRICES)
+          List<PriceOfTicket> prices) {
+    /**
+     * What the log is told.
+     *
+     * @param current has the tiers of the types for which none is given
+     * @throws io.seatkeeper.server.problem.ProblemException when nobody pays in the currency
+     */
+    public Prices checked(Prices current) {
+      if (!currency.isEmpty() && digits(currency) < 0) {
+        throw Problems.invalidValue(
+            "/currency",
+            "Unsupported currency "
+                + currency
+                + ". Use an ISO 4217 code of three capital letters, such as EUR, or an empty"
+                + " string for a free event.");
+      }
+      List<TicketType> types = new ArrayList<>();
+      for (TypeOfTicket type : ticketTypes) {
+        TicketType known = current.ticketType(type.key());
+        PriceTier tier =
+            type.tier() == null && known != null ? PriceTier.of(known.tier()) : type.tier();
+        types.add(
+            new TicketType(
+                type.key(),
+                type.name(),
+                tier == null
+                    ? Prices.Tier.NONE
+                    : tier.checked("/ticketTypes/" + types.size() + "/tier", types)));
+      }
+      return new Prices(
+          currency,
+          feePerTicket,
+          feePerOrder,
+          types,
+          prices.stream()
+              .map(price -> new Price(price.category(), price.ticketType(), price.amount()))
+              .toList());
+    }
+  }
+
+  /** A sort of ticket; the first of an event is what a ticket is when nothing is said. */
+  @io.avaje.jsonb.Json
+  @ApiDoc
+  public record TypeOfTicket(
+      @ApiDoc("The key used in requests.") @FieldLimits(least = 1, most = 64) String key,
+      @ApiDoc("The display name.")
+          @FieldLimits(least = 1, most = Limits.TICKET_TYPE_NAME_CHARACTERS)
+          String name,
+      @ApiDoc("Whether it is hidden until a promo code unlocks it; unchanged if omitted.")
+          @Nullable Boolean needsCode,
+      @Nullable PriceTier tier) {}
+
+  /** What a ticket of a type costs in a category, in minor units. */
+  @io.avaje.jsonb.Json
+  @ApiDoc
+  public record PriceOfTicket(
+      @ApiDoc("The category's key.") @FieldLimits(least = 1) String category,
+      @ApiDoc("The ticket type's key.") @FieldLimits(least = 1, most = 64) String ticketType,
+      @ApiDoc("In minor units of the currency.") @FieldLimits(most = Limits.AMOUNT) long amount) {}
+
+  /** The currencies that prices may be in. */
+  @io.avaje.jsonb.Json
+  @ResponseSchema
+  public record CurrencyList(
+      @ApiDoc("The currencies, sorted by code.") List<CurrencyDigits> items) {
+    /** All of ISO 4217 that somebody can pay in, by their codes. */
+    public static CurrencyList all() {
+      return new CurrencyList(
+          Currency.getAvailableCurrencies().stream()
+              .map(each -> new CurrencyDigits(each.getCurrencyCode(), digits(each)))
+              .filter(each -> each.currencyDigits() >= 0)
+              .sorted(Comparator.comparing(CurrencyDigits::currency))
+              .toList());
+    }
+  }
+
+  /** A currency, and the digits behind the point of an amount in it. */
+  @io.avaje.jsonb.Json
+  @ResponseSchema
+  public record CurrencyDigits(
+      @ApiDoc("ISO 4217.") String currency,
+      @ApiDoc("The currency's number of decimal places: with two, 6500 is 65.00.")
+          int currencyDigits) {}
+
+  /** Digits behind the point in a currency; 0 for none, -1 when there is no such money. */
+  public static int digits(String currency) {
+    if (currency.isEmpty()) {
+      return 0;
+    }
+    try {
+      return digits(Currency.getInstance(currency));
+    } catch (IllegalArgumentException e) {
+      return -1;
+    }
+  }
+
+  private static int digits(Currency currency) {
+    return currency.getDefaultFractionDigits();
+  }
+}

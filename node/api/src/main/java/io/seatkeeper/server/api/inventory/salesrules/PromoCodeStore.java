@@ -1,0 +1,140 @@
+package io.seatkeeper.server.api.inventory.salesrules;
+
+import io.seatkeeper.core.command.ArchiveCommand.ArchiveDocuments;
+import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.command.Prices;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore;
+import io.seatkeeper.server.api.inventory.documents.DocumentStores;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.salesrules.EventPromoCodes.Found;
+import io.seatkeeper.server.api.inventory.salesrules.EventPromoCodes.KeptList;
+import io.seatkeeper.server.api.inventory.salesrules.PromoCodeRequests.CodeTerms;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.DocumentOwner.OnDeletion;
+import io.seatkeeper.server.lifecycle.DocumentOwner.OnNewDate;
+import io.seatkeeper.server.lifecycle.OnGoLive;
+import io.seatkeeper.server.problem.ProblemException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** Stores the promo codes of events, and the ticket types that need one. */
+public final class PromoCodeStore {
+
+  public static final DocumentKind<EventPromoCodes> KIND =
+      new DocumentKind<>(
+          "codes/",
+          EventPromoCodes.class,
+          EventPromoCodes.NONE,
+          new DocumentOwner.EventKey(OnNewDate.CUSTOM, OnDeletion.DELETE),
+          OnGoLive.COPY,
+          OnRestore.ROLL_BACK,
+          Archiving.WITH_EVENT,
+          QuotaClass.NORMAL);
+
+  private final DocumentStore<EventPromoCodes> folder;
+
+  /** Parts of the same paper: they are deleted and come back with it. */
+  private final DocumentStore<ImportedCodes> parts;
+
+  public PromoCodeStore(DocumentStores stores) {
+    this.folder = stores.of(KIND);
+    this.parts = stores.of(KIND.withType(ImportedCodes.class, ImportedCodes.NONE));
+  }
+
+  public EventPromoCodes of(EventMetadata event) {
+    return of(event.workspace(), event.key());
+  }
+
+  EventPromoCodes of(String workspace, String event) {
+    return folder.of(workspace, event).record();
+  }
+
+  /** The code of an event that somebody typed; null when there is none. */
+  @Nullable Found find(EventMetadata event, String typed) {
+    Found made = of(event).find(typed);
+    if (made != null) {
+      return made;
+    }
+    KeptList list = ownListOf(event, typed);
+    ImportedCodes.OwnCode own = list == null ? null : own(event, list).find(typed);
+    if (list == null || own == null) {
+      return null;
+    }
+    CodeTerms terms = own.limit().over(list.terms());
+    return new Found(own.code(), terms, Objects.requireNonNull(terms.mostOrders()), list.ended());
+  }
+
+  /** The list in which the organiser has brought a code, rather one that goes on; null for none. */
+  public @Nullable KeptList ownListOf(EventMetadata event, String typed) {
+    return of(event).lists().stream()
+        .filter(list -> list.isOwn() && own(event, list).find(typed) != null)
+        .min(Comparator.comparing(KeptList::ended))
+        .orElse(null);
+  }
+
+  /** The codes that were brought for a list. */
+  public ImportedCodes own(EventMetadata event, KeptList list) {
+    return parts.of(event.workspace(), partOf(event, list)).record();
+  }
+
+  /** Keeps other codes for a list. */
+  public Reply setOwn(EventMetadata event, KeptList list, ImportedCodes codes)
+      throws InterruptedException {
+    return parts.store(event.workspace(), partOf(event, list), PaperCommand.ANY_REVISION, codes);
+  }
+
+  private static String partOf(EventMetadata event, KeptList list) {
+    return event.key() + ArchiveDocuments.PART + list.list();
+  }
+
+  /** The prices of an event that everybody may see. Not under a shard's lock. */
+  Prices shown(String workspace, String event, Prices prices) {
+    return without(prices, of(workspace, event).hidden());
+  }
+
+  /** Prices without some ticket types. */
+  public static Prices without(Prices prices, List<String> hidden) {
+    return hidden.isEmpty()
+        ? prices
+        : new Prices(
+            prices.currency(),
+            prices.feePerTicket(),
+            prices.feePerOrder(),
+            prices.ticketTypes().stream().filter(type -> !hidden.contains(type.key())).toList(),
+            prices.prices().stream()
+                .filter(price -> !hidden.contains(price.ticketType()))
+                .toList());
+  }
+
+  /** The prices of an event as its shard has them; those of no event are free. */
+  public static Prices pricesOf(EventMetadata event) {
+    Prices prices =
+        event
+            .shard()
+            .read(
+                view -> {
+                  EventView seen = view.event(event.number());
+                  return seen == null ? null : seen.prices();
+                });
+    return prices == null ? Prices.FREE : prices;
+  }
+
+  /**
+   * Changes what is kept, again if somebody else has just done so.
+   *
+   * @throws ProblemException when it is refused
+   */
+  public Reply change(String workspace, String event, UnaryOperator<EventPromoCodes> change)
+      throws InterruptedException {
+    return folder.change(workspace, event, change).reply();
+  }
+}

@@ -1,0 +1,247 @@
+package io.seatkeeper.server.api.inventory.salesrules;
+
+import io.seatkeeper.core.command.Caller;
+import io.seatkeeper.core.command.OrderCode;
+import io.seatkeeper.core.command.OrderItem;
+import io.seatkeeper.core.command.Prices;
+import io.seatkeeper.core.command.Selection;
+import io.seatkeeper.core.order.TierAllocation;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.TokenView;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.salesrules.EventPromoCodes.Found;
+import io.seatkeeper.server.api.inventory.salesrules.PromoCodeRequests.CodeTerms;
+import io.seatkeeper.server.auth.HoldToken;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Validates the promo codes that buyers enter. The engine enforces usage limits, and rejects an
+ * order that arrives just after a code is used up.
+ */
+public final class PromoCodeValidator {
+  private static final String PRESALE_CODE = "/presaleCode";
+
+  private final TimeSource time;
+  private final PromoCodeStore store;
+  private final CodeGuessLimiter limiter;
+
+  public PromoCodeValidator(PromoCodeStore store, CodeGuessLimiter limiter, TimeSource time) {
+    this.time = time;
+    this.store = store;
+    this.limiter = limiter;
+  }
+
+  /** A ticket of an order that is to be. */
+  private record Wanted(int event, String ticketType, int quantity) {}
+
+  /**
+   * The code of an event that somebody typed.
+   *
+   * @throws io.seatkeeper.server.problem.ProblemException when it is none, or not valid now
+   */
+  public Found find(Exchange exchange, EventMetadata event, String typed) {
+    limiter.permit(exchange, event, "/code");
+    Found found = store.find(event, typed);
+    if (found == null) {
+      if (!isOfPresale(event, typed)) {
+        limiter.wrong(exchange, event, typed);
+      }
+      throw refusal(
+          ProblemCode.CODE_UNKNOWN, "There is no such code for this event. Check the spelling");
+    }
+    CodeTerms terms = found.terms();
+    Instant now = time.instant();
+    if (found.ended() || terms.isOver(now)) {
+      throw refusal(ProblemCode.CODE_ENDED, "This code has expired. Order without it");
+    }
+    if (terms.from() != null && now.isBefore(Instant.parse(terms.from()))) {
+      throw refusal(ProblemCode.CODE_NOT_YET, "This code is not valid until " + terms.from());
+    }
+    return found;
+  }
+
+  /**
+   * The code of a presale that a buyer typed, right or wrong; none where none was given.
+   *
+   * @param about the events that it may be for
+   * @throws io.seatkeeper.server.problem.ProblemException when it cannot be one
+   */
+  public PresaleCode presaleCode(
+      Exchange exchange, List<EventMetadata> about, @Nullable String typed) {
+    if (typed == null) {
+      return PresaleCode.NONE;
+    }
+    limiter.permit(exchange, about.getFirst(), PRESALE_CODE);
+    PresaleCode code = PresaleCode.of(typed, PRESALE_CODE);
+    // The page tries each code for presales and for prices: who has one of them guesses none.
+    if (about.stream().noneMatch(event -> isOfPresale(event, code))
+        && about.stream().noneMatch(event -> store.find(event, typed) != null)) {
+      limiter.wrong(exchange, about.getFirst(), typed);
+    }
+    return code;
+  }
+
+  /**
+   * On whose behalf a request asks: whoever shows the secret key is the organiser, everybody else a
+   * buyer, perhaps with a code.
+   */
+  public Caller caller(Exchange exchange, List<EventMetadata> about, @Nullable String presaleCode) {
+    if (!exchange.credential().secret()) {
+      return presaleCode(exchange, about, presaleCode).buyer(about);
+    }
+    if (presaleCode != null) {
+      throw Problems.invalidValue(
+          PRESALE_CODE,
+          "Presale codes are for buyers using the public key. With the secret key, specify the"
+              + " channels instead.");
+    }
+    return Caller.ORGANISER;
+  }
+
+  private static boolean isOfPresale(EventMetadata event, String typed) {
+    return typed.strip().length() >= SaleRequests.LEAST_CODE
+        && isOfPresale(event, PresaleCode.of(typed, "/code"));
+  }
+
+  private static boolean isOfPresale(EventMetadata event, PresaleCode code) {
+    return Boolean.TRUE.equals(
+        event
+            .shard()
+            .read(
+                view -> {
+                  EventView seen = view.event(event.number());
+                  return seen != null
+                      && seen.sale().schedule().presales().stream().anyMatch(code::opens);
+                }));
+  }
+
+  private static RuntimeException refusal(ProblemCode code, String detail) {
+    return Problem.of(code, detail + ".").at("/code").thrown();
+  }
+
+  /**
+   * What a code makes of an order. A code that changes nothing about it is not used up by it.
+   *
+   * @param items what is ordered; nothing for all that the token holds
+   * @throws io.seatkeeper.server.problem.ProblemException when the code is not for this order, or a
+   *     ticket needs one
+   */
+  public OrderCode codeOf(
+      Exchange exchange,
+      EventMetadata event,
+      HoldToken token,
+      List<OrderItem> items,
+      @Nullable String typed) {
+    Found code = typed == null ? null : find(exchange, event, typed);
+    List<Wanted> wanted = event.shard().read(view -> wanted(view, token, items));
+    if (!exchange.credential().secret()) {
+      wanted.forEach(ticket -> permit(event, ticket, code));
+    }
+    if (code == null) {
+      return OrderCode.NONE;
+    }
+    CodeTerms terms = code.terms();
+    int tickets =
+        wanted.stream()
+            .filter(ticket -> ticket.event() == event.number() && isFor(terms, ticket.ticketType()))
+            .mapToInt(Wanted::quantity)
+            .sum();
+    if (terms.mostTickets() != null && tickets > terms.mostTickets()) {
+      throw refusal(
+          ProblemCode.CODE_FOR_FEWER_TICKETS,
+          "This code applies to at most "
+              + terms.mostTickets()
+              + " tickets per order, but this order has "
+              + tickets
+              + ". Order the others without it");
+    }
+    return tickets == 0 ? OrderCode.NONE : forEngine(code);
+  }
+
+  /** A code as the engine takes it. */
+  public static OrderCode forEngine(Found code) {
+    CodeTerms terms = code.terms();
+    return new OrderCode(
+        code.name(),
+        code.mostOrders(),
+        terms.percent() == null ? 0 : terms.percent(),
+        terms.amount() == null ? 0 : terms.amount(),
+        terms.cheaper());
+  }
+
+  private static boolean isFor(CodeTerms terms, String ticketType) {
+    return terms.opened().contains(ticketType)
+        || (terms.takesOff()
+            && (terms.cheaper().isEmpty() || terms.cheaper().contains(ticketType)));
+  }
+
+  private void permit(EventMetadata event, Wanted ticket, @Nullable Found code) {
+    boolean own = ticket.event() == event.number();
+    List<String> hidden = own ? store.of(event).hidden() : hiddenOf(event, ticket.event());
+    boolean opened = own && code != null && code.terms().opened().contains(ticket.ticketType());
+    if (hidden.contains(ticket.ticketType()) && !opened) {
+      throw Problem.of(
+              ProblemCode.TICKET_TYPE_NEEDS_CODE,
+              "The ticket type "
+                  + ticket.ticketType()
+                  + " requires a promo code that unlocks it. Provide the code, or choose another"
+                  + " type.")
+          .thrown();
+    }
+  }
+
+  /** The same for another event that the order has something of. */
+  private List<String> hiddenOf(EventMetadata event, int other) {
+    String key =
+        event
+            .shard()
+            .read(
+                view -> {
+                  EventView seen = view.event(other);
+                  return seen == null ? "" : seen.key();
+                });
+    return store.of(event.workspace(), key).hidden();
+  }
+
+  private static List<Wanted> wanted(ShardView view, HoldToken token, List<OrderItem> items) {
+    List<OrderItem> wanted = new ArrayList<>(items);
+    TokenView held = items.isEmpty() ? view.token(token.lease().token()) : null;
+    for (Selection selection : held == null ? List.<Selection>of() : held.selections()) {
+      EventView event = view.event(selection.event());
+      for (int at = 0; event != null && at < selection.size(); at++) {
+        boolean area = event.venue().areaOf(selection.object(at)) >= 0;
+        wanted.add(
+            new OrderItem(
+                selection.event(), selection.object(at), area ? selection.quantity(at) : 1, ""));
+      }
+    }
+
+    IntFunction<EventView> events = number -> Objects.requireNonNull(view.event(number));
+    return new TierAllocation(
+            wanted,
+            number -> view.event(number) == null ? Prices.FREE : events.apply(number).prices(),
+            (number, type) -> events.apply(number).ticketsOrdered(type),
+            view.wallMillis())
+        .items().stream()
+            .map(item -> wanted(view, item.event(), item.ticketType(), item.quantity()))
+            .toList();
+  }
+
+  /** A ticket of which no type is said is of the event's first. */
+  private static Wanted wanted(ShardView view, int event, String ticketType, int quantity) {
+    EventView seen = ticketType.isEmpty() ? view.event(event) : null;
+    List<Prices.TicketType> types = seen == null ? List.of() : seen.prices().ticketTypes();
+    return new Wanted(event, types.isEmpty() ? ticketType : types.getFirst().key(), quantity);
+  }
+}

@@ -1,0 +1,159 @@
+package io.seatkeeper.server.api.inventory.salesrules;
+
+import io.avaje.jsonb.JsonType;
+import io.seatkeeper.core.command.SaleSchedule;
+import io.seatkeeper.core.command.SaleSchedule.PresaleWindow;
+import io.seatkeeper.core.command.SaleState;
+import io.seatkeeper.core.outcome.Change.EventFact;
+import io.seatkeeper.core.state.EventSale;
+import io.seatkeeper.server.json.ApiDoc;
+import io.seatkeeper.server.json.FieldLimits;
+import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.json.ResponseSchema;
+import io.seatkeeper.server.live.LiveAnnouncement;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** The public status of an event's sale. Contains neither presale codes nor their hashes. */
+public final class SaleBodies {
+  /** The time zone of venues that name none. */
+  public static final String UTC = "UTC";
+
+  private static final JsonType<Sale> SALE = Json.type(Sale.class);
+  private static final int EXPECTED_BYTES = 512;
+
+  private final LongSupplier wallMillis;
+
+  /**
+   * Documents by a clock.
+   *
+   * @param wallMillis milliseconds since the epoch
+   */
+  public SaleBodies(LongSupplier wallMillis) {
+    this.wallMillis = wallMillis;
+  }
+
+  /** Where a sale stands. */
+  @io.avaje.jsonb.Json
+  @ResponseSchema(as = "EventSale", nulls = true)
+  public record Sale(
+      @ApiDoc("The state of the sale.")
+          @FieldLimits(words = {"draft", "scheduled", "on-sale", "paused", "closed"})
+          String state,
+      @ApiDoc("Whether it has ever been on general sale.") boolean opened,
+      @ApiDoc(
+              value = "When the general sale starts or started; null if no time is scheduled.",
+              format = "date-time")
+          @Nullable String onSaleAt,
+      @ApiDoc("Time until it opens automatically; null if it will not.")
+          @Nullable Long opensInMillis,
+      @ApiDoc("The venue's IANA time zone.") String timeZone,
+      @ApiDoc("The presales, which require a code.") List<Presale> presales,
+      @ApiDoc(value = "The node's time at this response.", format = "date-time") String now,
+      @ApiDoc("Whether sales are also stopped for the shop's servers and the box office.")
+          boolean stopped,
+      @ApiDoc(
+              value =
+                  "Notes on the change made by this request, such as a presale whose channel has no"
+                      + " seats.",
+              each = "A sentence.")
+          List<String> notes) {}
+
+  /** A time in which buyers with a code may buy. */
+  @io.avaje.jsonb.Json
+  @ResponseSchema(as = "PresaleState")
+  record Presale(
+      @ApiDoc("The channel that its code unlocks; empty for seats without a channel.")
+          String channel,
+      @ApiDoc(value = "When the presale starts.", format = "date-time") String from,
+      @ApiDoc(value = "When the presale ends.", format = "date-time") String until,
+      @ApiDoc("Whether it is running now.") boolean running,
+      @ApiDoc("Time until it starts; 0 once it has started.") long startsInMillis,
+      @ApiDoc("Time until it ends.") long endsInMillis) {}
+
+  /**
+   * What who watches an event is told of its sale: first of all, and whenever it changes, or what
+   * is kept for whom may have.
+   */
+  public LiveAnnouncement announcement() {
+    return new LiveAnnouncement(
+        "sale",
+        Set.of(EventFact.SALE_CHANGED, EventFact.SALE_OPENED),
+        true,
+        true,
+        (view, event) -> {
+          EventSale sale = event.sale();
+          long applied = view.wallMillis();
+          return () -> json(sale, applied, List.of());
+        });
+  }
+
+  /**
+   * A sale as it stands now.
+   *
+   * @param appliedWallMillis the wall time that the sale's shard has reached
+   * @param notes what the organiser should know
+   */
+  public byte[] json(EventSale sale, long appliedWallMillis, List<String> notes) {
+    Sale document = document(sale, Math.max(appliedWallMillis, now()), notes);
+    return Json.write(
+        EXPECTED_BYTES,
+        writer -> {
+          writer.serializeNulls(true);
+          SALE.toJson(document, writer);
+        });
+  }
+
+  /** The time by which sales are told. */
+  public long now() {
+    return wallMillis.getAsLong();
+  }
+
+  /** The zone in which an event's times are told. */
+  public static String timeZone(SaleSchedule schedule) {
+    return schedule.timeZone().isEmpty() ? UTC : schedule.timeZone();
+  }
+
+  private static Sale document(EventSale sale, long now, List<String> notes) {
+    SaleSchedule schedule = sale.schedule();
+    long opensAt = sale.opensAtWallMillis();
+    return new Sale(
+        word(sale.state()),
+        sale.opened(),
+        schedule.onSaleWallMillis() == 0 ? null : at(schedule.onSaleWallMillis()),
+        opensAt == Long.MAX_VALUE ? null : Math.max(0, opensAt - now),
+        timeZone(schedule),
+        schedule.presales().stream().map(window -> presale(window, now)).toList(),
+        at(now),
+        sale.stopped(),
+        notes);
+  }
+
+  private static Presale presale(PresaleWindow window, long now) {
+    return new Presale(
+        window.channel(),
+        at(window.fromWallMillis()),
+        at(window.untilWallMillis()),
+        window.fromWallMillis() <= now && now < window.untilWallMillis(),
+        Math.max(0, window.fromWallMillis() - now),
+        Math.max(0, window.untilWallMillis() - now));
+  }
+
+  private static String at(long millis) {
+    return Instant.ofEpochMilli(millis).toString();
+  }
+
+  /** A state as the API writes it. */
+  public static String word(SaleState state) {
+    return state.name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  /** The state of a word that {@link #word} made. */
+  public static SaleState state(String word) {
+    return SaleState.valueOf(word.toUpperCase(Locale.ROOT).replace('-', '_'));
+  }
+}

@@ -1,0 +1,96 @@
+package io.seatkeeper.server.api.inventory.salesrules;
+
+import io.seatkeeper.core.command.Caller;
+import io.seatkeeper.core.command.ChannelAccess;
+import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.PublicKeyRestrictions;
+import io.seatkeeper.server.api.inventory.context.RequestedObjects;
+import io.seatkeeper.server.auth.HoldToken;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The shared steps of hold, booking and release requests: their common fields, and dispatch to the
+ * shard.
+ */
+public final class SaleRequestSupport {
+  private final EventDirectory events;
+  private final CommandDispatcher dispatcher;
+  private final PromoCodeValidator codes;
+
+  public SaleRequestSupport(
+      EventDirectory events, CommandDispatcher dispatcher, PromoCodeValidator codes) {
+    this.events = events;
+    this.dispatcher = dispatcher;
+    this.codes = codes;
+  }
+
+  EventDirectory events() {
+    return events;
+  }
+
+  CommandDispatcher dispatcher() {
+    return dispatcher;
+  }
+
+  /** Begins a request for specific objects. */
+  public SaleRequest begin(
+      Exchange exchange, RequestedObjects requested, @Nullable HoldToken token) {
+    requested.check();
+    return begin(exchange, requested.events(), token);
+  }
+
+  public SaleRequest begin(Exchange exchange, List<String> eventKeys, @Nullable HoldToken token) {
+    RequestKey key =
+        exchange.keys().requestKey(EventDirectory.groupOf(eventKeys.getFirst()), token);
+    return new SaleRequest(this, exchange, eventKeys, key);
+  }
+
+  /**
+   * On whose behalf a request takes places, and which channels' it may take: whoever shows the
+   * secret key is the organiser, everybody else a buyer. Only the organiser names channels: their
+   * names are no secret, a presale's code is.
+   */
+  ChannelAccess access(
+      Exchange exchange,
+      List<EventMetadata> about,
+      @Nullable List<String> channels,
+      @Nullable Boolean ignoreChannels,
+      @Nullable String presaleCode) {
+    Caller caller = codes.caller(exchange, about, presaleCode);
+    List<String> named = channels == null ? List.of() : channels;
+    boolean every = Boolean.TRUE.equals(ignoreChannels);
+    if ((every || !named.isEmpty()) && !exchange.credential().secret()) {
+      throw PublicKeyRestrictions.secretNeeded(every ? "ignoreChannels" : "channels");
+    }
+    if (every) {
+      if (!named.isEmpty()) {
+        throw conflict("channels", "ignoreChannels");
+      }
+      return ChannelAccess.EVERY;
+    }
+    return named.isEmpty() && caller.equals(Caller.ORGANISER)
+        ? ChannelAccess.GENERAL
+        : new ChannelAccess(false, named, caller);
+  }
+
+  /** The hold token that a request names; null when it names none. */
+  public static @Nullable HoldToken token(Exchange exchange, @Nullable String text) {
+    return text == null ? null : exchange.holdToken(text);
+  }
+
+  /** Two fields of which a request gives one. */
+  public static RuntimeException conflict(String field, String other) {
+    return Problem.of(
+            ProblemCode.FIELDS_IN_CONFLICT,
+            "The fields " + field + " and " + other + " are mutually exclusive. Provide only one.")
+        .at("/" + field)
+        .thrown();
+  }
+}

@@ -1,0 +1,55 @@
+package io.seatkeeper.server.api.inventory.salesrules;
+
+import io.avaje.jsonb.Json;
+import io.seatkeeper.server.json.ApiDoc;
+import io.seatkeeper.server.json.FieldLimits;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The request bodies that control when an event is on sale. */
+public final class SaleRequests {
+  public static final int TIME = 40;
+  public static final int LEAST_CODE = 4;
+  public static final int CODE = 64;
+
+  private SaleRequests() {}
+
+  /** An announcement, in place of the one before. */
+  @Json
+  @ApiDoc(value = "An on-sale time, presales, or both.", as = "SaleSchedule")
+  public record Schedule(
+      @ApiDoc("When the general sale starts, in ISO 8601; null if no time is scheduled.")
+          @FieldLimits(least = 1, most = TIME)
+          @Nullable String onSaleAt,
+      @ApiDoc("The venue's IANA time zone; defaults to UTC.") @FieldLimits(most = 64)
+          @Nullable String timeZone,
+      @ApiDoc("The presales. A presale may continue after the general sale starts.")
+          @FieldLimits(most = 32)
+          @Nullable List<Presale> presales) {}
+
+  /**
+   * A time in which buyers with a code may buy.
+   *
+   * @param code null to keep the one that was announced before
+   */
+  @Json
+  @ApiDoc(as = "SalePresale")
+  public record Presale(
+      @ApiDoc("The channel that the code unlocks; empty for seats without a channel.")
+          @FieldLimits(most = 64)
+          String channel,
+      @ApiDoc("The code that buyers enter; defaults to the code of the channel's existing presale.")
+          @FieldLimits(least = LEAST_CODE, most = CODE)
+          @Nullable String code,
+      @ApiDoc("When the presale starts, in ISO 8601.") @FieldLimits(least = 1, most = TIME)
+          String from,
+      @ApiDoc("When the presale ends.") @FieldLimits(least = 1, most = TIME) String until) {}
+
+  /** A step of a sale. */
+  @Json
+  @ApiDoc(as = "SaleStep")
+  public record State(
+      @ApiDoc("The new state. paused stops buyers; stopped stops everyone.")
+          @FieldLimits(words = {"draft", "scheduled", "on-sale", "paused", "stopped", "closed"})
+          String state) {}
+}

@@ -1,0 +1,102 @@
+package io.seatkeeper.server.api.inventory.salesrules;
+
+import io.seatkeeper.core.chart.Venue;
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.ScheduleSale;
+import io.seatkeeper.core.command.SaleSchedule;
+import io.seatkeeper.core.command.SaleSchedule.PresaleWindow;
+import io.seatkeeper.core.command.SaleState;
+import io.seatkeeper.core.state.EventSale;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.WaitingRoomView;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Warnings for the organiser about a sale that was just changed. */
+public final class SaleWarnings {
+  private SaleWarnings() {}
+
+  /**
+   * Notes on an event after a command about its sale.
+   *
+   * @param before what its sale was
+   * @param now by which clock presales run
+   */
+  public static List<String> of(EventView event, Command command, EventSale before, long now) {
+    EventSale sale = event.sale();
+    List<String> notes = new ArrayList<>();
+    if (command instanceof ScheduleSale) {
+      emptyChannels(event).forEach(channel -> notes.add(emptyChannel(channel)));
+      if (losesCode(before.schedule(), sale, now)) {
+        notes.add(
+            "A presale code that was in use has been removed. Buyers who hold places with it cannot"
+                + " order them until the sale opens.");
+      }
+    } else if ((sale.state() == SaleState.PAUSED || sale.state() == SaleState.CLOSED)
+        && event.counts().held() > 0) {
+      notes.add("Holds remain until they expire, and open orders can still be paid.");
+    }
+    WaitingRoomView room = event.room();
+    if (room != null && room.plan().on()) {
+      noteRoom(room, sale, command instanceof ScheduleSale, now, notes);
+    }
+    return notes;
+  }
+
+  private static void noteRoom(
+      WaitingRoomView room, EventSale sale, boolean announced, long now, List<String> notes) {
+    if (sale.state() == SaleState.PAUSED && room.people() > 0) {
+      notes.add(
+          "The pause affects "
+              + (room.people() - room.called())
+              + " people in the queue. They keep their positions, and the timers of those already"
+              + " admitted are paused.");
+    } else if (announced
+        && !room.draw().closed()
+        && room.drawClosesAtWallMillis(sale.opensAtWallMillis()) <= now) {
+      notes.add("The waiting room's draw closes now. Later arrivals join the back of the queue.");
+    } else if (announced && !room.draw().closed() && room.draws().size() > 1) {
+      notes.add(
+          "People in the queue keep their positions. Those who join from now on enter a separate"
+              + " draw and queue behind them.");
+    }
+  }
+
+  private static String emptyChannel(String channel) {
+    return channel.isEmpty()
+        ? "Every seat belongs to a channel, so the presale without a channel has nothing to sell."
+        : "No seat belongs to the channel "
+            + channel
+            + ", so its presale has nothing to sell. Assign seats to it.";
+  }
+
+  /** The channels with a presale that has nothing to sell. */
+  private static Set<String> emptyChannels(EventView event) {
+    Set<String> empty = new HashSet<>();
+    event.sale().schedule().presales().forEach(window -> empty.add(window.channel()));
+    Venue venue = event.venue();
+    for (int object = 0; object < venue.objectCount() && !empty.isEmpty(); object++) {
+      if (venue.object(object).isGone()) {
+        continue;
+      }
+      if (venue.areaOf(object) < 0) {
+        empty.remove(event.channel(object));
+      } else {
+        event.allotments(object).stream()
+            .filter(part -> part.capacity() > 0)
+            .forEach(part -> empty.remove(part.channel()));
+      }
+    }
+    return empty;
+  }
+
+  private static boolean losesCode(SaleSchedule before, EventSale sale, long now) {
+    List<String> hashes = sale.schedule().presales().stream().map(PresaleWindow::codeHash).toList();
+    return sale.state() == SaleState.SCHEDULED
+        && before.presales().stream()
+            .filter(window -> window.fromWallMillis() <= now)
+            .anyMatch(window -> !hashes.contains(window.codeHash()));
+  }
+}

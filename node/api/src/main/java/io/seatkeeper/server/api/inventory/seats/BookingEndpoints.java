@@ -1,0 +1,110 @@
+package io.seatkeeper.server.api.inventory.seats;
+
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.server.route.RouteAccess.PUBLIC;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
+
+import io.seatkeeper.core.command.Command.BookObjects;
+import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.core.outcome.Outcome.ObjectsBooked;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.server.api.inventory.context.CommonResponses.TakenObject;
+import io.seatkeeper.server.api.inventory.context.PublicKeyRestrictions;
+import io.seatkeeper.server.api.inventory.context.RequestedObjects;
+import io.seatkeeper.server.api.inventory.salesrules.SaleRequest;
+import io.seatkeeper.server.api.inventory.salesrules.SaleRequestSupport;
+import io.seatkeeper.server.api.inventory.seats.SeatResponses.Booked;
+import io.seatkeeper.server.auth.HoldToken;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import java.util.HexFormat;
+import java.util.List;
+
+/** Endpoints that book held or available objects. */
+public final class BookingEndpoints {
+
+  private final SaleRequestSupport sale;
+  private final FreeEventGuard freeEventGuard;
+
+  public BookingEndpoints(SaleRequestSupport sale, FreeEventGuard freeEventGuard) {
+    this.sale = sale;
+    this.freeEventGuard = freeEventGuard;
+  }
+
+  public List<Route> routes() {
+    return List.of(
+        Route.post("/v1/events/{event}/bookings", EVENT, PUBLIC)
+            .allowing(BOX_OFFICE)
+            .with(RETURNS_TOKEN)
+            .replaying(Route.Replay.BY_ENDPOINT)
+            .accepting(SeatRequests.Book.class)
+            .returning(201, Booked.class)
+            .handleOnLoop(this::book),
+        Route.post("/v1/bookings", WORKSPACE, PUBLIC)
+            .allowing(BOX_OFFICE)
+            .with(RETURNS_TOKEN)
+            .replaying(Route.Replay.BY_ENDPOINT)
+            .accepting(SeatRequests.BookAcross.class)
+            .returning(201, Booked.class)
+            .handleOnLoop(this::bookAcross));
+  }
+
+  private void book(Exchange exchange) {
+    SeatRequests.Book body = exchange.body(SeatRequests.Book.class);
+    bookChosen(
+        exchange,
+        new SeatRequests.BookAcross(
+            List.of(),
+            body.holdToken(),
+            body.order(),
+            body.buyer(),
+            body.channels(),
+            body.ignoreChannels(),
+            body.presaleCode()),
+        RequestedObjects.of(exchange, body.objects()));
+  }
+
+  private void bookAcross(Exchange exchange) {
+    SeatRequests.BookAcross body = exchange.body(SeatRequests.BookAcross.class);
+    bookChosen(exchange, body, RequestedObjects.across(body.selections()));
+  }
+
+  private void bookChosen(
+      Exchange exchange, SeatRequests.BookAcross body, RequestedObjects requested) {
+    HoldToken token = SaleRequestSupport.token(exchange, body.holdToken());
+    if (!exchange.credential().secret()) {
+      PublicKeyRestrictions.permitBooking(exchange.credential(), token, body.buyer());
+    }
+    if (token != null && body.buyer() != null) {
+      throw SaleRequestSupport.conflict("buyer", "holdToken");
+    }
+    if (body.buyer() != null) {
+      PublicKeyRestrictions.checkBuyer(body.buyer());
+    }
+    SaleRequest request = sale.begin(exchange, requested, token);
+    String order = body.order() == null ? orderOf(request.key()) : body.order();
+    String buyer = body.buyer() == null ? "" : body.buyer();
+    long number = token == null ? 0 : token.lease().token();
+    request
+        .resolveChannels(body)
+        .addStage(freeEventGuard::requireFree)
+        .resolveLabels(requested)
+        .submit(
+            _ -> new BookObjects(number, order, buyer, request.selections(), request.access()),
+            reply -> bookedResponse(requested.named(request.events()), reply));
+  }
+
+  private static ApiResponse bookedResponse(List<TakenObject> objects, Reply reply) {
+    ObjectsBooked booked = (ObjectsBooked) reply.outcome();
+    return ApiResponse.json(201, new Booked(booked.order(), objects, booked.objects()));
+  }
+
+  /** The reference of an order that the caller gave none: the same whenever it asks again. */
+  private static String orderOf(RequestKey key) {
+    HexFormat hex = HexFormat.of();
+    return "o-" + hex.toHexDigits(key.identityHigh()) + hex.toHexDigits(key.identityLow());
+  }
+}

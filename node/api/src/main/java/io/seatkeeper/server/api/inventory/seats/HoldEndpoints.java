@@ -1,0 +1,144 @@
+package io.seatkeeper.server.api.inventory.seats;
+
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.server.route.RouteAccess.PUBLIC;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
+
+import io.seatkeeper.core.command.ChannelAccess;
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.HoldBestAvailable;
+import io.seatkeeper.core.command.Command.HoldObjects;
+import io.seatkeeper.core.command.TokenLease;
+import io.seatkeeper.core.outcome.Outcome.ObjectsHeld;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.RequestedObjects;
+import io.seatkeeper.server.api.inventory.context.TokenLeaseConverter;
+import io.seatkeeper.server.api.inventory.salesrules.IdempotencyCacheHeadroom;
+import io.seatkeeper.server.api.inventory.salesrules.OnlineSaleGate;
+import io.seatkeeper.server.api.inventory.salesrules.SaleRequest;
+import io.seatkeeper.server.api.inventory.salesrules.SaleRequestSupport;
+import io.seatkeeper.server.api.inventory.seats.SeatRequests.BestAvailable;
+import io.seatkeeper.server.api.inventory.seats.SeatResponses.Held;
+import io.seatkeeper.server.auth.HoldToken;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.Route.Step;
+import io.seatkeeper.server.problem.Problems;
+import java.util.List;
+
+/** Endpoints that hold specific objects or the best available. */
+public final class HoldEndpoints {
+
+  private final SaleRequestSupport sale;
+  private final OnlineSaleGate gate;
+  private final TokenLeaseConverter leases;
+  private final IdempotencyCacheHeadroom reserve = new IdempotencyCacheHeadroom();
+
+  public HoldEndpoints(SaleRequestSupport sale, OnlineSaleGate gate, TokenLeaseConverter leases) {
+    this.leases = leases;
+    this.gate = gate;
+    this.sale = sale;
+  }
+
+  public List<Route> routes() {
+    return List.of(
+        Route.post("/v1/events/{event}/holds", EVENT, PUBLIC)
+            .allowing(BOX_OFFICE)
+            .with(RETURNS_TOKEN)
+            .replaying(Route.Replay.BY_ENDPOINT)
+            .purchaseStep(Step.BEGINS)
+            .accepting(SeatRequests.Hold.class)
+            .returning(201, Held.class)
+            .handleOnLoop(this::hold),
+        Route.post("/v1/holds", WORKSPACE, PUBLIC)
+            .allowing(BOX_OFFICE)
+            .with(RETURNS_TOKEN)
+            .replaying(Route.Replay.BY_ENDPOINT)
+            .purchaseStep(Step.BEGINS)
+            .accepting(SeatRequests.HoldAcross.class)
+            .returning(201, Held.class)
+            .handleOnLoop(this::holdAcross));
+  }
+
+  private void hold(Exchange exchange) {
+    SeatRequests.Hold body = exchange.body(SeatRequests.Hold.class);
+    HoldToken token = exchange.holdToken(body.holdToken());
+    BestAvailable best = body.bestAvailable();
+    if (best != null && body.objects() != null) {
+      throw SaleRequestSupport.conflict("objects", "bestAvailable");
+    } else if (best != null) {
+      holdBestAvailable(exchange, token, best, body);
+    } else if (body.objects() != null) {
+      holdObjects(exchange, token, RequestedObjects.of(exchange, body.objects()), body);
+    } else {
+      throw Problems.missingField("/objects", "Provide objects, or bestAvailable with a count.");
+    }
+  }
+
+  private void holdAcross(Exchange exchange) {
+    SeatRequests.HoldAcross body = exchange.body(SeatRequests.HoldAcross.class);
+    HoldToken token = exchange.holdToken(body.holdToken());
+    holdObjects(exchange, token, RequestedObjects.across(body.selections()), body);
+  }
+
+  private void holdObjects(
+      Exchange exchange,
+      HoldToken token,
+      RequestedObjects requested,
+      SaleRequest.ChannelFields body) {
+    SaleRequest request = sale.begin(exchange, requested, token);
+    request
+        .addStage(gate::requireOpen)
+        .resolveChannels(body)
+        .addStage(reserve::requireHeadroom)
+        .resolveLabels(requested)
+        .submit(
+            shard ->
+                new HoldObjects(leases.in(shard, token), request.selections(), request.access()),
+            reply -> held(token, request.events(), requested.across(), reply));
+  }
+
+  private void holdBestAvailable(
+      Exchange exchange, HoldToken token, BestAvailable best, SaleRequest.ChannelFields body) {
+    SaleRequest request = sale.begin(exchange, List.of(exchange.param("event")), token);
+    request
+        .addStage(gate::requireOpen)
+        .resolveChannels(body)
+        .addStage(reserve::requireHeadroom)
+        .submit(
+            shard ->
+                bestAvailable(
+                    leases.in(shard, token), request.events().getFirst(), best, request.access()),
+            reply -> held(token, request.events(), false, reply));
+  }
+
+  private static Command bestAvailable(
+      TokenLease lease, EventMetadata event, BestAvailable best, ChannelAccess access) {
+    List<String> fallbacks = best.fallbacks() == null ? List.of() : best.fallbacks();
+    return new HoldBestAvailable(
+        lease,
+        event.number(),
+        best.count(),
+        best.categories() == null ? List.of() : best.categories(),
+        best.section(),
+        best.zone(),
+        Boolean.TRUE.equals(best.accessible()),
+        fallbacks.contains("scattered"),
+        fallbacks.contains("acrossSections"),
+        fallbacks.contains("area"),
+        access);
+  }
+
+  private static ApiResponse held(
+      HoldToken token, List<EventMetadata> about, boolean across, Reply reply) {
+    ObjectsHeld held = (ObjectsHeld) reply.outcome();
+    long remaining = Math.max(0, held.deadlineLogMillis() - reply.logMillis());
+    Held answer =
+        new Held(token.text(), remaining, RequestedObjects.taken(about, held.selections(), across));
+    return ApiResponse.json(201, answer);
+  }
+}

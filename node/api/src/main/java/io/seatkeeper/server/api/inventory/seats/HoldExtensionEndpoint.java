@@ -1,0 +1,134 @@
+package io.seatkeeper.server.api.inventory.seats;
+
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.server.route.RouteAccess.PUBLIC;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
+
+import io.seatkeeper.core.command.Command.ExtendToken;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.HoldTokenState;
+import io.seatkeeper.server.api.inventory.context.TokenLeaseConverter;
+import io.seatkeeper.server.api.inventory.seats.SeatResponses.Extended;
+import io.seatkeeper.server.auth.HoldToken;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.ProblemException;
+import java.util.List;
+
+/**
+ * Extends a hold token by the same duration on every shard that knows it. The duration is capped by
+ * the strictest event in which the token has holds.
+ */
+public final class HoldExtensionEndpoint {
+
+  private final ShardRouter shards;
+  private final CommandDispatcher dispatcher;
+  private final TokenLeaseConverter tokenLeaseConverter;
+
+  public HoldExtensionEndpoint(
+      ShardRouter shards, CommandDispatcher dispatcher, TokenLeaseConverter tokenLeaseConverter) {
+    this.shards = shards;
+    this.dispatcher = dispatcher;
+    this.tokenLeaseConverter = tokenLeaseConverter;
+  }
+
+  public List<Route> routes() {
+    return List.of(
+        Route.post("/v1/hold-tokens/{holdToken}/extensions", WORKSPACE, PUBLIC)
+            .allowing(BOX_OFFICE)
+            .with(RETURNS_TOKEN)
+            .replaying(Route.Replay.BY_ENDPOINT)
+            .accepting(SeatRequests.Extension.class)
+            .returning(200, Extended.class)
+            .handle(this::extend));
+  }
+
+  private ApiResponse extend(Exchange exchange) throws InterruptedException {
+    SeatRequests.Extension body = exchange.body(SeatRequests.Extension.class);
+    HoldToken token = exchange.holdToken(exchange.param("holdToken"));
+    long wanted = body.extendMillis() == null ? token.holdMillis() : body.extendMillis();
+    RequestKey key = exchange.keys().requestKey("", token);
+    return dispatcher.whileMoving(() -> extend(token, wanted, key));
+  }
+
+  private ApiResponse extend(HoldToken token, long wantedMillis, RequestKey key)
+      throws InterruptedException {
+    long number = token.lease().token();
+    List<HoldTokenState> lives = HoldTokenState.of(shards, number, key);
+    checkAlive(token, lives);
+    List<HoldTokenState> deciding = HoldTokenState.deciding(lives);
+    long millis = wantedMillis;
+    for (HoldTokenState state : deciding) {
+      if (!state.asked()) {
+        state.checkExtensible();
+        millis = Math.min(millis, state.longestMillis());
+      }
+    }
+    ApiResponse response = ApiResponse.empty(200);
+    for (HoldTokenState state : lives) {
+      long more = Math.min(millis, state.longestMillis());
+      if (state.asked() || more > 0) {
+        ExtendToken command =
+            new ExtendToken(number, state.deadlineLogMillis() + Math.max(0, more));
+        Reply reply = dispatcher.submit(state.shard(), new Request(command, key));
+        response = CommandDispatcher.stamped(response, reply);
+      }
+    }
+    return extended(response, HoldTokenState.deciding(HoldTokenState.of(shards, number, null)));
+  }
+
+  /** What moves to another shard just now is listed by none; the one that it leaves says so. */
+  private void checkNotMoving(long token) throws InterruptedException {
+    for (Shard shard : shards.ofEvents()) {
+      try {
+        dispatcher.submit(shard, Request.unkeyed(new ExtendToken(token, 0)));
+      } catch (ProblemException refused) {
+        Integer number = refused.problem().number();
+        if (number == null || number != Rejection.TOKEN_EXPIRED.number()) {
+          throw refused;
+        }
+      }
+    }
+  }
+
+  private void checkAlive(HoldToken token, List<HoldTokenState> lives) throws InterruptedException {
+    boolean ended = lives.stream().anyMatch(HoldTokenState::ended);
+    if (ended
+        || (lives.isEmpty()
+            && token.lease().deadlineLogMillis() <= tokenLeaseConverter.nowMillis())) {
+      throw Problem.of(Rejection.TOKEN_EXPIRED, "").thrown();
+    }
+    if (lives.isEmpty()) {
+      checkNotMoving(token.lease().token());
+      throw Problem.of(
+              ProblemCode.HOLD_TOKEN_UNUSED,
+              "The hold token has not held anything yet, so there is nothing to extend. Hold"
+                  + " something first, or create a new token when this one expires.")
+          .about("holdToken")
+          .thrown();
+    }
+  }
+
+  private static ApiResponse extended(ApiResponse response, List<HoldTokenState> deciding) {
+    long remaining = deciding.stream().mapToLong(HoldTokenState::remainingMillis).min().orElse(0);
+    int left = deciding.stream().mapToInt(HoldTokenState::extensionsLeft).min().orElse(0);
+    if (remaining <= 0) {
+      throw Problem.of(Rejection.TOKEN_EXPIRED, "").thrown();
+    }
+    long pay =
+        deciding.stream().mapToLong(HoldTokenState::payWithinMillis).min().orElse(Long.MAX_VALUE);
+    Extended extended = new Extended(remaining, left, pay == Long.MAX_VALUE ? null : pay);
+    ApiResponse document = ApiResponse.json(200, extended);
+    return new ApiResponse(200, document.contentType(), document.body(), response.headers());
+  }
+}

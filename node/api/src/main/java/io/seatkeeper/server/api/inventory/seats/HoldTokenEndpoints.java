@@ -1,0 +1,178 @@
+package io.seatkeeper.server.api.inventory.seats;
+
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.PUBLIC;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
+
+import io.seatkeeper.core.command.Command.EndToken;
+import io.seatkeeper.core.command.EventSettings;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.HoldTokenState;
+import io.seatkeeper.server.api.inventory.context.HoldTokenState.HeldIn;
+import io.seatkeeper.server.api.inventory.context.PublicKeyRestrictions;
+import io.seatkeeper.server.api.inventory.context.TokenLeaseConverter;
+import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
+import io.seatkeeper.server.api.inventory.seats.SeatResponses.HeldObject;
+import io.seatkeeper.server.api.inventory.seats.SeatResponses.NewToken;
+import io.seatkeeper.server.api.inventory.seats.SeatResponses.TokenState;
+import io.seatkeeper.server.auth.HoldToken;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.Route.Step;
+import io.seatkeeper.server.problem.Problem;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Endpoints that create, read and end hold tokens. */
+public final class HoldTokenEndpoints {
+  private static final long HOLD_MILLIS = 900_000;
+  private static final String OF_EVENT = "/v1/events/{event}/hold-tokens/{holdToken}";
+
+  private final ShardRouter shards;
+  private final EventDirectory events;
+  private final CommandDispatcher dispatcher;
+  private final TokenLeaseConverter tokenLeaseConverter;
+  private final boolean signedBuyers;
+  private final SecureRandom random = new SecureRandom();
+
+  public HoldTokenEndpoints(
+      ShardRouter shards,
+      EventDirectory events,
+      CommandDispatcher dispatcher,
+      TokenLeaseConverter tokenLeaseConverter,
+      boolean signedBuyers) {
+    this.shards = shards;
+    this.events = events;
+    this.dispatcher = dispatcher;
+    this.tokenLeaseConverter = tokenLeaseConverter;
+    this.signedBuyers = signedBuyers;
+  }
+
+  public List<Route> routes() {
+    return List.of(
+        Route.postUnkeyed("/v1/hold-tokens", WORKSPACE, PUBLIC)
+            .allowing(BOX_OFFICE)
+            .purchaseStep(Step.PREPARES)
+            .accepting(SeatRequests.NewHoldToken.class)
+            .returning(201, NewToken.class)
+            .handleOnLoop(this::make),
+        Route.read("/v1/hold-tokens/{holdToken}", WORKSPACE, PUBLIC)
+            .allowing(READER, BOX_OFFICE)
+            .returning(200, TokenState.class)
+            .handle(this::look),
+        Route.delete("/v1/hold-tokens/{holdToken}", WORKSPACE, PUBLIC)
+            .allowing(BOX_OFFICE)
+            .with(RETURNS_TOKEN)
+            .replaying(Route.Replay.BY_ENDPOINT)
+            .returning(204)
+            .handle(this::end),
+        Route.read(OF_EVENT, EVENT, PUBLIC)
+            .allowing(READER, BOX_OFFICE)
+            .returning(200, TokenState.class)
+            .handle(this::look),
+        Route.delete(OF_EVENT, EVENT, PUBLIC)
+            .allowing(BOX_OFFICE)
+            .with(RETURNS_TOKEN)
+            .replaying(Route.Replay.BY_ENDPOINT)
+            .returning(204)
+            .handle(this::end));
+  }
+
+  /** The shard of the event in the path, which may be deleted; all shards if the path has none. */
+  private List<Shard> shardsOf(Exchange exchange) {
+    String key = exchange.paramOr("event", "");
+    return key.isEmpty()
+        ? shards.ofEvents()
+        : List.of(events.findKept(WorkspaceScope.of(exchange), key).shard());
+  }
+
+  private void make(Exchange exchange) {
+    exchange.credential().tokens().requireUse();
+    SeatRequests.NewHoldToken body = exchange.body(SeatRequests.NewHoldToken.class);
+    if (signedBuyers) {
+      PublicKeyRestrictions.requireSignature(
+          exchange.credential(), exchange.credential().mode(), body.buyerSignature());
+    }
+    String buyer =
+        PublicKeyRestrictions.buyer(exchange.credential(), body.buyer(), body.buyerSignature());
+    long holdMillis = body.holdMillis() == null ? HOLD_MILLIS : body.holdMillis();
+    if (holdMillis > PublicKeyRestrictions.LONGEST_HOLD_MILLIS && !exchange.credential().secret()) {
+      throw PublicKeyRestrictions.tooLong();
+    }
+    long now = tokenLeaseConverter.nowMillis();
+    HoldToken token = exchange.credential().tokens().make(random, now, holdMillis, buyer);
+    exchange.answer(ApiResponse.json(201, new NewToken(token.text(), holdMillis)));
+  }
+
+  private ApiResponse look(Exchange exchange) {
+    // Rejects an unknown event.
+    var _ = shardsOf(exchange);
+    HoldToken token = exchange.holdToken(exchange.param("holdToken"));
+    List<HoldTokenState> lives = HoldTokenState.of(shards, token.lease().token(), null);
+    List<HoldTokenState> deciding = HoldTokenState.deciding(lives);
+    long remainingMillis =
+        lives.stream().anyMatch(HoldTokenState::ended)
+            ? 0
+            : deciding.stream()
+                .mapToLong(HoldTokenState::remainingMillis)
+                .min()
+                .orElseGet(
+                    () -> token.lease().deadlineLogMillis() - tokenLeaseConverter.nowMillis());
+    if (remainingMillis <= 0) {
+      throw Problem.of(Rejection.TOKEN_EXPIRED, "").thrown();
+    }
+    int extensionsLeft =
+        deciding.stream()
+            .mapToInt(HoldTokenState::extensionsLeft)
+            .min()
+            .orElse(EventSettings.DEFAULT.maxExtensions());
+    List<HeldObject> objects = new ArrayList<>();
+    for (HoldTokenState state : lives) {
+      for (HeldIn held : state.held()) {
+        for (int position = 0; position < held.selection().size(); position++) {
+          String label = held.venue().object(held.selection().object(position)).label();
+          objects.add(new HeldObject(held.event(), label, held.selection().quantity(position)));
+        }
+      }
+    }
+    return ApiResponse.json(200, new TokenState(remainingMillis, extensionsLeft, objects));
+  }
+
+  private ApiResponse end(Exchange exchange) throws InterruptedException {
+    List<Shard> named = shardsOf(exchange);
+    HoldToken token = exchange.holdToken(exchange.param("holdToken"));
+    Set<Shard> awaited = new LinkedHashSet<>();
+    // These come first, so that another shard's failure does not keep the seats.
+    HoldTokenState.of(shards, token.lease().token(), null).stream()
+        .filter(state -> !state.held().isEmpty())
+        .forEach(state -> awaited.add(state.shard()));
+    awaited.addAll(named);
+    ApiResponse response = ApiResponse.empty(204);
+    for (Shard shard : awaited) {
+      response =
+          CommandDispatcher.stamped(response, dispatcher.submit(shard, ending(shard, token)));
+    }
+    for (Shard shard : shards.ofEvents()) {
+      if (!awaited.contains(shard)) {
+        var _ = shard.submit(ending(shard, token));
+      }
+    }
+    return response;
+  }
+
+  private Request ending(Shard shard, HoldToken token) {
+    return Request.unkeyed(new EndToken(tokenLeaseConverter.in(shard, token)));
+  }
+}

@@ -1,0 +1,106 @@
+package io.seatkeeper.server.api.inventory.seats;
+
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
+
+import io.seatkeeper.core.command.Command.UpdateObjects;
+import io.seatkeeper.core.command.ObjectUpdate;
+import io.seatkeeper.core.command.ObjectUpdate.ChannelCapacity;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.core.outcome.Outcome.ObjectsUpdated;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.CommonResponses.UpdatedObject;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.Taken;
+import io.seatkeeper.server.api.inventory.seats.SeatRequests.ObjectPatch;
+import io.seatkeeper.server.api.inventory.seats.SeatResponses.Updated;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.Problems;
+import io.vertx.core.http.HttpMethod;
+import java.util.List;
+
+/** Updates the organiser's settings for objects, and reports the effect on their buyers. */
+public final class ObjectPropertyUpdateEndpoint {
+  private static final int MAX_UPDATES = 100;
+
+  private final EventDirectory events;
+  private final CommandDispatcher dispatcher;
+
+  public ObjectPropertyUpdateEndpoint(EventDirectory events, CommandDispatcher dispatcher) {
+    this.events = events;
+    this.dispatcher = dispatcher;
+  }
+
+  public Route route() {
+    return Route.keyed(HttpMethod.PATCH, "/v1/events/{event}/objects", EVENT, SECRET)
+        .allowing(BOX_OFFICE)
+        .with(RETURNS_TOKEN)
+        .accepting(SeatRequests.ObjectsPatch.class)
+        .returning(200, Updated.class)
+        .handle(this::update);
+  }
+
+  private ApiResponse update(Exchange exchange) throws InterruptedException {
+    SeatRequests.ObjectsPatch body = exchange.body(SeatRequests.ObjectsPatch.class);
+    if (body.updates().size() > MAX_UPDATES) {
+      throw Problem.of(Rejection.TOO_MANY_OBJECTS, Integer.toString(MAX_UPDATES)).thrown();
+    }
+    EventMetadata metadata = events.find(exchange);
+    List<ObjectUpdate> updates =
+        body.updates().stream().map(patch -> update(metadata, patch)).toList();
+    RequestKey key = exchange.keys().requestKey(metadata.group(), null);
+    Request request = new Request(new UpdateObjects(metadata.number(), updates), key);
+    return dispatcher.whileMoving(
+        () -> {
+          EventMetadata there = events.find(exchange);
+          Reply reply = dispatcher.submit(there, request);
+          int updated = ((ObjectsUpdated) reply.outcome()).objects();
+          Updated answer = new Updated(updated, objects(there, updates));
+          return CommandDispatcher.stamped(ApiResponse.json(200, answer), reply);
+        });
+  }
+
+  private static ObjectUpdate update(EventMetadata metadata, ObjectPatch patch) {
+    List<ChannelCapacity> capacities = null;
+    if (patch.channelCapacities() != null) {
+      capacities =
+          patch.channelCapacities().stream()
+              .map(part -> new ChannelCapacity(part.channel(), part.capacity()))
+              .toList();
+    }
+    return new ObjectUpdate(
+        metadata.object(patch.label()),
+        patch.forSale(),
+        patch.blockReason(),
+        patch.channel(),
+        capacities,
+        patch.extraData());
+  }
+
+  private static List<UpdatedObject> objects(EventMetadata metadata, List<ObjectUpdate> updates) {
+    List<UpdatedObject> objects =
+        metadata
+            .shard()
+            .read(
+                shard -> {
+                  EventView seen = shard.event(metadata.number());
+                  return seen == null
+                      ? null
+                      : updates.stream().map(each -> Taken.describe(shard, seen, each)).toList();
+                });
+    if (objects == null) {
+      throw Problems.eventUnknown(metadata.key()).thrown();
+    }
+    return objects;
+  }
+}

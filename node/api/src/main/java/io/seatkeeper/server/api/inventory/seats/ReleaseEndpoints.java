@@ -1,0 +1,83 @@
+package io.seatkeeper.server.api.inventory.seats;
+
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.server.route.RouteAccess.PUBLIC;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
+
+import io.seatkeeper.core.command.Command.ReleaseObjects;
+import io.seatkeeper.core.outcome.Outcome.ObjectsReleased;
+import io.seatkeeper.server.api.inventory.context.PublicKeyRestrictions;
+import io.seatkeeper.server.api.inventory.context.RequestedObjects;
+import io.seatkeeper.server.api.inventory.salesrules.SaleRequest;
+import io.seatkeeper.server.api.inventory.salesrules.SaleRequestSupport;
+import io.seatkeeper.server.api.inventory.seats.SeatResponses.Released;
+import io.seatkeeper.server.auth.HoldToken;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Endpoints that release objects held by a token or booked by an order. */
+public final class ReleaseEndpoints {
+
+  private final SaleRequestSupport sale;
+
+  public ReleaseEndpoints(SaleRequestSupport sale) {
+    this.sale = sale;
+  }
+
+  public List<Route> routes() {
+    return List.of(
+        Route.post("/v1/events/{event}/releases", EVENT, PUBLIC)
+            .allowing(BOX_OFFICE)
+            .with(RETURNS_TOKEN)
+            .replaying(Route.Replay.BY_ENDPOINT)
+            .accepting(SeatRequests.Release.class)
+            .returning(200, Released.class)
+            .handleOnLoop(this::release),
+        Route.post("/v1/releases", WORKSPACE, PUBLIC)
+            .allowing(BOX_OFFICE)
+            .with(RETURNS_TOKEN)
+            .replaying(Route.Replay.BY_ENDPOINT)
+            .accepting(SeatRequests.ReleaseAcross.class)
+            .returning(200, Released.class)
+            .handleOnLoop(this::releaseAcross));
+  }
+
+  private void release(Exchange exchange) {
+    SeatRequests.Release body = exchange.body(SeatRequests.Release.class);
+    releaseChosen(
+        exchange, body.holdToken(), body.order(), RequestedObjects.of(exchange, body.objects()));
+  }
+
+  private void releaseAcross(Exchange exchange) {
+    SeatRequests.ReleaseAcross body = exchange.body(SeatRequests.ReleaseAcross.class);
+    releaseChosen(
+        exchange, body.holdToken(), body.order(), RequestedObjects.across(body.selections()));
+  }
+
+  private void releaseChosen(
+      Exchange exchange,
+      @Nullable String holdToken,
+      @Nullable String order,
+      RequestedObjects requested) {
+    HoldToken token = SaleRequestSupport.token(exchange, holdToken);
+    if (token != null && order != null) {
+      throw SaleRequestSupport.conflict("order", "holdToken");
+    }
+    if (!exchange.credential().secret()) {
+      PublicKeyRestrictions.permitRelease(token);
+    }
+    SaleRequest request = sale.begin(exchange, requested, token);
+    long number = token == null ? 0 : token.lease().token();
+    request
+        .resolveLabels(requested)
+        .submit(
+            _ -> new ReleaseObjects(number, order == null ? "" : order, request.selections()),
+            reply ->
+                ApiResponse.json(200, new Released(((ObjectsReleased) reply.outcome()).objects())));
+  }
+}

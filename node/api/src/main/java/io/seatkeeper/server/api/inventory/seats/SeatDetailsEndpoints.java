@@ -1,0 +1,192 @@
+package io.seatkeeper.server.api.inventory.seats;
+
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.OPTIONAL;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+
+import io.seatkeeper.core.chart.ObjectKind;
+import io.seatkeeper.core.chart.Venue;
+import io.seatkeeper.core.chart.VenueObject;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.EventView.AreaShareView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.Taken;
+import io.seatkeeper.server.api.inventory.seats.SeatResponses.AllotmentState;
+import io.seatkeeper.server.api.inventory.seats.SeatResponses.AreaState;
+import io.seatkeeper.server.api.inventory.seats.SeatResponses.ObjectState;
+import io.seatkeeper.server.api.inventory.seats.SeatResponses.Owner;
+import io.seatkeeper.server.api.inventory.seats.SeatResponses.Owners;
+import io.seatkeeper.server.auth.Credential;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.problem.Problems;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Endpoints for the details and owners of individual objects. */
+public final class SeatDetailsEndpoints {
+  private static final int PAGE = 1000;
+  private static final int LARGEST_PAGE = 10_000;
+  private static final int LARGEST_INDEX = 1_000_000_000;
+
+  private final EventDirectory events;
+
+  public SeatDetailsEndpoints(EventDirectory events) {
+    this.events = events;
+  }
+
+  public List<Route> routes() {
+    return List.of(
+        Route.read("/v1/events/{event}/objects/{label}", EVENT, OPTIONAL)
+            .allowing(READER, BOX_OFFICE)
+            .returning(200, ObjectState.class)
+            .handle(this::details),
+        Route.read("/v1/events/{event}/owners", EVENT, SECRET)
+            .allowing(READER, BOX_OFFICE)
+            .integerQuery("after", "limit")
+            .returning(200, Owners.class)
+            .handle(this::owners));
+  }
+
+  private ApiResponse details(Exchange exchange) {
+    EventMetadata event = events.find(exchange);
+    int object = event.object(exchange.param("label"));
+    Credential credential = exchange.credentialAt(event.workspace());
+    if (credential != null) {
+      event.permit(credential);
+    }
+    boolean secret = credential != null && credential.secret();
+    ObjectState state =
+        read(
+            event,
+            (shard, view) -> {
+              String order = secret ? Taken.keptByOrder(shard, event.number(), view, object) : null;
+              return describe(view, object, secret, order);
+            });
+    return ApiResponse.json(200, state);
+  }
+
+  private static ObjectState describe(
+      EventView event, int object, boolean secret, @Nullable String keptByOrder) {
+    Venue venue = event.venue();
+    VenueObject drawn = venue.object(object);
+    boolean area = drawn.kind() == ObjectKind.AREA;
+    return new ObjectState(
+        drawn.label(),
+        drawn.kind().name().toLowerCase(Locale.ROOT),
+        venue.categories().get(drawn.category()).key(),
+        venue.sections().get(drawn.section()).label(),
+        event.statusName(event.statusCode(object)),
+        event.forSale(object),
+        !event.blockReason(object).isEmpty(),
+        drawn.accessible(),
+        drawn.companion(),
+        drawn.restrictedView(),
+        drawn.capacity(),
+        area ? areaState(event, object, drawn.capacity()) : null,
+        secret ? orNull(event.order(object)) : null,
+        keptByOrder,
+        secret ? tokenText(event.token(object)) : null,
+        secret ? orNull(event.blockReason(object)) : null,
+        secret ? orNull(event.channel(object)) : null,
+        secret ? orNull(event.extraData(object)) : null,
+        secret && area ? allotments(event, object) : null,
+        secret && area ? shares(event, object) : null);
+  }
+
+  private static AreaState areaState(EventView event, int object, int capacity) {
+    int held = event.areaHeld(object);
+    int booked = event.areaBooked(object);
+    return new AreaState(capacity, held, booked, capacity - held - booked);
+  }
+
+  private static List<AllotmentState> allotments(EventView event, int object) {
+    return event.allotments(object).stream()
+        .map(
+            part -> new AllotmentState(part.channel(), part.capacity(), part.held(), part.booked()))
+        .toList();
+  }
+
+  private static List<Owner> shares(EventView event, int object) {
+    String label = event.venue().object(object).label();
+    List<Owner> owners = new ArrayList<>();
+    for (AreaShareView share : event.areaShares(object)) {
+      boolean booked = !share.order().isEmpty();
+      owners.add(
+          new Owner(
+              label,
+              event.statusName(booked ? EventView.BOOKED : EventView.HELD),
+              share.quantity(),
+              orNull(share.order()),
+              tokenText(share.token()),
+              orNull(share.channel())));
+    }
+    return owners;
+  }
+
+  private ApiResponse owners(Exchange exchange) {
+    EventMetadata event = events.find(exchange);
+    int limit = (int) exchange.query("limit", 1, LARGEST_PAGE, PAGE);
+    int after = (int) exchange.query("after", 0, LARGEST_INDEX, -1);
+    Owners page = read(event, (_, view) -> ownersAfter(view, after, limit));
+    return ApiResponse.json(200, page);
+  }
+
+  /** A page ends after the object that fills it: an area's shares are never torn apart. */
+  private static Owners ownersAfter(EventView event, int after, int limit) {
+    Venue venue = event.venue();
+    List<Owner> items = new ArrayList<>();
+    int object = after + 1;
+    while (object < venue.objectCount() && items.size() < limit) {
+      int status = event.statusCode(object);
+      if (venue.areaOf(object) >= 0) {
+        items.addAll(shares(event, object));
+      } else if (status == EventView.HELD || status == EventView.BOOKED) {
+        items.add(
+            new Owner(
+                venue.object(object).label(),
+                event.statusName(status),
+                1,
+                orNull(event.order(object)),
+                tokenText(event.token(object)),
+                null));
+      }
+      object++;
+    }
+    Long next = object < venue.objectCount() ? (long) object - 1 : null;
+    return new Owners(event.version(), items, next);
+  }
+
+  private <T> T read(EventMetadata event, BiFunction<ShardView, EventView, T> reader) {
+    T found =
+        event
+            .shard()
+            .read(
+                view -> {
+                  EventView seen = view.event(event.number());
+                  return seen == null ? null : reader.apply(view, seen);
+                });
+    if (found == null) {
+      throw Problems.eventUnknown(event.key()).thrown();
+    }
+    return found;
+  }
+
+  /** A token's number as the API shows it: enough to tell tokens apart, useless to hold with. */
+  public static @Nullable String tokenText(long token) {
+    return token == 0 ? null : HexFormat.of().toHexDigits(token);
+  }
+
+  public static @Nullable String orNull(String text) {
+    return text.isEmpty() ? null : text;
+  }
+}

@@ -1,0 +1,75 @@
+package io.seatkeeper.server.api.inventory.seats;
+
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.seats.SeatResponses.Found;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Finds the objects in a pasted list: a spreadsheet column, or several labels on one line. */
+public final class SeatLabelLookupEndpoint {
+
+  /** Labels may have commas and blanks in them: what is found whole is not torn apart. */
+  private static final List<String> SEPARATORS = List.of("[\\t\\r\\n]+", "[;\"]+", ",+", "\\h+");
+
+  private final EventDirectory events;
+
+  public SeatLabelLookupEndpoint(EventDirectory events) {
+    this.events = events;
+  }
+
+  public Route route() {
+    return Route.postUnkeyed("/v1/events/{event}/labels", EVENT, SECRET)
+        .allowing(BOX_OFFICE)
+        .accepting(SeatRequests.Pasted.class)
+        .returning(200, Found.class)
+        .handle(this::find);
+  }
+
+  private ApiResponse find(Exchange exchange) {
+    SeatRequests.Pasted body = exchange.body(SeatRequests.Pasted.class);
+    EventMetadata metadata = events.find(exchange);
+    Set<String> found = new LinkedHashSet<>();
+    List<String> unknown = new ArrayList<>();
+    for (String line : body.lines()) {
+      unknown.addAll(missing(metadata, line, SEPARATORS, found));
+    }
+    return ApiResponse.json(200, new Found(List.copyOf(found), unknown));
+  }
+
+  /** Adds what a text names to {@code found}, and returns what is not there. */
+  private static List<String> missing(
+      EventMetadata metadata, String text, List<String> separators, Set<String> found) {
+    if (text.isBlank()) {
+      return List.of();
+    }
+    int object = metadata.labels().indexOfPasted(text.strip());
+    if (object >= 0) {
+      found.add(metadata.venue().object(object).label());
+      return List.of();
+    }
+    if (separators.isEmpty()) {
+      return List.of(text.strip());
+    }
+    Set<String> parts = new LinkedHashSet<>();
+    List<String> unknown = new ArrayList<>();
+    for (String part : text.split(separators.getFirst(), -1)) {
+      unknown.addAll(missing(metadata, part, separators.subList(1, separators.size()), parts));
+    }
+    // Blanks part labels only where each part is one: "row 5" is told of as it was written.
+    if (separators.size() == 1 && !unknown.isEmpty()) {
+      return List.of(text.strip());
+    }
+    found.addAll(parts);
+    return unknown;
+  }
+}

@@ -1,0 +1,269 @@
+package io.seatkeeper.server.api.inventory.seats;
+
+import io.avaje.jsonb.Json;
+import io.seatkeeper.core.engine.Limits;
+import io.seatkeeper.server.api.inventory.context.CommonRequests;
+import io.seatkeeper.server.api.inventory.context.CommonRequests.EventObjects;
+import io.seatkeeper.server.api.inventory.context.CommonRequests.ObjectRef;
+import io.seatkeeper.server.api.inventory.salesrules.SaleRequest;
+import io.seatkeeper.server.json.ApiDoc;
+import io.seatkeeper.server.json.FieldLimits;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Request bodies for holding, booking, releasing and updating seats. */
+public final class SeatRequests {
+  static final String SELECTIONS = "Objects by event. The events must share a placement group.";
+  static final String CHANNELS =
+      "Channels whose objects may be taken, in addition to objects without a channel. An area's"
+          + " allotments are used in this order. Secret key only.";
+  static final String IGNORE_CHANNELS = "Whether channels are ignored; secret key only.";
+
+  private SeatRequests() {}
+
+  /** Objects of one event to hold, or what to look for. */
+  @Json
+  @ApiDoc("Either objects or bestAvailable.")
+  public record Hold(
+      @ApiDoc("A hold token from POST /v1/hold-tokens.")
+          @FieldLimits(least = 1, most = CommonRequests.TOKEN)
+          String holdToken,
+      @ApiDoc(CommonRequests.OBJECTS) @FieldLimits(most = Limits.OBJECTS_PER_COMMAND, later = true)
+          @Nullable List<ObjectRef> objects,
+      @Nullable BestAvailable bestAvailable,
+      @ApiDoc(value = CHANNELS, each = "A channel's key.")
+          @FieldLimits(most = 32, each = CommonRequests.CHANNEL)
+          @Nullable List<String> channels,
+      @ApiDoc(IGNORE_CHANNELS) @Nullable Boolean ignoreChannels,
+      @ApiDoc(CommonRequests.PRESALE_CODE) @FieldLimits(least = 1, most = 64)
+          @Nullable String presaleCode)
+      implements SaleRequest.ChannelFields {}
+
+  /** A list of labels as somebody pasted it. */
+  @Json
+  @ApiDoc
+  public record Pasted(
+      @ApiDoc(value = "The list's lines.", each = "One label or several.")
+          @FieldLimits(most = FieldLimits.MAX_ITEMS)
+          List<String> lines) {}
+
+  /** What a buyer may use besides what everybody may. */
+  @Json
+  @ApiDoc
+  public record Means(
+      @ApiDoc(
+              value =
+                  "Channels whose objects the buyer may take, in addition to objects without a"
+                      + " channel.",
+              each = "A channel's key.")
+          @FieldLimits(most = 32, each = CommonRequests.CHANNEL)
+          @Nullable List<String> channels,
+      @ApiDoc("A presale code.") @FieldLimits(least = 1, most = 64) @Nullable String presaleCode) {}
+
+  /** What the best places must be like. */
+  @Json
+  @ApiDoc
+  public record BestAvailable(
+      @ApiDoc("The number of places.") @FieldLimits(least = 1, most = 50) int count,
+      @ApiDoc(
+              value = "Category keys in order of preference; defaults to any category.",
+              each = "A category's key.")
+          @FieldLimits(most = 64)
+          @Nullable List<String> categories,
+      @ApiDoc("Only this section.") @Nullable String section,
+      @ApiDoc("Only this zone.") @Nullable String zone,
+      @ApiDoc(
+              "If true, only accessible places; otherwise they are excluded. Companion seats are"
+                  + " never chosen.")
+          @Nullable Boolean accessible,
+      @ApiDoc("The fallbacks allowed when no adjacent seats are left.")
+          @FieldLimits(
+              most = 3,
+              words = {"scattered", "acrossSections", "area"})
+          @Nullable List<String> fallbacks) {}
+
+  /** Objects of several events to hold. */
+  @Json
+  @ApiDoc
+  public record HoldAcross(
+      @ApiDoc("A hold token from POST /v1/hold-tokens.")
+          @FieldLimits(least = 1, most = CommonRequests.TOKEN)
+          String holdToken,
+      @ApiDoc(SELECTIONS) @FieldLimits(most = 100) List<EventObjects> selections,
+      @ApiDoc(value = CHANNELS, each = "A channel's key.")
+          @FieldLimits(most = 32, each = CommonRequests.CHANNEL)
+          @Nullable List<String> channels,
+      @ApiDoc(IGNORE_CHANNELS) @Nullable Boolean ignoreChannels,
+      @ApiDoc(CommonRequests.PRESALE_CODE) @FieldLimits(least = 1, most = 64)
+          @Nullable String presaleCode)
+      implements SaleRequest.ChannelFields {}
+
+  /** Objects of one event to sell. */
+  @Json
+  @ApiDoc
+  public record Book(
+      @ApiDoc(CommonRequests.OBJECTS) @FieldLimits(most = Limits.OBJECTS_PER_COMMAND, later = true)
+          List<ObjectRef> objects,
+      @ApiDoc("Books objects held by this token. Without it, available objects are booked.")
+          @FieldLimits(least = 1, most = CommonRequests.TOKEN)
+          @Nullable String holdToken,
+      @ApiDoc(
+              "The order's reference. Booking the same objects with it again never has any effect."
+                  + " Defaults to a reference derived from the idempotency key.")
+          @FieldLimits(least = 1, most = CommonRequests.ORDER)
+          @Nullable String order,
+      @ApiDoc(
+              "The shop's pseudonym for the buyer, counted against purchase limits; no personal"
+                  + " data.")
+          @FieldLimits(least = 1, most = 64)
+          @Nullable String buyer,
+      @ApiDoc(value = CHANNELS, each = "A channel's key.")
+          @FieldLimits(most = 32, each = CommonRequests.CHANNEL)
+          @Nullable List<String> channels,
+      @ApiDoc(IGNORE_CHANNELS) @Nullable Boolean ignoreChannels,
+      @ApiDoc(CommonRequests.PRESALE_CODE) @FieldLimits(least = 1, most = 64)
+          @Nullable String presaleCode) {}
+
+  /** Objects of several events to sell. */
+  @Json
+  @ApiDoc
+  public record BookAcross(
+      @ApiDoc(SELECTIONS) @FieldLimits(most = 100) List<EventObjects> selections,
+      @ApiDoc("Books objects held by this token. Without it, available objects are booked.")
+          @FieldLimits(least = 1, most = CommonRequests.TOKEN)
+          @Nullable String holdToken,
+      @ApiDoc(
+              "The order's reference. Booking the same objects with it again never has any effect."
+                  + " Defaults to a reference derived from the idempotency key.")
+          @FieldLimits(least = 1, most = CommonRequests.ORDER)
+          @Nullable String order,
+      @ApiDoc(
+              "The shop's pseudonym for the buyer, counted against purchase limits; no personal"
+                  + " data.")
+          @FieldLimits(least = 1, most = 64)
+          @Nullable String buyer,
+      @ApiDoc(value = CHANNELS, each = "A channel's key.")
+          @FieldLimits(most = 32, each = CommonRequests.CHANNEL)
+          @Nullable List<String> channels,
+      @ApiDoc(IGNORE_CHANNELS) @Nullable Boolean ignoreChannels,
+      @ApiDoc(CommonRequests.PRESALE_CODE) @FieldLimits(least = 1, most = 64)
+          @Nullable String presaleCode)
+      implements SaleRequest.ChannelFields {}
+
+  /** Objects of one event to free. */
+  @Json
+  @ApiDoc(
+      "Without a token or order, the object is released whoever has it (secret key only). Areas"
+          + " require one of the two.")
+  public record Release(
+      @ApiDoc(CommonRequests.OBJECTS) @FieldLimits(most = Limits.OBJECTS_PER_COMMAND, later = true)
+          List<ObjectRef> objects,
+      @ApiDoc("Release only what this token holds.")
+          @FieldLimits(least = 1, most = CommonRequests.TOKEN)
+          @Nullable String holdToken,
+      @ApiDoc("Release only what this order booked.")
+          @FieldLimits(least = 1, most = CommonRequests.ORDER)
+          @Nullable String order) {}
+
+  /** Objects of several events to free. */
+  @Json
+  @ApiDoc
+  public record ReleaseAcross(
+      @ApiDoc(SELECTIONS) @FieldLimits(most = 100) List<EventObjects> selections,
+      @ApiDoc("Release only what this token holds.")
+          @FieldLimits(least = 1, most = CommonRequests.TOKEN)
+          @Nullable String holdToken,
+      @ApiDoc("Release only what this order booked.")
+          @FieldLimits(least = 1, most = CommonRequests.ORDER)
+          @Nullable String order) {}
+
+  /** A status for objects of one event. */
+  @Json
+  @ApiDoc
+  public record ChangeStatus(
+      @ApiDoc(CommonRequests.OBJECTS) @FieldLimits(most = Limits.OBJECTS_PER_COMMAND, later = true)
+          List<ObjectRef> objects,
+      @ApiDoc("free or a custom status, [A-Za-z0-9_-]{1,32}; not held or booked.")
+          @FieldLimits(least = 1, most = CommonRequests.STATUS)
+          String status,
+      @ApiDoc(value = "If not empty, rejects objects in any other status.", each = "A status.")
+          @FieldLimits(most = 64, each = CommonRequests.STATUS)
+          @Nullable List<String> allowedPrevious,
+      @ApiDoc(value = "Rejects objects in any of these statuses.", each = "A status.")
+          @FieldLimits(most = 64, each = CommonRequests.STATUS)
+          @Nullable List<String> rejectedPrevious) {}
+
+  /** A status for objects of several events. */
+  @Json
+  @ApiDoc
+  public record ChangeStatusAcross(
+      @ApiDoc(SELECTIONS) @FieldLimits(most = 100) List<EventObjects> selections,
+      @ApiDoc("free or a custom status, [A-Za-z0-9_-]{1,32}; not held or booked.")
+          @FieldLimits(least = 1, most = CommonRequests.STATUS)
+          String status,
+      @ApiDoc(value = "If not empty, rejects objects in any other status.", each = "A status.")
+          @FieldLimits(most = 64, each = CommonRequests.STATUS)
+          @Nullable List<String> allowedPrevious,
+      @ApiDoc(value = "Rejects objects in any of these statuses.", each = "A status.")
+          @FieldLimits(most = 64, each = CommonRequests.STATUS)
+          @Nullable List<String> rejectedPrevious) {}
+
+  /** A hold token to make. */
+  @Json
+  @ApiDoc
+  public record NewHoldToken(
+      @ApiDoc("The token's lifetime; defaults to 900000. At most an hour with a public key.")
+          @FieldLimits(least = 1000, most = 86_400_000)
+          @Nullable Long holdMillis,
+      @ApiDoc(
+              "The shop's pseudonym for the buyer, counted against purchase limits. If omitted,"
+                  + " limits apply to the token itself.")
+          @FieldLimits(least = 1, most = 64)
+          @Nullable String buyer,
+      @ApiDoc(
+              "With a public key, the shop's signature of buyer: HMAC-SHA-256, hexadecimal, whose"
+                  + " key is the SHA-256 of the secret key as 64 lower-case hexadecimal"
+                  + " characters.")
+          @FieldLimits(least = 64, most = 64)
+          @Nullable String buyerSignature) {}
+
+  /** How much longer a hold token is to live. */
+  @Json
+  @ApiDoc
+  public record Extension(
+      @ApiDoc("The duration to add; defaults to the token's original lifetime.")
+          @FieldLimits(least = 1000, most = 86_400_000)
+          @Nullable Long extendMillis) {}
+
+  /** Properties of objects to change. */
+  @Json
+  @ApiDoc
+  public record ObjectsPatch(
+      @ApiDoc("One update per object.")
+          @FieldLimits(least = 1, most = Limits.OBJECTS_PER_COMMAND, later = true)
+          List<ObjectPatch> updates) {}
+
+  /** Properties of one object; what is left out stays as it is. */
+  @Json
+  @ApiDoc("Omitted fields are unchanged.")
+  public record ObjectPatch(
+      @ApiDoc("An object's label, such as Stalls-A-1.")
+          @FieldLimits(least = 1, most = CommonRequests.LABEL)
+          String label,
+      @ApiDoc("Whether it may be held and booked.") @Nullable Boolean forSale,
+      @ApiDoc("The reason for blocking it; empty to unblock.") @FieldLimits(most = 256)
+          @Nullable String blockReason,
+      @ApiDoc("The channel it belongs to; empty for none; not for areas.") @FieldLimits(most = 64)
+          @Nullable String channel,
+      @ApiDoc("An area's allotments, replacing all existing ones.") @FieldLimits(most = 64)
+          @Nullable List<Allotment> channelCapacities,
+      @ApiDoc("The organiser's own text, up to 1 KiB; empty to clear.")
+          @Nullable String extraData) {}
+
+  /** The part of an area's capacity set aside for a channel. */
+  @Json
+  @ApiDoc
+  public record Allotment(
+      @ApiDoc("The channel's key.") @FieldLimits(least = 1, most = 64) String channel,
+      @ApiDoc("The number of places.") int capacity) {}
+}

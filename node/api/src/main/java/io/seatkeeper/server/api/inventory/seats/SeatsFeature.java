@@ -1,0 +1,39 @@
+package io.seatkeeper.server.api.inventory.seats;
+
+import io.seatkeeper.server.api.inventory.salesrules.OnlineSaleGate;
+import io.seatkeeper.server.api.inventory.salesrules.PromoCodeValidator;
+import io.seatkeeper.server.api.inventory.salesrules.SaleRequestSupport;
+import io.seatkeeper.server.api.inventory.wiring.ApiContext;
+import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
+
+/** The routes that hold, book, release and read seats. */
+public final class SeatsFeature extends ApiFeature {
+  public SeatsFeature(
+      ApiContext context,
+      PromoCodeValidator codeValidator,
+      SaleRequestSupport sale,
+      OnlineSaleGate onlineSale) {
+    FreeEventGuard freeEventGuard = new FreeEventGuard(context.shards());
+    onClose(freeEventGuard::close);
+    addRoutes(new HoldEndpoints(sale, onlineSale, context.leases()).routes());
+    addRoutes(new BookingEndpoints(sale, freeEventGuard).routes());
+    addRoutes(new ReleaseEndpoints(sale).routes());
+    addRoutes(new StatusEndpoints(sale).routes());
+    addRoutes(
+        new HoldTokenEndpoints(
+                context.shards(),
+                context.events(),
+                context.dispatcher(),
+                context.leases(),
+                context.signedBuyers())
+            .routes());
+    addRoutes(
+        new HoldExtensionEndpoint(context.shards(), context.dispatcher(), context.leases())
+            .routes());
+    addRoutes(new SeatDetailsEndpoints(context.events()).routes());
+    addRoutes(new ObjectPropertyUpdateEndpoint(context.events(), context.dispatcher()).route());
+    addRoutes(new SeatAllocationEndpoint(context.events()).routes());
+    addRoutes(new WithheldSeatEndpoints(context.events(), codeValidator, context.time()).routes());
+    addRoutes(new SeatLabelLookupEndpoint(context.events()).route());
+  }
+}

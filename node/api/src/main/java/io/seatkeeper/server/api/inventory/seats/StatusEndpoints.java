@@ -1,0 +1,88 @@
+package io.seatkeeper.server.api.inventory.seats;
+
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
+
+import io.seatkeeper.core.command.Command.ChangeObjectStatus;
+import io.seatkeeper.core.outcome.Outcome.StatusChanged;
+import io.seatkeeper.server.api.inventory.context.RequestedObjects;
+import io.seatkeeper.server.api.inventory.salesrules.SaleRequest;
+import io.seatkeeper.server.api.inventory.salesrules.SaleRequestSupport;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Endpoints that set objects to free or to a custom status. */
+public final class StatusEndpoints {
+
+  private final SaleRequestSupport sale;
+
+  public StatusEndpoints(SaleRequestSupport sale) {
+    this.sale = sale;
+  }
+
+  public List<Route> routes() {
+    return List.of(
+        Route.post("/v1/events/{event}/status-changes", EVENT, SECRET)
+            .allowing(BOX_OFFICE)
+            .with(RETURNS_TOKEN)
+            .replaying(Route.Replay.BY_ENDPOINT)
+            .accepting(SeatRequests.ChangeStatus.class)
+            .returning(200, SeatResponses.StatusChanged.class)
+            .handleOnLoop(this::changeStatus),
+        Route.post("/v1/status-changes", WORKSPACE, SECRET)
+            .allowing(BOX_OFFICE)
+            .with(RETURNS_TOKEN)
+            .replaying(Route.Replay.BY_ENDPOINT)
+            .accepting(SeatRequests.ChangeStatusAcross.class)
+            .returning(200, SeatResponses.StatusChanged.class)
+            .handleOnLoop(this::changeStatusAcross));
+  }
+
+  private void changeStatus(Exchange exchange) {
+    SeatRequests.ChangeStatus body = exchange.body(SeatRequests.ChangeStatus.class);
+    changeChosen(
+        exchange,
+        RequestedObjects.of(exchange, body.objects()),
+        body.status(),
+        body.allowedPrevious(),
+        body.rejectedPrevious());
+  }
+
+  private void changeStatusAcross(Exchange exchange) {
+    SeatRequests.ChangeStatusAcross body = exchange.body(SeatRequests.ChangeStatusAcross.class);
+    changeChosen(
+        exchange,
+        RequestedObjects.across(body.selections()),
+        body.status(),
+        body.allowedPrevious(),
+        body.rejectedPrevious());
+  }
+
+  private void changeChosen(
+      Exchange exchange,
+      RequestedObjects requested,
+      String status,
+      @Nullable List<String> allowed,
+      @Nullable List<String> rejected) {
+    SaleRequest request = sale.begin(exchange, requested, null);
+    request
+        .resolveLabels(requested)
+        .submit(
+            _ ->
+                new ChangeObjectStatus(
+                    request.selections(),
+                    status,
+                    allowed == null ? List.of() : allowed,
+                    rejected == null ? List.of() : rejected),
+            reply ->
+                ApiResponse.json(
+                    200,
+                    new SeatResponses.StatusChanged(((StatusChanged) reply.outcome()).objects())));
+  }
+}

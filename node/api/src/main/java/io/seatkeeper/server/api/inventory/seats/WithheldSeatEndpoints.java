@@ -1,0 +1,173 @@
+package io.seatkeeper.server.api.inventory.seats;
+
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.server.route.RouteAccess.OPEN;
+import static io.seatkeeper.server.route.RouteAccess.TOLERANT;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+
+import io.seatkeeper.core.chart.Venue;
+import io.seatkeeper.core.command.SaleSchedule.PresaleWindow;
+import io.seatkeeper.core.command.SaleState;
+import io.seatkeeper.core.state.EventSale;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.salesrules.PresaleCode;
+import io.seatkeeper.server.api.inventory.salesrules.PromoCodeValidator;
+import io.seatkeeper.server.api.inventory.seats.SeatResponses.Kept;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.problem.Problems;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Endpoints that list the objects of an event that are reserved for others, so that maps do not
+ * offer them. They do not reveal for whom.
+ *
+ * <p>Every open map sends a request after the organiser changes something, so the response is
+ * computed at most once a second for all callers with the same access.
+ */
+public final class WithheldSeatEndpoints {
+  private static final String PATH = "/v1/events/{event}/kept";
+  private static final String NO_CHANNEL = "";
+  private static final int MAX_KNOWN = 256;
+  private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  private final TimeSource time;
+  private final EventDirectory events;
+  private final PromoCodeValidator codes;
+  private final Map<Reach, Known> known = new ConcurrentHashMap<>();
+
+  public WithheldSeatEndpoints(EventDirectory events, PromoCodeValidator codes, TimeSource time) {
+    this.time = time;
+    this.events = events;
+    this.codes = codes;
+  }
+
+  /**
+   * What some buyers may take of an event.
+   *
+   * @param channels by their keys; the empty one for what belongs to none
+   * @param codeOpens whether the code that was shown opens a presale now; null when none was
+   */
+  private record Reach(int event, Set<String> channels, @Nullable Boolean codeOpens) {}
+
+  private record Known(ApiResponse answer, long madeNanos) {}
+
+  public List<Route> routes() {
+    return List.of(
+        Route.get(PATH, EVENT, OPEN).returning(200, Kept.class).handle(this::read),
+        Route.postUnkeyed(PATH, EVENT, TOLERANT)
+            .allowing(BOX_OFFICE)
+            .accepting(SeatRequests.Means.class)
+            .returning(200, Kept.class)
+            .handle(this::readWithMeans));
+  }
+
+  private ApiResponse read(Exchange exchange) {
+    EventMetadata event = events.find(exchange);
+    return answer(event, PresaleCode.NONE, List.of()).forEverybody();
+  }
+
+  private ApiResponse readWithMeans(Exchange exchange) {
+    SeatRequests.Means means = exchange.body(SeatRequests.Means.class);
+    List<String> channels = means.channels();
+    EventMetadata event = events.find(exchange);
+    PresaleCode code = codes.presaleCode(exchange, List.of(event), means.presaleCode());
+    return answer(event, code, channels == null ? List.of() : channels);
+  }
+
+  private ApiResponse answer(EventMetadata event, PresaleCode code, List<String> channels) {
+    Reach reach = event.shard().read(view -> reach(view, event.number(), code, channels));
+    if (reach == null) {
+      throw Problems.eventUnknown(event.key()).thrown();
+    }
+    if (known.size() >= MAX_KNOWN) {
+      known.clear();
+    }
+    Known found =
+        known.compute(
+            reach,
+            (_, before) ->
+                before != null && time.nanos() - before.madeNanos() < FRESH_NANOS
+                    ? before
+                    : make(event, reach));
+    return found.answer();
+  }
+
+  /**
+   * What a buyer may take. Before the doors open, and in a pause, what will be open to everybody
+   * counts as open, unless the buyer has a presale's code.
+   */
+  private static @Nullable Reach reach(
+      ShardView view, int number, PresaleCode code, List<String> named) {
+    EventView event = view.event(number);
+    if (event == null) {
+      return null;
+    }
+    EventSale sale = event.sale();
+    Set<String> channels = new HashSet<>();
+    for (PresaleWindow window : sale.schedule().presales()) {
+      if (code.opens(window)
+          && window.fromWallMillis() <= view.wallMillis()
+          && view.wallMillis() < window.untilWallMillis()) {
+        channels.add(window.channel());
+      }
+    }
+    Boolean codeOpens = code.isGiven() ? !channels.isEmpty() : null;
+    if (channels.isEmpty() || sale.state() != SaleState.SCHEDULED) {
+      channels.add(NO_CHANNEL);
+      // Invented names would each have the whole house looked through.
+      named.stream().filter(event::hasChannel).forEach(channels::add);
+    }
+    return new Reach(number, Set.copyOf(channels), codeOpens);
+  }
+
+  private Known make(EventMetadata event, Reach reach) {
+    long now = time.nanos();
+    List<Integer> ranges =
+        event
+            .shard()
+            .read(
+                view -> {
+                  EventView seen = view.event(event.number());
+                  return seen == null ? List.of() : ranges(seen, reach.channels());
+                });
+    return new Known(ApiResponse.json(200, new Kept(ranges, reach.codeOpens())), now);
+  }
+
+  private static List<Integer> ranges(EventView event, Set<String> channels) {
+    Venue venue = event.venue();
+    List<Integer> ranges = new ArrayList<>();
+    int first = -1;
+    for (int spot = 0; spot <= venue.spotCount(); spot++) {
+      boolean kept = spot < venue.spotCount() && isKept(event, venue.objectAt(spot), channels);
+      if (kept && first < 0) {
+        first = spot;
+      } else if (!kept && first >= 0) {
+        ranges.add(first);
+        ranges.add(spot - first);
+        first = -1;
+      }
+    }
+    return ranges;
+  }
+
+  /** An area is kept where none of its places are for these channels. */
+  private static boolean isKept(EventView event, int object, Set<String> channels) {
+    return event.venue().areaOf(object) < 0
+        ? !channels.contains(event.channel(object))
+        : event.allotments(object).stream()
+            .noneMatch(part -> part.capacity() > 0 && channels.contains(part.channel()));
+  }
+}

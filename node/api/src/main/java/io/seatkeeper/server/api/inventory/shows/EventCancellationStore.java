@@ -1,0 +1,86 @@
+package io.seatkeeper.server.api.inventory.shows;
+
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore.Kept;
+import io.seatkeeper.server.api.inventory.documents.DocumentStores;
+import io.seatkeeper.server.api.inventory.shows.EventCancellationBodies.CalledOff;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.DocumentOwner.OnDeletion;
+import io.seatkeeper.server.lifecycle.DocumentOwner.OnNewDate;
+import io.seatkeeper.server.lifecycle.OnGoLive;
+import io.seatkeeper.server.problem.ProblemException;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Stores which events are cancelled. */
+public final class EventCancellationStore {
+
+  /** A show is called off even when nobody can read what was said of it: its money is due then. */
+  private static final CalledOff UNREADABLE = new CalledOff("1970-01-01T00:00:00Z", "", false);
+
+  /** Stays in memory, because a cancellation is enforced for as long as its event exists. */
+  public static final DocumentKind<CalledOff> KIND =
+      new DocumentKind<>(
+          "calledoff/",
+          CalledOff.class,
+          UNREADABLE,
+          new DocumentOwner.EventKey(OnNewDate.SKIP, OnDeletion.DELETE),
+          OnGoLive.SKIP_ENDED_EVENTS,
+          OnRestore.ROLL_BACK,
+          Archiving.NEVER,
+          QuotaClass.NORMAL);
+
+  private final DocumentStore<CalledOff> documents;
+
+  EventCancellationStore(DocumentStores stores) {
+    this.documents = stores.of(KIND);
+  }
+
+  /** What was said of a show when it was called off; null when it was not. */
+  public @Nullable CalledOff of(String workspace, String event) {
+    Kept<CalledOff> kept = documents.of(workspace, event);
+    return kept.revision() == 0 ? null : kept.record();
+  }
+
+  /** When an event was cancelled; {@link Long#MAX_VALUE} if it was not. */
+  public long wallMillis(EventMetadata event) {
+    CalledOff said = of(event.workspace(), event.key());
+    return said == null ? Long.MAX_VALUE : Instant.parse(said.at()).toEpochMilli();
+  }
+
+  /** The cancellations of all workspaces, each named by its event's key. */
+  public List<Kept<CalledOff>> all() {
+    return documents.all();
+  }
+
+  /**
+   * Calls a show off; the first word stands.
+   *
+   * @return what is kept of it
+   */
+  public CalledOff callOff(String workspace, String event, CalledOff said)
+      throws InterruptedException {
+    try {
+      documents.store(workspace, event, 0, said);
+      return said;
+    } catch (ProblemException refused) {
+      CalledOff before = of(workspace, event);
+      if (refused.problem().is(Rejection.PAPER_CHANGED) && before != null) {
+        return before;
+      }
+      throw refused;
+    }
+  }
+
+  /** How many shows were called off through this node. */
+  long stores() {
+    return documents.stores();
+  }
+}

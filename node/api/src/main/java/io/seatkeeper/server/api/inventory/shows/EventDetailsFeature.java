@@ -1,0 +1,73 @@
+package io.seatkeeper.server.api.inventory.shows;
+
+import io.seatkeeper.server.api.inventory.salesrules.OnlineSaleGate;
+import io.seatkeeper.server.api.inventory.salesrules.PromoCodeStore;
+import io.seatkeeper.server.api.inventory.wiring.ApiContext;
+import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
+import io.seatkeeper.server.lifecycle.DataKinds;
+
+/** Events' public details: time, venue and cancellation. */
+public final class EventDetailsFeature extends ApiFeature {
+  private final EventDetailsStore eventDetails;
+  private final EventSchedule eventSchedule;
+  private final EventCancellationStore cancellations;
+  private final PictureStore pictures;
+  private final OrganiserProfileStore profiles;
+  private final EventListingCache listings;
+
+  public EventDetailsFeature(
+      ApiContext context, PromoCodeStore promoCodes, OnlineSaleGate onlineSale, DataKinds kinds) {
+    eventDetails = new EventDetailsStore(context.stores().of(EventDetailsStore.KIND));
+    eventSchedule = new EventSchedule(context.catalogue(), eventDetails.papers());
+    cancellations = new EventCancellationStore(context.stores());
+    pictures = new PictureStore(context.catalogue(), context.dispatcher(), context.time());
+    profiles = new OrganiserProfileStore(context.stores().of(OrganiserProfileStore.KIND), pictures);
+    listings =
+        new EventListingCache(
+            context.catalogue(),
+            context.events(),
+            context.stores(),
+            context.time(),
+            eventDetails,
+            eventSchedule,
+            cancellations,
+            promoCodes,
+            onlineSale,
+            profiles);
+    addRoutes(new PictureEndpoints(pictures).routes());
+    addRoutes(profiles.routes());
+    schedule(
+        new UnusedPictureTask(
+                context.catalogue(),
+                context.orderIndex(),
+                context.dispatcher(),
+                context.time(),
+                kinds)
+            ::start);
+    schedule(new SaleClosingTask(context.shards(), eventSchedule, context.time())::start);
+  }
+
+  public EventDetailsStore eventDetails() {
+    return eventDetails;
+  }
+
+  public EventSchedule eventSchedule() {
+    return eventSchedule;
+  }
+
+  public EventCancellationStore cancellations() {
+    return cancellations;
+  }
+
+  public PictureStore pictures() {
+    return pictures;
+  }
+
+  public OrganiserProfileStore profiles() {
+    return profiles;
+  }
+
+  public EventListingCache listings() {
+    return listings;
+  }
+}

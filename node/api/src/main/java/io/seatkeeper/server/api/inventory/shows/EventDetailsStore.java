@@ -1,0 +1,65 @@
+package io.seatkeeper.server.api.inventory.shows;
+
+import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore.Kept;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.DocumentOwner.OnDeletion;
+import io.seatkeeper.server.lifecycle.DocumentOwner.OnNewDate;
+import io.seatkeeper.server.lifecycle.OnGoLive;
+import java.time.Instant;
+
+/**
+ * Stores the public details of events in the catalogue. They stay there when an event moves to
+ * another shard.
+ */
+public final class EventDetailsStore {
+
+  public static final DocumentKind<Show> KIND =
+      new DocumentKind<>(
+          "show/",
+          Show.class,
+          Show.NONE,
+          new DocumentOwner.EventKey(OnNewDate.CUSTOM, OnDeletion.DELETE),
+          OnGoLive.COPY,
+          OnRestore.ROLL_BACK,
+          Archiving.WITH_EVENT,
+          QuotaClass.NORMAL);
+
+  private final DocumentStore<Show> documents;
+
+  EventDetailsStore(DocumentStore<Show> documents) {
+    this.documents = documents;
+  }
+
+  public DocumentStore<Show> papers() {
+    return documents;
+  }
+
+  /** What is told of an event. */
+  public Kept<Show> of(String workspace, String event) {
+    return documents.of(workspace, event);
+  }
+
+  /** What was told of an event that is deleted, by its number. */
+  public Show ofDeleted(String workspace, int event) {
+    return documents.ofDeleted(workspace, event);
+  }
+
+  /** The same show at another time. */
+  public void copyToDate(EventMetadata event, String newKey, Instant starts)
+      throws InterruptedException {
+    Show show = of(event.workspace(), event.key()).record();
+    documents.store(
+        event.workspace(),
+        newKey,
+        PaperCommand.ANY_REVISION,
+        ShowTimeParser.of(show).moved(show, starts));
+  }
+}

@@ -1,0 +1,77 @@
+package io.seatkeeper.server.api.inventory.shows;
+
+import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
+import java.time.DateTimeException;
+import java.time.OffsetDateTime;
+import java.time.ZoneId;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The time zone of an event whose client sent only a UTC offset, so that tickets show the time as
+ * it was written and not in another zone.
+ */
+public final class OffsetTimeZone {
+  private static final int HOUR_SECONDS = 3600;
+
+  /** Some whose clocks are not whole hours from UTC. */
+  private static final List<String> BETWEEN_HOURS =
+      List.of(
+          "Asia/Kolkata",
+          "Asia/Kathmandu",
+          "Asia/Tehran",
+          "Asia/Kabul",
+          "Asia/Yangon",
+          "Australia/Adelaide",
+          "Australia/Darwin",
+          "Australia/Eucla",
+          "Australia/Lord_Howe",
+          "America/St_Johns",
+          "Pacific/Chatham",
+          "Pacific/Marquesas");
+
+  private OffsetTimeZone() {}
+
+  /**
+   * A show with its zone, as far as anybody has told it.
+   *
+   * @param scheduled the zone in which its sale was announced; empty for none
+   */
+  public static Show told(Show show, String scheduled) {
+    if (show.timeZone() != null || show.startsAt() == null) {
+      return show;
+    }
+    OffsetDateTime starts;
+    try {
+      starts = OffsetDateTime.parse(show.startsAt());
+    } catch (DateTimeException _) {
+      // Such as 24:00, which is a time, too.
+      return show;
+    }
+    int seconds = starts.getOffset().getTotalSeconds();
+    String zone;
+    if (isAt(scheduled, starts)) {
+      zone = scheduled;
+    } else if (seconds % HOUR_SECONDS == 0) {
+      zone = ofHours(seconds / HOUR_SECONDS);
+    } else {
+      zone = BETWEEN_HOURS.stream().filter(each -> isAt(each, starts)).findFirst().orElse(null);
+    }
+    return zone == null ? show : show.in(zone);
+  }
+
+  private static boolean isAt(String zone, OffsetDateTime time) {
+    return !zone.isEmpty()
+        && ZoneId.of(zone).getRules().getOffset(time.toInstant()).equals(time.getOffset());
+  }
+
+  /** These names count the other way round. */
+  private static @Nullable String ofHours(int hours) {
+    String name = "Etc/GMT" + (hours > 0 ? "-" : "+") + Math.abs(hours);
+    try {
+      return hours == 0 ? null : ZoneId.of(name).getId();
+    } catch (DateTimeException _) {
+      return null;
+    }
+  }
+}

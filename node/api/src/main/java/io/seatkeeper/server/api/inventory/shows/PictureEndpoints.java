@@ -1,0 +1,60 @@
+package io.seatkeeper.server.api.inventory.shows;
+
+import static io.seatkeeper.server.route.RouteAccess.OPEN;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.StoredPicture;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.route.Content;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+
+/** Endpoints that upload event pictures and serve them publicly. */
+public final class PictureEndpoints {
+  private final PictureStore pictures;
+
+  public PictureEndpoints(PictureStore pictures) {
+    this.pictures = pictures;
+  }
+
+  public List<Route> routes() {
+    return List.of(
+        Route.postUnkeyed("/v1/pictures", WORKSPACE, SECRET)
+            .accepting(Content.PICTURE, PictureStore.MAX_BYTES)
+            .returning(201, StoredPicture.class)
+            .handle(this::store),
+        Route.read("/v1/pictures/{picture}", WORKSPACE, OPEN)
+            .returning(200, Content.binary("image/webp"))
+            .handle(this::read));
+  }
+
+  private ApiResponse store(Exchange exchange) throws IOException, InterruptedException {
+    byte[] bytes;
+    try (InputStream body = exchange.body().open()) {
+      bytes = body.readAllBytes();
+    }
+    if (bytes.length == 0) {
+      throw Problem.of(ProblemCode.BODY_EMPTY, "The body is empty. Send a picture.").thrown();
+    }
+    String picture = pictures.store(exchange.credential().workspace(), bytes);
+    return ApiResponse.json(201, new StoredPicture(picture, bytes.length));
+  }
+
+  private ApiResponse read(Exchange exchange) {
+    String picture = exchange.param("picture");
+    Bytes bytes = pictures.bytes(picture);
+    if (bytes == null) {
+      throw Problem.of(ProblemCode.PATH_UNKNOWN, "There is no such picture.").thrown();
+    }
+    return ApiResponse.of(200, PictureStore.typeOf(picture), bytes.toArray())
+        .with("cache-control", "public, max-age=31536000, immutable")
+        .with("content-security-policy", "default-src 'none'");
+  }
+}

@@ -1,0 +1,82 @@
+package io.seatkeeper.server.api.inventory.shows;
+
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A picture's size in pixels, read from its header. Browsers need memory for every pixel, however
+ * small the file.
+ */
+record PictureSize(int width, int height) {
+  /** About a hundred megabytes in a phone's memory. */
+  private static final long MAX_POINTS = 25_000_000;
+
+  private static final int VP8_BITS = 0x3FFF;
+
+  boolean isTooLarge() {
+    return (long) width * height > MAX_POINTS;
+  }
+
+  @Override
+  public String toString() {
+    return String.format(Locale.ROOT, "%,d × %,d", width, height);
+  }
+
+  /** Null where a PNG does not say it. */
+  static @Nullable PictureSize ofPng(byte[] bytes) {
+    return bytes.length < 24 ? null : new PictureSize(big(bytes).getInt(16), big(bytes).getInt(20));
+  }
+
+  /** Null where a JPEG does not say it: it stands in the first frame's head. */
+  static @Nullable PictureSize ofJpeg(byte[] bytes) {
+    int at = 2;
+    while (at + 9 <= bytes.length) {
+      int marker = bytes[at + 1] & 0xFF;
+      if ((bytes[at] & 0xFF) != 0xFF) {
+        return null;
+      }
+      if (marker == 0xFF) {
+        at++;
+      } else if (isFrame(marker)) {
+        return new PictureSize(
+            big(bytes).getShort(at + 7) & 0xFFFF, big(bytes).getShort(at + 5) & 0xFFFF);
+      } else {
+        at += 2 + (isAlone(marker) ? 0 : big(bytes).getShort(at + 2) & 0xFFFF);
+      }
+    }
+    return null;
+  }
+
+  /** Null where a WebP does not say it. */
+  static @Nullable PictureSize ofWebp(byte[] bytes) {
+    if (bytes.length < 30) {
+      return null;
+    }
+    ByteBuffer little = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
+    return switch (bytes[15]) {
+      case 'X' ->
+          new PictureSize(1 + (little.getInt(24) & 0xFFFFFF), 1 + (little.getInt(26) >>> 8));
+      case 'L' -> {
+        int sizes = little.getInt(21);
+        yield new PictureSize(1 + (sizes & VP8_BITS), 1 + (sizes >>> 14 & VP8_BITS));
+      }
+      default -> new PictureSize(little.getShort(26) & VP8_BITS, little.getShort(28) & VP8_BITS);
+    };
+  }
+
+  private static ByteBuffer big(byte[] bytes) {
+    return ByteBuffer.wrap(bytes);
+  }
+
+  /** Whether a picture's frame begins; three markers of the same range tell of other things. */
+  private static boolean isFrame(int marker) {
+    return marker >= 0xC0 && marker <= 0xCF && marker != 0xC4 && marker != 0xC8 && marker != 0xCC;
+  }
+
+  /** Whether no length follows. */
+  private static boolean isAlone(int marker) {
+    return marker == 0x01 || (marker >= 0xD0 && marker <= 0xD8);
+  }
+}

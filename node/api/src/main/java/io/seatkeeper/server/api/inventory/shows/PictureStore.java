@@ -1,0 +1,180 @@
+package io.seatkeeper.server.api.inventory.shows;
+
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.state.ArchivedDocuments;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.StoredDocument;
+import io.seatkeeper.core.workspace.WorkspaceView;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.auth.WorkspaceKeys;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.OnGoLive;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores event pictures under content-derived names, so duplicates are stored once and browser
+ * caches never go stale. A picture arrives through the log, and is archived within a minute.
+ */
+public final class PictureStore {
+
+  public static final DocumentKind<Bytes> KIND =
+      new DocumentKind<>(
+          "picture/",
+          Bytes.class,
+          Bytes.EMPTY,
+          new DocumentOwner.Workspace(),
+          OnGoLive.COPY,
+          OnRestore.ROLL_BACK,
+          Archiving.IMMEDIATELY,
+          QuotaClass.BULKY);
+
+  /** The largest picture: the pages scale theirs down to a third of this. */
+  static final int MAX_BYTES = 1 << 20;
+
+  static final Pattern NAME = Pattern.compile("[0-9a-f]{32}\\.(jpeg|png|webp)");
+  private static final int NAME_BYTES = 16;
+
+  /** Uploading an older picture stores it again, which restarts its time until removal. */
+  private static final long FRESH_MILLIS = Duration.ofHours(1).toMillis();
+
+  private final Shard catalogue;
+  private final CommandDispatcher dispatcher;
+  private final TimeSource time;
+
+  PictureStore(Shard catalogue, CommandDispatcher dispatcher, TimeSource time) {
+    this.catalogue = catalogue;
+    this.dispatcher = dispatcher;
+    this.time = time;
+  }
+
+  /** What a picture's bytes say that they are. */
+  private enum Kind {
+    JPEG,
+    PNG,
+    WEBP;
+
+    static @Nullable Kind of(byte[] bytes) {
+      if (begins(bytes, 0, 0xFF, 0xD8, 0xFF)) {
+        return JPEG;
+      }
+      if (begins(bytes, 0, 0x89, 'P', 'N', 'G')) {
+        return PNG;
+      }
+      return begins(bytes, 0, 'R', 'I', 'F', 'F') && begins(bytes, 8, 'W', 'E', 'B', 'P')
+          ? WEBP
+          : null;
+    }
+
+    @Nullable PictureSize size(byte[] bytes) {
+      return switch (this) {
+        case JPEG -> PictureSize.ofJpeg(bytes);
+        case PNG -> PictureSize.ofPng(bytes);
+        case WEBP -> PictureSize.ofWebp(bytes);
+      };
+    }
+
+    private static boolean begins(byte[] bytes, int at, int... values) {
+      boolean same = bytes.length >= at + values.length;
+      for (int value = 0; same && value < values.length; value++) {
+        same = (bytes[at + value] & 0xFF) == values[value];
+      }
+      return same;
+    }
+  }
+
+  /**
+   * Keeps a picture, and gives it its name.
+   *
+   * @throws io.seatkeeper.server.problem.ProblemException when it is none
+   */
+  String store(String workspace, byte[] bytes) throws InterruptedException {
+    Kind kind = Kind.of(bytes);
+    if (kind == null) {
+      throw Problem.of(
+              ProblemCode.VALUE_INVALID,
+              "This is not a JPEG, PNG or WebP picture. Save it in one of these formats.")
+          .thrown();
+    }
+    PictureSize size = kind.size(bytes);
+    if (size != null && size.isTooLarge()) {
+      throw Problem.of(
+              ProblemCode.VALUE_INVALID,
+              "This picture has "
+                  + size
+                  + " pixels, more than a phone can display. Make it smaller: a width of 2,000"
+                  + " pixels is enough.")
+          .thrown();
+    }
+    String hash = HexFormat.of().formatHex(WorkspaceKeys.sha256().digest(bytes), 0, NAME_BYTES);
+    String picture = hash + "." + kind.name().toLowerCase(Locale.ROOT);
+    StoredDocument stored = catalogue.read(view -> view.paper(workspace, KIND.prefix() + picture));
+    if (stored == null || time.millis() - stored.storedWallMillis() > FRESH_MILLIS) {
+      dispatcher.submit(
+          catalogue,
+          Request.unkeyed(
+              new StorePaper(
+                  workspace,
+                  KIND.prefix() + picture,
+                  StorePaper.ANY_REVISION,
+                  Bytes.copyOf(bytes))));
+    }
+    return picture;
+  }
+
+  /** Whether a workspace has a picture. */
+  public boolean has(String workspace, String picture) {
+    return NAME.matcher(picture).matches()
+        && catalogue.read(view -> names(view, workspace, picture).contains(picture));
+  }
+
+  /** The names of a workspace's pictures that begin with a text. Reads no file. */
+  static Set<String> names(ShardView view, String workspace, String beginning) {
+    return Stream.concat(
+            view.indexes().residentDocuments(workspace, KIND.prefix() + beginning).stream()
+                .map(document -> KIND.stripPrefix(document.name())),
+            view.indexes().documentArchives(workspace, KIND.prefix() + beginning).stream()
+                .map(ArchivedDocuments::subject))
+        .collect(Collectors.toSet());
+  }
+
+  /** A picture's bytes, whoever has it; null when nobody does. */
+  @Nullable Bytes bytes(String picture) {
+    StoredDocument found =
+        NAME.matcher(picture).matches()
+            ? catalogue.read(
+                view -> {
+                  for (WorkspaceView workspace : view.workspaces()) {
+                    StoredDocument document =
+                        view.paper(workspace.workspace(), KIND.prefix() + picture);
+                    if (document != null) {
+                      return document;
+                    }
+                  }
+                  return null;
+                })
+            : null;
+    return found == null ? null : found.bytes();
+  }
+
+  /** The type of a picture by its name. */
+  static String typeOf(String picture) {
+    return "image/" + picture.substring(picture.indexOf('.') + 1);
+  }
+}

@@ -1,0 +1,57 @@
+package io.seatkeeper.server.api.inventory.shows;
+
+import io.avaje.jsonb.Json;
+import io.seatkeeper.server.json.ApiDoc;
+import io.seatkeeper.server.json.FieldLimits;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.OnGoLive;
+import org.jspecify.annotations.Nullable;
+
+/** The request bodies for the seller's details. */
+public final class SellerRequests {
+
+  public static final DocumentKind<Seller> SELLER =
+      new DocumentKind<>(
+          "seller/",
+          Seller.class,
+          Seller.NONE,
+          new DocumentOwner.Workspace(),
+          OnGoLive.COPY,
+          OnRestore.ROLL_BACK,
+          Archiving.NEVER,
+          QuotaClass.NORMAL);
+
+  private SellerRequests() {}
+
+  /** From whom buyers buy. */
+  @Json
+  @ApiDoc("The seller's details, shown to buyers before they pay. All fields are optional.")
+  public record Seller(
+      @ApiDoc("The company or person.") @FieldLimits(most = EventDetailsBodies.LINE)
+          @Nullable String name,
+      @ApiDoc("The URL of the terms of sale, with https://.")
+          @FieldLimits(most = EventDetailsBodies.ADDRESS)
+          @Nullable String terms,
+      @ApiDoc("The URL of the privacy policy, with https://.")
+          @FieldLimits(most = EventDetailsBodies.ADDRESS)
+          @Nullable String privacy,
+      @ApiDoc("The URL of the legal notice, with https://.")
+          @FieldLimits(most = EventDetailsBodies.ADDRESS)
+          @Nullable String imprint,
+      @ApiDoc("Street, town and country, on separate lines. Printed on receipts.")
+          @FieldLimits(most = 400)
+          @Nullable String address,
+      @ApiDoc("The seller's tax number, for receipts.") @FieldLimits(most = 40)
+          @Nullable String taxNumber,
+      @ApiDoc("The VAT number, for receipts.") @FieldLimits(most = 40) @Nullable String vatNumber,
+      @ApiDoc("An email address or phone number for buyers' questions.")
+          @FieldLimits(most = EventDetailsBodies.LINE)
+          @Nullable String contact) {
+    /** Nothing is said. */
+    public static final Seller NONE = new Seller(null, null, null, null, null, null, null, null);
+  }
+}

@@ -1,0 +1,79 @@
+package io.seatkeeper.server.api.inventory.shows;
+
+import io.seatkeeper.server.api.inventory.salesrules.SaleBodies;
+import io.seatkeeper.server.api.inventory.salesrules.SaleScheduleBuilder;
+import io.seatkeeper.server.problem.Problems;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import org.jspecify.annotations.Nullable;
+
+/** Parses an event's times from a request. */
+public record ShowTimeParser(
+    @Nullable Instant starts,
+    @Nullable Instant ends,
+    @Nullable Instant doors,
+    @Nullable Instant saleEnds,
+    ZoneId zone) {
+
+  /**
+   * The times of a show.
+   *
+   * @throws io.seatkeeper.server.problem.ProblemException when one is none, or they are in no order
+   */
+  public static ShowTimeParser of(EventDetailsBodies.Show show) {
+    ShowTimeParser parser =
+        new ShowTimeParser(
+            instant(show.startsAt(), "/startsAt"),
+            instant(show.endsAt(), "/endsAt"),
+            instant(show.doorsAt(), "/doorsAt"),
+            instant(show.saleEndsAt(), "/saleEndsAt"),
+            ZoneId.of(
+                SaleScheduleBuilder.timeZone(show.timeZone()).isEmpty()
+                    ? SaleBodies.UTC
+                    : String.valueOf(show.timeZone())));
+    if (parser.starts != null && parser.ends != null && parser.ends.isBefore(parser.starts)) {
+      throw Problems.invalidValue("/endsAt", "The event must not end before it starts.");
+    }
+    if (parser.starts != null && parser.doors != null && parser.doors.isAfter(parser.starts)) {
+      throw Problems.invalidValue("/doorsAt", "The doors must not open after the event starts.");
+    }
+    return parser;
+  }
+
+  private static @Nullable Instant instant(@Nullable String time, String place) {
+    return time == null ? null : Instant.ofEpochMilli(SaleScheduleBuilder.millis(time, place));
+  }
+
+  /**
+   * The same show on another date: what is told of a date moves with it, by the clocks of its
+   * venue.
+   */
+  public EventDetailsBodies.Show moved(EventDetailsBodies.Show show, Instant to) {
+    return show.at(to.toString(), at(ends, to), at(doors, to), show.timeZone(), at(saleEnds, to));
+  }
+
+  /** When something is for another date that is told of this one; the same where this has none. */
+  public @Nullable String moved(@Nullable String time, Instant to) {
+    String moved = time == null ? null : at(Instant.parse(time), to);
+    return moved == null ? time : moved;
+  }
+
+  private @Nullable String at(@Nullable Instant time, Instant to) {
+    if (time == null || starts == null) {
+      return null;
+    }
+    try {
+      Duration after = Duration.between(local(starts), local(time));
+      return local(to).plus(after).atZone(zone).toInstant().toString();
+    } catch (DateTimeException _) {
+      return null;
+    }
+  }
+
+  private LocalDateTime local(Instant time) {
+    return LocalDateTime.ofInstant(time, zone);
+  }
+}

@@ -1,0 +1,154 @@
+package io.seatkeeper.server.api.inventory.shows;
+
+import static io.seatkeeper.server.api.inventory.context.CommandDispatcher.allowRejection;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.RemovePaper;
+import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.StoredDocument;
+import io.seatkeeper.core.workspace.WorkspaceView;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore;
+import io.seatkeeper.server.api.inventory.index.DocumentProjection;
+import io.seatkeeper.server.api.inventory.index.OrderIndex;
+import io.seatkeeper.server.lifecycle.DataKinds;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.scheduling.PeriodicTask;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+
+/**
+ * Removes the pictures that no document names, such as replaced posters and those of purged events.
+ * Runs on the catalogue's leader.
+ */
+final class UnusedPictureTask {
+  /** An upload comes before the request that uses it. */
+  private static final Duration GRACE = Duration.ofDays(1);
+
+  private static final long EVERY_MILLIS = Duration.ofHours(1).toMillis();
+
+  /** The pictures that are in memory at a time. */
+  private static final int BATCH = 16;
+
+  private final Shard catalogue;
+  private final CommandDispatcher dispatcher;
+  private final TimeSource time;
+  private final OrderIndex index;
+  private final List<DocumentKind<?>> binary;
+
+  UnusedPictureTask(
+      Shard catalogue,
+      OrderIndex index,
+      CommandDispatcher dispatcher,
+      TimeSource time,
+      DataKinds kinds) {
+    // The documents of deleted events are still JSON.
+    this.binary =
+        kinds.filter(kind -> kind.type() == Bytes.class && !kind.equals(DocumentStore.DELETED));
+    this.catalogue = catalogue;
+    this.dispatcher = dispatcher;
+    this.time = time;
+    this.index = index;
+    // Event details are the only archived documents that name pictures.
+    index.add(
+        new DocumentProjection(
+            EventDetailsStore.KIND.prefix(),
+            """
+            CREATE TABLE posters (
+              document_id INTEGER REFERENCES documents ON DELETE CASCADE,
+              workspace TEXT, picture TEXT, PRIMARY KEY (document_id, picture)) WITHOUT ROWID;
+            """,
+            (sql, id, _, document) -> {
+              for (String picture : namedIn(document).distinct().toList()) {
+                sql.update(
+                    "INSERT INTO posters VALUES (?, ?, ?)", id, document.workspace(), picture);
+              }
+            }));
+  }
+
+  ScheduledTask start(Scheduler scheduler) {
+    return PeriodicTask.every(scheduler, EVERY_MILLIS, "unused-pictures", this::run);
+  }
+
+  private void run() throws InterruptedException {
+    if (catalogue.isLedHere()) {
+      for (WorkspaceView workspace : catalogue.read(ShardView::workspaces)) {
+        clean(workspace.workspace());
+      }
+    }
+  }
+
+  private void clean(String workspace) throws InterruptedException {
+    long uploadedBefore = time.millis() - GRACE.toMillis();
+    Set<String> stored = catalogue.read(view -> PictureStore.names(view, workspace, ""));
+    Set<String> used = stored.isEmpty() ? Set.of() : used(workspace);
+    // The details in a damaged archive may name any of them.
+    if (catalogue.damagedArchives() > 0) {
+      return;
+    }
+    List<String> candidates = stored.stream().filter(name -> !used.contains(name)).toList();
+    for (List<String> batch : candidates.stream().gather(Gatherers.windowFixed(BATCH)).toList()) {
+      remove(
+          workspace,
+          batch.stream()
+              .map(name -> PictureStore.KIND.prefix() + name)
+              .flatMap(
+                  name -> Stream.ofNullable(catalogue.read(view -> view.paper(workspace, name))))
+              .filter(picture -> picture.storedWallMillis() < uploadedBefore)
+              .toList());
+    }
+  }
+
+  private void remove(String workspace, List<StoredDocument> unused) throws InterruptedException {
+    for (StoredDocument picture : unused) {
+      // Refused if it was uploaded again meanwhile.
+      send(new RemovePaper(workspace, picture.name(), picture.revision()));
+    }
+    // An event may have been saved with one of them since the search.
+    Set<String> usedNow = unused.isEmpty() ? Set.of() : used(workspace);
+    for (StoredDocument picture : unused) {
+      if (usedNow.contains(PictureStore.KIND.stripPrefix(picture.name()))) {
+        send(new StorePaper(workspace, picture.name(), 0, picture.bytes()));
+      }
+    }
+  }
+
+  /** The pictures that a workspace's documents name. */
+  private Set<String> used(String workspace) {
+    Set<String> used =
+        new HashSet<>(
+            index.query(
+                sql ->
+                    sql.list(
+                        "SELECT DISTINCT picture FROM posters WHERE workspace = ?",
+                        row -> row.getString(1),
+                        workspace)));
+    catalogue.read(view -> view.indexes().residentDocuments(workspace, "")).stream()
+        .filter(document -> binary.stream().noneMatch(kind -> kind.matches(document.name())))
+        .flatMap(UnusedPictureTask::namedIn)
+        .forEach(used::add);
+    return used;
+  }
+
+  private static Stream<String> namedIn(StoredDocument document) {
+    String text = new String(document.bytes().toArray(), ISO_8859_1);
+    return PictureStore.NAME.matcher(text).results().map(MatchResult::group);
+  }
+
+  private void send(Command command) throws InterruptedException {
+    var _ = allowRejection(() -> dispatcher.submit(catalogue, Request.unkeyed(command)));
+  }
+}

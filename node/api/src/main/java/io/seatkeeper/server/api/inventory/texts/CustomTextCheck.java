@@ -1,0 +1,88 @@
+package io.seatkeeper.server.api.inventory.texts;
+
+import static java.util.stream.Collectors.toCollection;
+
+import io.seatkeeper.server.api.inventory.texts.TextRequests.Wording;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.ticketing.page.TranslationFiles;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Checks that a custom text can replace the built-in one wherever that is used. */
+final class CustomTextCheck {
+  private static final Pattern PLACE = Pattern.compile("\\{\\w+}");
+  private static final String ONE = "one";
+  private static final String OTHER = "other";
+
+  private CustomTextCheck() {}
+
+  /** A wording by its plural forms. */
+  static Map<String, String> forms(Wording wording) {
+    Map<String, String> forms = new LinkedHashMap<>();
+    put(forms, TranslationFiles.ONLY, wording.text());
+    put(forms, ONE, wording.one());
+    put(forms, OTHER, wording.other());
+    return forms;
+  }
+
+  private static void put(Map<String, String> forms, String form, @Nullable String text) {
+    if (text != null) {
+      forms.put(form, text);
+    }
+  }
+
+  /** The same the other way round. */
+  static Wording wording(Map<String, String> forms) {
+    return new Wording(forms.get(TranslationFiles.ONLY), forms.get(ONE), forms.get(OTHER));
+  }
+
+  /**
+   * Refuses a wording that has other forms than ours, or other places to fill in.
+   *
+   * @throws io.seatkeeper.server.problem.ProblemException when it does
+   */
+  static void check(Wording own, Map<String, String> original) {
+    Map<String, String> forms = forms(own);
+    if (!forms.keySet().equals(original.keySet())) {
+      throw refused(
+          original.containsKey(TranslationFiles.ONLY)
+              ? "This text has no plural forms. Send it as \"text\", without \"one\" and \"other\"."
+              : "This text has singular and plural forms. Send \"one\" and \"other\", without"
+                  + " \"text\".");
+    }
+    if (forms.values().stream().anyMatch(String::isBlank)) {
+      throw refused(
+          "The text must not be blank. To restore the original, delete your custom text.");
+    }
+    Set<String> known = places(original);
+    for (String place : places(forms)) {
+      if (!known.contains(place)) {
+        throw refused(
+            "Unknown placeholder "
+                + place
+                + ". "
+                + (known.isEmpty()
+                    ? "Write this text without braces."
+                    : "This text supports " + String.join(", ", known) + "."));
+      }
+    }
+  }
+
+  private static Set<String> places(Map<String, String> forms) {
+    return PLACE
+        .matcher(String.join("\n", forms.values()))
+        .results()
+        .map(MatchResult::group)
+        .collect(toCollection(TreeSet::new));
+  }
+
+  private static RuntimeException refused(String detail) {
+    return Problem.of(ProblemCode.VALUE_INVALID, detail).thrown();
+  }
+}

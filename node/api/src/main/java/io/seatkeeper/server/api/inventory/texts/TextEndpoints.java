@@ -1,0 +1,113 @@
+package io.seatkeeper.server.api.inventory.texts;
+
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+
+import io.seatkeeper.server.api.inventory.texts.TextRequests.PageText;
+import io.seatkeeper.server.api.inventory.texts.TextRequests.PageTextItems;
+import io.seatkeeper.server.api.inventory.texts.TextRequests.Wording;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.text.Languages;
+import io.seatkeeper.server.ticketing.page.PageTexts;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import org.jspecify.annotations.Nullable;
+
+/** Endpoints that list the texts of the buyers' pages and let an organiser override them. */
+public final class TextEndpoints {
+  private static final String PATH = "/v1/texts/{language}/{text}";
+
+  private final CustomTextStore store;
+
+  public TextEndpoints(CustomTextStore store) {
+    this.store = store;
+  }
+
+  public List<Route> routes() {
+    return List.of(
+        Route.read("/v1/texts/{language}", WORKSPACE, SECRET)
+            .allowing(READER, BOX_OFFICE)
+            .returning(200, PageTextItems.class)
+            .handle(this::list),
+        Route.put(PATH, WORKSPACE, SECRET)
+            .accepting(Wording.class)
+            .returning(200, PageText.class)
+            .handle(this::word),
+        Route.delete(PATH, WORKSPACE, SECRET).returning(204).handle(this::forget));
+  }
+
+  private ApiResponse list(Exchange exchange) {
+    String language = exchange.param("language");
+    NavigableMap<String, Map<String, String>> originals = originals(language);
+    NavigableMap<String, Wording> own = store.own(exchange.credential().workspace(), language);
+    return ApiResponse.json(
+        200,
+        new PageTextItems(
+            language,
+            originals.entrySet().stream()
+                .map(
+                    text ->
+                        new PageText(
+                            text.getKey(),
+                            CustomTextCheck.wording(text.getValue()),
+                            own.get(text.getKey())))
+                .toList()));
+  }
+
+  private ApiResponse word(Exchange exchange) throws InterruptedException {
+    Wording wording = exchange.body(Wording.class);
+    Map<String, String> original = original(exchange);
+    CustomTextCheck.check(wording, original);
+    keep(exchange, wording);
+    return ApiResponse.json(
+        200, new PageText(exchange.param("text"), CustomTextCheck.wording(original), wording));
+  }
+
+  private ApiResponse forget(Exchange exchange) throws InterruptedException {
+    original(exchange);
+    keep(exchange, null);
+    return ApiResponse.empty(204);
+  }
+
+  private void keep(Exchange exchange, @Nullable Wording wording) throws InterruptedException {
+    store.word(
+        exchange.credential().workspace(),
+        exchange.param("language"),
+        exchange.param("text"),
+        wording);
+  }
+
+  private static Map<String, String> original(Exchange exchange) {
+    String language = exchange.param("language");
+    String name = exchange.param("text");
+    Map<String, String> original = originals(language).get(name);
+    if (original == null) {
+      throw Problem.of(
+              ProblemCode.PATH_UNKNOWN,
+              "The pages have no text " + name + ". GET /v1/texts/" + language + " lists them.")
+          .thrown();
+    }
+    return original;
+  }
+
+  private static NavigableMap<String, Map<String, String>> originals(String language) {
+    if (!Languages.SUPPORTED.contains(language)) {
+      throw Problem.of(
+              ProblemCode.PATH_UNKNOWN,
+              "The pages are not available in "
+                  + language
+                  + ". Supported languages are "
+                  + String.join(", ", Languages.SUPPORTED)
+                  + ".")
+          .thrown();
+    }
+    return PageTexts.forBuyers(language);
+  }
+}

@@ -1,0 +1,45 @@
+package io.seatkeeper.server.api.inventory.texts;
+
+import io.avaje.jsonb.Json;
+import io.seatkeeper.server.json.ApiDoc;
+import io.seatkeeper.server.json.FieldLimits;
+import io.seatkeeper.server.json.ResponseSchema;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The request and response bodies of custom page texts. */
+public final class TextRequests {
+  static final int LONGEST = 2000;
+
+  private TextRequests() {}
+
+  /** How something is said. */
+  @Json
+  @ApiDoc("Either `text`, or `one` and `other` if the text has singular and plural forms.")
+  public record Wording(
+      @ApiDoc("The text.") @FieldLimits(least = 1, most = LONGEST) @Nullable String text,
+      @ApiDoc("The singular form.") @FieldLimits(least = 1, most = LONGEST) @Nullable String one,
+      @ApiDoc("The form for any other number.") @FieldLimits(least = 1, most = LONGEST)
+          @Nullable String other) {}
+
+  /** A text of the pages, and what the organiser says instead. */
+  @Json
+  @ResponseSchema
+  public record PageText(
+      @ApiDoc("The text's name.") String name, Wording original, @Nullable Wording own) {}
+
+  /** All texts of a language. */
+  @Json
+  @ResponseSchema
+  public record PageTextItems(
+      @ApiDoc("The two-letter language code.") String language,
+      @ApiDoc("All texts, sorted by name.") List<PageText> items) {}
+
+  /** An organiser's own texts in one language, as they are kept. */
+  @Json
+  public record OwnTexts(List<OwnText> texts) {}
+
+  /** One of them. */
+  @Json
+  public record OwnText(String name, Wording wording) {}
+}

@@ -1,0 +1,257 @@
+package io.seatkeeper.server.api.inventory.waitingroom;
+
+import io.avaje.jsonb.Json;
+import io.seatkeeper.core.chart.Category;
+import io.seatkeeper.core.command.Prices;
+import io.seatkeeper.core.command.Prices.Price;
+import io.seatkeeper.core.command.SaleState;
+import io.seatkeeper.core.command.WaitingRoomSettings;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.WaitingRoomView;
+import io.seatkeeper.core.waitingroom.DrawSeedChain;
+import io.seatkeeper.core.waitingroom.QueueDraw;
+import io.seatkeeper.server.api.inventory.salesrules.TierAvailability;
+import io.seatkeeper.server.json.ApiDoc;
+import io.seatkeeper.server.json.Base64Url;
+import io.seatkeeper.server.json.FieldLimits;
+import io.seatkeeper.server.json.ResponseSchema;
+import io.seatkeeper.server.ticketing.waitingroom.ProofOfWork;
+import io.seatkeeper.server.ticketing.waitingroom.QueueSpeedEstimator;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+
+/** The public status of an event's queue, which is the same for every caller. */
+public final class QueueBodies {
+  private static final int MAX_RANGES = 20;
+
+  private QueueBodies() {}
+
+  /** The line. */
+  @Json
+  @ResponseSchema
+  record Line(
+      @ApiDoc(
+              "soon: the queue is not open yet. open: people who join now enter a draw. drawn: the"
+                  + " sale opens soon.")
+          @FieldLimits(
+              words = {
+                "off",
+                "soon",
+                "open",
+                "drawing",
+                "drawn",
+                "moving",
+                "paused",
+                "sold-out",
+                "over"
+              })
+          String state,
+      @ApiDoc("How many people have joined.") long people,
+      @ApiDoc("Everyone with a queue position below this number may enter.") long called,
+      @ApiDoc("Time until the queue opens.") @Nullable Long opensInMillis,
+      @ApiDoc("Time until the draw closes.") @Nullable Long drawInMillis,
+      @ApiDoc("Time until the sale opens.") @Nullable Long doorsInMillis,
+      @ApiDoc(
+              "The proof of work needed to join. Find as many numbers as answers specifies, such"
+                  + " that for each, the SHA-256 of value, slip, its index (one byte) and the"
+                  + " number (8 bytes) begins with the given number of zero bits.")
+          @Nullable PuzzleToSolve puzzle,
+      @ApiDoc("Present once the draw has closed. Later batches were not in it.")
+          @Nullable Draw draw,
+      @ApiDoc("The range of people admitted per minute.") QueueSpeedEstimator.@Nullable Range pace,
+      @ApiDoc("Places available to everyone.") long free,
+      String currency,
+      @ApiDoc("Available places by category; empty if there are more than 20 categories.")
+          List<Left> left,
+      @ApiDoc("Places that are held or being paid for, and may become available again.") long held,
+      @ApiDoc("The event's name.") String name,
+      @ApiDoc("Additional draws for those who joined after the sale was postponed.")
+          @Nullable List<Draw> laterDraws,
+      @ApiDoc("The organiser's message to everyone waiting.") @Nullable String message,
+      @ApiDoc("The organiser's cancellation message, if the event is cancelled; may be empty.")
+          @Nullable String calledOff,
+      @ApiDoc("Whether a presale is running or upcoming. Its code bypasses the queue.")
+          boolean presale,
+      @ApiDoc(
+              value = "The registration methods; absent if anyone may join.",
+              each = "mail, phone or code.")
+          @Nullable List<String> registration) {}
+
+  /**
+   * What is kept of an event beside its sale.
+   *
+   * @param hidden the ticket types that not everybody may see
+   * @param calledOff null while the show takes place
+   */
+  record Beside(List<String> hidden, QueueSupplementalSettings notes, @Nullable String calledOff) {}
+
+  /** A proof of work. */
+  @Json
+  record PuzzleToSolve(String value, int bits, int answers) {}
+
+  /** A draw. */
+  @Json
+  record Draw(
+      @ApiDoc("How many people were in the draw.") long people,
+      @ApiDoc("People in later batches queue behind.") int batches,
+      @ApiDoc("The SHA-256 of all entries in the draw, in hexadecimal.") String line,
+      @ApiDoc("The seed, in hexadecimal; absent until it has been computed.") @Nullable String seed,
+      @ApiDoc("People in earlier batches are ahead in the queue.") int firstBatch,
+      @ApiDoc("How many people are ahead of everyone in this draw.") long before) {}
+
+  /** Places of a category. */
+  @Json
+  record Left(
+      String category,
+      @ApiDoc("The lowest price, in minor units.") @Nullable Long price,
+      long free,
+      @ApiDoc("What one ticket at the lowest price costs with all fees, in minor units.")
+          @Nullable Long priceWithFees) {}
+
+  /**
+   * The line of an event as it stands.
+   *
+   * @param pace says how fast it moves, now that so many are called; null while that is not known
+   */
+  static Line of(
+      EventView event,
+      Beside beside,
+      long nowMillis,
+      LongFunction<QueueSpeedEstimator.@Nullable Range> pace) {
+    WaitingRoomView room = event.room();
+    if (room == null || !room.plan().on()) {
+      return new Line(
+          "off",
+          0,
+          0,
+          null,
+          null,
+          null,
+          null,
+          null,
+          null,
+          event.freeToAll(),
+          "",
+          List.of(),
+          event.counts().held(),
+          event.name(),
+          null,
+          null,
+          beside.calledOff(),
+          false,
+          null);
+    }
+    long doorsAt = event.sale().opensAtWallMillis();
+    long free = event.freeToAll();
+    WaitingRoomSettings settings = room.plan();
+    List<Draw> draws =
+        room.draws().stream().filter(QueueDraw::closed).map(draw -> draw(draw, room)).toList();
+    QueueSupplementalSettings notes = beside.notes();
+    return new Line(
+        beside.calledOff() == null ? state(event, room, nowMillis, free) : "over",
+        room.people(),
+        room.called(),
+        until(doorsAt, settings.opensBeforeMillis(), nowMillis),
+        room.draw().closed() ? null : until(doorsAt, settings.drawBeforeMillis(), nowMillis),
+        until(doorsAt, 0, nowMillis),
+        settings.puzzleBits() == 0 ? null : puzzle(settings),
+        draws.isEmpty() ? null : draws.getFirst(),
+        pace.apply(room.called()),
+        free,
+        event.prices().currency(),
+        left(event, TierAvailability.of(event, nowMillis).advertised(beside.hidden())),
+        event.counts().held(),
+        event.name(),
+        draws.size() < 2 ? null : draws.subList(1, draws.size()),
+        notes.message().isEmpty() ? null : notes.message(),
+        beside.calledOff(),
+        event.sale().schedule().presales().stream()
+            .anyMatch(window -> window.untilWallMillis() > nowMillis),
+        notes.ways().isEmpty() ? null : notes.ways());
+  }
+
+  /**
+   * Where the line stands: {@code soon}, {@code open} to who joins, {@code drawing}, {@code drawn}
+   * until the doors open, {@code moving}, {@code paused}, {@code sold-out} or {@code over}.
+   */
+  private static String state(EventView event, WaitingRoomView room, long nowMillis, long free) {
+    SaleState sale = event.sale().state();
+    if (sale == SaleState.CLOSED) {
+      return "over";
+    }
+    if (sale == SaleState.DRAFT) {
+      return "soon";
+    }
+    if (sale == SaleState.PAUSED || event.sale().stopped()) {
+      return "paused";
+    }
+    if (until(event.sale().opensAtWallMillis(), room.plan().opensBeforeMillis(), nowMillis)
+        != null) {
+      return "soon";
+    }
+    if (!room.draw().closed()) {
+      return "open";
+    }
+    if (!room.isDrawn()) {
+      return "drawing";
+    }
+    if (sale == SaleState.SCHEDULED) {
+      return "drawn";
+    }
+    return free == 0 ? "sold-out" : room.rule().paused() ? "paused" : "moving";
+  }
+
+  private static @Nullable Long until(long doorsAt, long beforeMillis, long nowMillis) {
+    return doorsAt == Long.MAX_VALUE || doorsAt - beforeMillis <= nowMillis
+        ? null
+        : Long.valueOf(doorsAt - beforeMillis - nowMillis);
+  }
+
+  private static PuzzleToSolve puzzle(WaitingRoomSettings settings) {
+    return new PuzzleToSolve(
+        Base64Url.of(settings.puzzle()), settings.puzzleBits(), ProofOfWork.ANSWERS);
+  }
+
+  private static Draw draw(QueueDraw draw, WaitingRoomView room) {
+    byte[] milestones = draw.milestones().toArray();
+    return new Draw(
+        draw.people(),
+        draw.batches(),
+        draw.line().toString(),
+        milestones.length == 0 ? null : HexFormat.of().formatHex(DrawSeedChain.seed(milestones)),
+        draw.firstBatch(),
+        draw.firstBatch() < room.batches() ? room.peopleBefore(draw.firstBatch()) : room.people());
+  }
+
+  /** What is left for everybody in each category; costs a look at each place. */
+  private static List<Left> left(EventView event, Prices prices) {
+    List<Category> categories = event.venue().categories();
+    if (categories.size() > MAX_RANGES) {
+      return List.of();
+    }
+    long[] free = new long[categories.size()];
+    for (int object = 0; object < event.venue().objectCount(); object++) {
+      free[event.venue().object(object).category()] += event.freeToAll(object);
+    }
+    List<Left> left = new ArrayList<>();
+    for (int category = 0; category < free.length; category++) {
+      Category about = categories.get(category);
+      Long price = lowest(prices, about.key());
+      left.add(
+          new Left(
+              about.label(), price, free[category], price == null ? null : prices.withFees(price)));
+    }
+    return left;
+  }
+
+  private static @Nullable Long lowest(Prices prices, String category) {
+    return prices.prices().stream()
+        .filter(price -> price.category().equals(category))
+        .map(Price::amount)
+        .min(Long::compare)
+        .orElse(null);
+  }
+}

@@ -1,0 +1,141 @@
+package io.seatkeeper.server.api.inventory.waitingroom;
+
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.server.route.RouteAccess.OPEN;
+import static io.seatkeeper.server.route.RouteAccess.PUBLIC;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
+
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.RoomCommand.Enter;
+import io.seatkeeper.core.command.RoomCommand.MerkleProof;
+import io.seatkeeper.core.outcome.Outcome.Entered;
+import io.seatkeeper.core.waitingroom.QueueDrawHasher;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.PublicKeyRestrictions;
+import io.seatkeeper.server.api.inventory.context.TokenLeaseConverter;
+import io.seatkeeper.server.api.inventory.waitingroom.QueueBodies.Line;
+import io.seatkeeper.server.auth.Credential;
+import io.seatkeeper.server.auth.HoldToken;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.json.ApiDoc;
+import io.seatkeeper.server.json.ResponseSchema;
+import java.security.SecureRandom;
+import java.util.List;
+
+/**
+ * Endpoints that serve the public status of an event's queue, and admit buyers from it to the sale.
+ */
+public final class QueueEndpoints {
+  private static final String PATH = "/v1/events/{event}/line";
+
+  private final TimeSource time;
+  private final QueueStatusCache cache;
+  private final CommandDispatcher dispatcher;
+  private final TokenLeaseConverter tokenLeaseConverter;
+  private final boolean signedBuyers;
+  private final SecureRandom random = new SecureRandom();
+
+  QueueEndpoints(
+      QueueStatusCache cache,
+      CommandDispatcher dispatcher,
+      TokenLeaseConverter tokenLeaseConverter,
+      boolean signedBuyers,
+      TimeSource time) {
+    this.time = time;
+    this.cache = cache;
+    this.dispatcher = dispatcher;
+    this.tokenLeaseConverter = tokenLeaseConverter;
+    this.signedBuyers = signedBuyers;
+  }
+
+  public List<Route> routes() {
+    return List.of(
+        Route.get(PATH, EVENT, OPEN)
+            .returning(200, Line.class)
+            .handleOnLoop(
+                exchange ->
+                    cache.with(
+                        exchange,
+                        exchange.param("event"),
+                        notice -> exchange.answer(notice.answer()))),
+        Route.postUnkeyed(PATH + "/entries", EVENT, PUBLIC)
+            .allowing(BOX_OFFICE)
+            .with(RETURNS_TOKEN)
+            .accepting(QueueRequests.Entry.class)
+            .returning(201, LetIn.class)
+            .handleOnLoop(this::enter));
+  }
+
+  /** Somebody who was let in. */
+  @io.avaje.jsonb.Json
+  @ResponseSchema
+  record LetIn(
+      @ApiDoc("A hold token for the event.") String holdToken,
+      @ApiDoc("Time until the token expires.") long remainingMillis,
+      @ApiDoc("A JSON Web Token that proves the admission to your own pages.") String pass) {
+    static LetIn of(
+        Credential credential, String event, HoldToken token, long leftMillis, long nowMillis) {
+      long until = Math.ceilDiv(nowMillis + leftMillis, 1000);
+      return new LetIn(token.text(), leftMillis, credential.buyers().pass(event, until));
+    }
+  }
+
+  private void enter(Exchange exchange) {
+    QueueRequests.Entry body = exchange.body(QueueRequests.Entry.class);
+    String key = exchange.param("event");
+    Bytes path = Bytes.copyOf(QueueRequests.bytes(body.path(), "/path"));
+    byte[] secret = QueueRequests.bytes(body.secret(), "/secret");
+    Bytes slip = Bytes.copyOf(new QueueDrawHasher().slip(key, secret));
+    MerkleProof proof = new MerkleProof(body.batch(), body.leaf(), path);
+    String signed =
+        PublicKeyRestrictions.buyer(exchange.credential(), body.buyer(), body.buyerSignature());
+    cache.with(
+        exchange,
+        key,
+        notice -> {
+          EventMetadata event = notice.event();
+          event.permit(exchange.credential());
+          String registered = notice.registrations().buyerOf(secret);
+          if (signedBuyers && registered == null) {
+            PublicKeyRestrictions.requireSignature(
+                exchange.credential(), event.mode(), body.buyerSignature());
+          }
+          String buyer = signed.isEmpty() && registered != null ? registered : signed;
+          long inside = notice.insideMillis();
+          HoldToken token =
+              exchange
+                  .credential()
+                  .tokens()
+                  .make(random, tokenLeaseConverter.nowMillis(), Math.max(1, inside), buyer);
+          dispatcher.submitAsync(
+              exchange,
+              List.of(event),
+              shard ->
+                  Request.unkeyed(
+                      new Enter(event.number(), tokenLeaseConverter.in(shard, token), slip, proof)),
+              reply -> entered(exchange, token, buyer, reply));
+        });
+  }
+
+  /** Who comes in once more gets the token again that was let in first. */
+  private ApiResponse entered(Exchange exchange, HoldToken token, String buyer, Reply reply) {
+    Entered entered = (Entered) reply.outcome();
+    long left = Math.max(1, entered.deadlineLogMillis() - reply.logMillis());
+    HoldToken first =
+        entered.token() == token.lease().token()
+            ? token
+            : exchange
+                .credential()
+                .tokens()
+                .again(entered.token(), tokenLeaseConverter.nowMillis(), left, buyer);
+    return ApiResponse.json(
+        201, LetIn.of(exchange.credential(), exchange.param("event"), first, left, time.millis()));
+  }
+}

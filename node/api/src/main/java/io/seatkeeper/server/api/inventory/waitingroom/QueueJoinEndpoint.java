@@ -1,0 +1,228 @@
+package io.seatkeeper.server.api.inventory.waitingroom;
+
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.server.route.RouteAccess.OPTIONAL;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+
+import io.seatkeeper.core.command.WaitingRoomSettings;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.waitingroom.QueueDrawHasher;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.PublicKeyRestrictions;
+import io.seatkeeper.server.auth.Credential;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.json.ApiDoc;
+import io.seatkeeper.server.json.Base64Url;
+import io.seatkeeper.server.json.ResponseSchema;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.ticketing.waitingroom.PlaceInLine;
+import io.seatkeeper.server.ticketing.waitingroom.ProofOfWork;
+import io.seatkeeper.server.ticketing.waitingroom.QueueJoinBatcher;
+import io.seatkeeper.server.ticketing.waitingroom.RecentJoins;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The route that joins an event's queue. */
+public final class QueueJoinEndpoint {
+
+  /** Nobody new is drawn in the last moments, so that nobody can choose the last slip. */
+  private static final long QUIET_MILLIS = 15_000;
+
+  private static final int QUIET_PART = 8;
+
+  private final TimeSource time;
+  private final QueueStatusCache cache;
+  private final QueueJoinBatcher batcher;
+  private final RecentJoins recent;
+  private final boolean signedBuyers;
+
+  QueueJoinEndpoint(
+      QueueStatusCache cache,
+      QueueJoinBatcher batcher,
+      RecentJoins recent,
+      boolean signedBuyers,
+      TimeSource time) {
+    this.time = time;
+    this.cache = cache;
+    this.batcher = batcher;
+    this.recent = recent;
+    this.signedBuyers = signedBuyers;
+  }
+
+  Route route() {
+    return Route.postUnkeyed("/v1/events/{event}/line", EVENT, OPTIONAL)
+        .allowing(BOX_OFFICE)
+        .accepting(QueueRequests.Join.class)
+        .returning(201, Joined.class)
+        .handleOnLoop(this::join);
+  }
+
+  /** A place in line. */
+  @io.avaje.jsonb.Json
+  @ResponseSchema(as = "PlaceInLine")
+  record Joined(
+      int batch,
+      int leaf,
+      String path,
+      @ApiDoc("How many people had joined before the batch.") long before,
+      @ApiDoc("Whether the draw had already closed. If so, the queue position is before plus leaf.")
+          boolean late,
+      @ApiDoc("The secret of a signed or registered buyer; required for admission.")
+          @Nullable String secret,
+      @ApiDoc("Proof that you joined. Keep it.") PlaceInLine.Receipt receipt) {}
+
+  private void join(Exchange exchange) {
+    QueueRequests.Join body = exchange.body(QueueRequests.Join.class);
+    String key = exchange.param("event");
+    cache.with(exchange, key, notice -> join(exchange, key, notice, body));
+  }
+
+  private void join(
+      Exchange exchange, String key, QueueStatusCache.Notice notice, QueueRequests.Join body) {
+    if (!notice.plan().on() || notice.over()) {
+      throw Problem.of(Rejection.ROOM_NOT_OPEN, key).thrown();
+    }
+    byte[] secret =
+        body.buyer() != null
+            ? secretOf(exchange, notice.event(), body.buyer(), body.buyerSignature())
+            : body.registration() != null ? registered(notice, body.registration()) : null;
+    byte[] slip =
+        secret == null ? solved(exchange, notice, body) : new QueueDrawHasher().slip(key, secret);
+    String own = secret == null ? null : Base64Url.of(secret);
+    int event = notice.event().number();
+    long leftMillis = notice.drawAtWallMillis() - time.millis();
+    if (leftMillis >= 0 && leftMillis < quietMillis(notice.plan())) {
+      RecentJoins.Told told = recent.of(event, slip);
+      if (told == null) {
+        throw closing(leftMillis);
+      }
+      if (told.place() != null) {
+        joined(exchange, told.place(), own, null);
+        return;
+      }
+    }
+    exchange.waitToJoin();
+    boolean taken =
+        batcher.join(
+            key,
+            slip,
+            (place, failure) -> {
+              if (leftMillis >= 0 && leftMillis < RecentJoins.BEFORE_MILLIS) {
+                recent.remember(event, slip, place);
+              }
+              exchange.loop().post(() -> joined(exchange, place, own, failure));
+            });
+    if (!taken) {
+      throw Problems.overloaded(1).thrown();
+    }
+  }
+
+  private static byte[] registered(QueueStatusCache.Notice notice, String registration) {
+    byte[] secret = QueueRequests.bytes(registration, "/registration");
+    if (notice.registrations().buyerOf(secret) == null) {
+      throw Problem.of(
+              ProblemCode.REGISTRATION_NEEDED,
+              "This registration is not valid for this event. Open the full link, or register"
+                  + " again.")
+          .at("/registration")
+          .thrown();
+    }
+    return secret;
+  }
+
+  private static void joined(
+      Exchange exchange,
+      @Nullable Supplier<PlaceInLine> given,
+      @Nullable String secret,
+      @Nullable Throwable why) {
+    if (given == null) {
+      exchange.refuse(why == null ? new IllegalStateException("no queue position") : why);
+      return;
+    }
+    PlaceInLine place = given.get();
+    exchange.answer(
+        ApiResponse.json(
+            201,
+            new Joined(
+                place.batch(),
+                place.leaf(),
+                place.path(),
+                place.before(),
+                place.late(),
+                secret,
+                place.receipt())));
+  }
+
+  /** The slip of somebody whom no shop vouches for, and who has worked for it. */
+  private byte[] solved(
+      Exchange exchange, QueueStatusCache.Notice notice, QueueRequests.Join body) {
+    EventMetadata event = notice.event();
+    Credential credential = exchange.credentialAt(event.workspace());
+    if (credential != null && (signedBuyers || notice.mustRegister())) {
+      event.permit(credential);
+    }
+    if (notice.mustRegister() && (credential == null || !credential.secret())) {
+      throw Problem.of(
+              ProblemCode.REGISTRATION_NEEDED,
+              "Register first, at POST /v1/events/{event}/line/registrations, and send the"
+                  + " registration.")
+          .at("/registration")
+          .thrown();
+    }
+    if (signedBuyers) {
+      // A signature without its buyer vouches for nobody.
+      PublicKeyRestrictions.requireSignature(credential, event.mode(), null);
+    }
+    if (body.slip() == null) {
+      throw Problems.missingField("/slip", "Send a slip, or a buyer signed by your shop.");
+    }
+    byte[] slip = QueueRequests.bytes(body.slip(), "/slip");
+    List<Long> answers = body.answers() == null ? List.of() : body.answers();
+    if (!ProofOfWork.isSolved(notice.plan(), slip, answers)) {
+      throw Problem.of(
+              ProblemCode.PUZZLE_NOT_SOLVED,
+              "These answers are not a valid proof of work for this slip. Read the queue's puzzle"
+                  + " again and solve it.")
+          .at("/answers")
+          .thrown();
+    }
+    return slip;
+  }
+
+  private static long quietMillis(WaitingRoomSettings settings) {
+    return Math.min(QUIET_MILLIS, settings.drawBeforeMillis() / QUIET_PART);
+  }
+
+  private static RuntimeException closing(long leftMillis) {
+    return Problem.of(
+            ProblemCode.DRAW_CLOSING,
+            "The draw is about to close. Retry once it has closed; you will queue behind those in"
+                + " the draw.")
+        .retryAfter((int) Math.ceilDiv(leftMillis, 1000) + 1)
+        .thrown();
+  }
+
+  /** The secret of a signed buyer: always the same, so that a buyer has one place. */
+  private static byte[] secretOf(
+      Exchange exchange, EventMetadata event, String buyer, @Nullable String signature) {
+    Credential credential = exchange.credentialAt(event.workspace());
+    if (credential == null) {
+      throw Problem.of(
+              ProblemCode.KEY_MISSING,
+              "Send the key of the event's workspace with the buyer's signature.")
+          .about("Authorization")
+          .thrown();
+    }
+    event.permit(credential);
+    PublicKeyRestrictions.buyer(credential, buyer, signature);
+    byte[] mac = credential.tokens().derive("line\n" + event.key() + "\n" + buyer);
+    return Arrays.copyOf(mac, QueueDrawHasher.SECRET_BYTES);
+  }
+}

@@ -1,0 +1,333 @@
+package io.seatkeeper.server.api.inventory.waitingroom;
+
+import static io.seatkeeper.server.route.RouteAccess.OPEN;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
+import static java.util.Objects.requireNonNullElse;
+
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore;
+import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
+import io.seatkeeper.server.auth.FailedAttemptLimiter;
+import io.seatkeeper.server.auth.SignedPromoCodes;
+import io.seatkeeper.server.exchange.AllowedOrigins;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.ClientConnection;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.TrustedProxies;
+import io.seatkeeper.server.json.ApiDoc;
+import io.seatkeeper.server.json.Base64Url;
+import io.seatkeeper.server.json.ResponseSchema;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.text.NormalizedText;
+import io.seatkeeper.server.ticketing.page.ShopPageUrl;
+import io.seatkeeper.server.ticketing.waitingroom.QueueRegistrationSecrets;
+import io.seatkeeper.server.webhook.WebhookUrlPolicy;
+import java.net.URI;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Endpoints for queue registration, which limits each person to one position: its settings, and
+ * registering.
+ */
+public final class QueueRegistrationEndpoints {
+
+  private static final String ROOM = "/v1/events/{event}/waiting-room";
+  private static final Pattern MAIL =
+      Pattern.compile("[^\\s@,;<>()\"\\\\]+@[^\\s@,;<>()]+\\.[^\\s@,;<>()]+");
+  private static final Pattern PHONE = Pattern.compile("\\+[1-9][0-9]{6,14}");
+
+  /** So many links and wrong codes in a minute: many phones share one address of their network. */
+  static final int MAX_TRIES = 60;
+
+  private final EventDirectory events;
+  private final TrustedProxies proxies;
+  private final AllowedOrigins origins;
+  private final TimeSource time;
+  private final EventCancellationStore cancelled;
+  private final QueueSupplementalSettingsStore store;
+  private final QueueSigningKeys keys;
+  private final RegistrationLinkSender links;
+  private final WebhookUrlPolicy webhookUrlPolicy;
+  private final FailedAttemptLimiter limiter = new FailedAttemptLimiter(MAX_TRIES);
+
+  QueueRegistrationEndpoints(
+      EventDirectory events,
+      TrustedProxies proxies,
+      AllowedOrigins origins,
+      TimeSource time,
+      EventCancellationStore cancelled,
+      QueueSupplementalSettingsStore store,
+      QueueSigningKeys keys,
+      RegistrationLinkSender links,
+      WebhookUrlPolicy webhookUrlPolicy) {
+    this.events = events;
+    this.proxies = proxies;
+    this.origins = origins;
+    this.time = time;
+    this.cancelled = cancelled;
+    this.store = store;
+    this.keys = keys;
+    this.links = links;
+    this.webhookUrlPolicy = webhookUrlPolicy;
+  }
+
+  List<Route> routes() {
+    return List.of(
+        Route.put(ROOM + "/registration", EVENT, SECRET)
+            .with(RETURNS_TOKEN)
+            .accepting(QueueRequests.RegistrationWays.class)
+            .returning(200, Ways.class)
+            .handle(this::set),
+        Route.postUnkeyed(ROOM + "/codes", EVENT, SECRET)
+            .with(RETURNS_TOKEN)
+            .replaying(Route.Replay.CACHED)
+            .accepting(QueueRequests.NewLineCodes.class)
+            .returning(201, LineCodes.class)
+            .handle(this::makeCodes),
+        Route.postUnkeyed("/v1/events/{event}/line/registrations", EVENT, OPEN)
+            .accepting(QueueRequests.Registering.class)
+            .returning(201, Registered.class)
+            .handle(this::register));
+  }
+
+  /** How people register. */
+  @io.avaje.jsonb.Json
+  @ResponseSchema(as = "RegistrationState")
+  record Ways(
+      boolean mail,
+      @ApiDoc("Whether links are sent by text message.") boolean phone,
+      @ApiDoc("The URL that sends the text messages; only in the response to an update.")
+          @Nullable String smsUrl,
+      @ApiDoc(
+              "The Standard Webhooks signing secret for requests to that URL; only in the response"
+                  + " to an update.")
+          @Nullable String smsSecret,
+      boolean code,
+      @ApiDoc("The number of codes generated.") int codes) {
+
+    static Ways of(QueueSupplementalSettings notes, @Nullable String smsSecret) {
+      boolean phone = !notes.smsUrl().isEmpty();
+      return new Ways(
+          notes.byMail(),
+          phone,
+          phone && smsSecret != null ? notes.smsUrl() : null,
+          phone ? smsSecret : null,
+          notes.byCode(),
+          notes.codes());
+    }
+  }
+
+  private ApiResponse set(Exchange exchange) throws InterruptedException {
+    QueueRequests.RegistrationWays wish = exchange.body(QueueRequests.RegistrationWays.class);
+    EventMetadata metadata = own(exchange);
+    if (Boolean.TRUE.equals(wish.mail())) {
+      links.requireMail(exchange.credential().workspace());
+    }
+    if (wish.smsUrl() != null && !wish.smsUrl().isEmpty()) {
+      links.requirePages();
+    }
+    String smsUrl =
+        wish.smsUrl() == null || wish.smsUrl().isEmpty()
+            ? wish.smsUrl()
+            : reachable(wish.smsUrl(), "", webhookUrlPolicy, "/smsUrl");
+    DocumentStore.Changed<QueueSupplementalSettings> changed =
+        store.change(
+            metadata,
+            was ->
+                new QueueSupplementalSettings(
+                    was.message(),
+                    requireNonNullElse(wish.mail(), was.byMail()),
+                    requireNonNullElse(smsUrl, was.smsUrl()),
+                    requireNonNullElse(wish.code(), was.byCode()),
+                    was.codes()));
+    return CommandDispatcher.stamped(
+        ApiResponse.json(200, Ways.of(changed.record(), keys.ofTexts(metadata).text())),
+        changed.reply());
+  }
+
+  /**
+   * An address to which the node may send.
+   *
+   * @param trusted one that is not looked up now
+   */
+  static String reachable(
+      String url, String trusted, WebhookUrlPolicy webhookUrlPolicy, String at) {
+    try {
+      URI address = WebhookUrlPolicy.parsed(url);
+      if (!url.equals(trusted)) {
+        webhookUrlPolicy.resolve(address);
+      }
+      return address.toASCIIString();
+    } catch (WebhookUrlPolicy.Closed e) {
+      throw Problems.invalidValue(at, String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** Codes that were just made. */
+  @io.avaje.jsonb.Json
+  @ResponseSchema
+  record LineCodes(
+      @ApiDoc(
+              value = "Each code is valid for one queue position. The codes are not shown again.",
+              each = "A code.")
+          List<String> codes) {}
+
+  private ApiResponse makeCodes(Exchange exchange) throws InterruptedException {
+    int count = exchange.body(QueueRequests.NewLineCodes.class).count();
+    EventMetadata metadata = own(exchange);
+    DocumentStore.Changed<QueueSupplementalSettings> changed =
+        store.change(metadata, was -> withCodes(was, count));
+    int made = changed.record().codes();
+    List<String> codes =
+        IntStream.range(made - count, made)
+            .mapToObj(keys.registrations(metadata).codes()::code)
+            .toList();
+    return CommandDispatcher.stamped(ApiResponse.json(201, new LineCodes(codes)), changed.reply());
+  }
+
+  private static QueueSupplementalSettings withCodes(QueueSupplementalSettings was, int more) {
+    int left = SignedPromoCodes.NUMBERS - was.codes();
+    if (more > left) {
+      throw Problems.invalidValue(
+          "/count", "This queue can have at most " + left + " more codes. Request fewer.");
+    }
+    return new QueueSupplementalSettings(
+        was.message(), was.byMail(), was.smsUrl(), was.byCode(), was.codes() + more);
+  }
+
+  private EventMetadata own(Exchange exchange) {
+    EventMetadata metadata = events.find(exchange);
+    return metadata;
+  }
+
+  /** What somebody gets who has registered. */
+  @io.avaje.jsonb.Json
+  @ResponseSchema
+  record Registered(
+      @ApiDoc(
+              "When registering with a code: the value to join the queue with. A link carries it"
+                  + " after #registration=.")
+          @Nullable String registration) {}
+
+  private ApiResponse register(Exchange exchange) throws InterruptedException {
+    QueueRequests.Registering person = exchange.body(QueueRequests.Registering.class);
+    if (Stream.of(person.mail(), person.phone(), person.code()).filter(Objects::nonNull).count()
+        != 1) {
+      throw Problem.of(
+              ProblemCode.FIELDS_IN_CONFLICT, "Provide exactly one of mail, phone and code.")
+          .at("/mail")
+          .thrown();
+    }
+    EventMetadata metadata = events.find(exchange);
+    if (cancelled.of(metadata.workspace(), metadata.key()) != null) {
+      throw Problem.of(Rejection.SALE_CLOSED, metadata.key()).thrown();
+    }
+    QueueSupplementalSettings notes = store.of(metadata);
+    String way = person.mail() != null ? "mail" : person.phone() != null ? "phone" : "code";
+    if (!notes.ways().contains(way)) {
+      throw Problem.of(
+              ProblemCode.REGISTRATION_NOT_OFFERED,
+              "Registration by "
+                  + way
+                  + " is not enabled. The queue's status lists the available methods.")
+          .at("/" + way)
+          .thrown();
+    }
+    String caller = callerOf(exchange);
+    QueueRegistrationSecrets registrations = keys.registrations(metadata);
+    if (person.code() != null) {
+      return registered(Base64Url.of(ofCode(person.code(), notes, registrations, caller)));
+    }
+    limiter.wrong(caller, time.nanos());
+    String pages = links.requirePages();
+    RegistrationLinkSender.Link link =
+        new RegistrationLinkSender.Link(
+            metadata,
+            pages,
+            ShopPageUrl.forLink(requireNonNullElse(person.shop(), ""), origins, pages),
+            requireNonNullElse(person.language(), ""));
+    if (person.mail() != null) {
+      String mail = NormalizedText.clean(person.mail());
+      links.mail(link, mail, ofMail(mail, registrations));
+    } else {
+      String phone = phone(requireNonNullElse(person.phone(), ""));
+      links.text(link, phone, registrations.ofPhone(phone), notes.smsUrl());
+    }
+    return registered(null);
+  }
+
+  private static ApiResponse registered(@Nullable String registration) {
+    return ApiResponse.json(201, new Registered(registration));
+  }
+
+  private String callerOf(Exchange exchange) {
+    ClientConnection connection = proxies.connection(exchange.request());
+    String caller = connection == null ? "nobody" : Long.toHexString(connection.network());
+    int waitSeconds = limiter.waitSeconds(caller, time.nanos());
+    if (waitSeconds > 0) {
+      throw Problem.of(
+              ProblemCode.TOO_MANY_REQUESTS,
+              "Too many registrations from your IP address. Try again in "
+                  + waitSeconds
+                  + " seconds.")
+          .retryAfter(waitSeconds)
+          .thrown();
+    }
+    return caller;
+  }
+
+  private byte[] ofCode(
+      String typed,
+      QueueSupplementalSettings notes,
+      QueueRegistrationSecrets registrations,
+      String caller) {
+    String plain = NormalizedText.fold(typed).replaceAll("[- ]", "");
+    int number = SignedPromoCodes.number(plain);
+    if (number < 0 || number >= notes.codes() || !registrations.codes().isCode(plain)) {
+      limiter.wrong(caller, time.nanos());
+      throw Problem.of(ProblemCode.CODE_UNKNOWN, "This queue has no such code. Check the spelling.")
+          .at("/code")
+          .thrown();
+    }
+    return registrations.ofCode(number);
+  }
+
+  private static byte[] ofMail(String mail, QueueRegistrationSecrets registrations) {
+    try {
+      if (MAIL.matcher(mail).matches()) {
+        return registrations.ofMail(mail);
+      }
+    } catch (IllegalArgumentException _) {
+      // A domain that cannot be one is told like any other text that is no address.
+    }
+    throw RegistrationLinkSender.noAddress();
+  }
+
+  /** As E.164 has it: +49 (0)170 123-456 and 0049 170 123456 are one phone. */
+  private static String phone(String typed) {
+    String phone =
+        NormalizedText.fold(typed)
+            .replace("(0)", "")
+            .replaceAll("[- ./()]", "")
+            .replaceFirst("^00", "+");
+    if (!PHONE.matcher(phone).matches()) {
+      throw Problems.invalidValue(
+          "/phone", "Enter the number with its country code, such as +49 170 1234567.");
+    }
+    return phone;
+  }
+}

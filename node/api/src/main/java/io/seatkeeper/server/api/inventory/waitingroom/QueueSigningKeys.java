@@ -1,0 +1,91 @@
+package io.seatkeeper.server.api.inventory.waitingroom;
+
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.outcome.Outcome.SlipsLogged;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.waitingroom.JoinBatch;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
+import io.seatkeeper.server.auth.HoldTokenSigner;
+import io.seatkeeper.server.auth.SigningKey;
+import io.seatkeeper.server.json.Base64Url;
+import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.ticketing.waitingroom.JoinBatchReceipt;
+import io.seatkeeper.server.ticketing.waitingroom.PlaceInLine;
+import io.seatkeeper.server.ticketing.waitingroom.QueueRegistrationSecrets;
+import io.seatkeeper.server.webhook.WebhookSecret;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** The keys that sign a queue's receipts and registrations, derived from the workspace's secret. */
+final class QueueSigningKeys {
+
+  private final TimeSource time;
+  private final EventDirectory events;
+  private final Shard catalogue;
+  private final Map<String, Keys> workspaces = new ConcurrentHashMap<>();
+
+  private record Keys(HoldTokenSigner tokens, SigningKey signing) {}
+
+  QueueSigningKeys(EventDirectory events, Shard catalogue, TimeSource time) {
+    this.time = time;
+    this.events = events;
+    this.catalogue = catalogue;
+  }
+
+  /** May block. */
+  SigningKey signing(EventMetadata metadata) {
+    return of(metadata).signing();
+  }
+
+  /** May block. */
+  QueueRegistrationSecrets registrations(EventMetadata metadata) {
+    return new QueueRegistrationSecrets(of(metadata).tokens(), metadata.key());
+  }
+
+  /** Signs what goes to the organiser's sender of text messages. */
+  WebhookSecret ofTexts(EventMetadata metadata) {
+    return new WebhookSecret(of(metadata).tokens().derive("line texts"));
+  }
+
+  /** Signs for a batch that the log has taken. */
+  PlaceInLine.Receipt sign(String key, SlipsLogged logged, JoinBatch batch) {
+    EventMetadata metadata = events.find(WorkspaceScope.any(), key);
+    Bytes puzzle = WaitingRoomLookup.read(metadata, room -> room.plan().puzzle());
+    long now = time.millis();
+    JoinBatchReceipt receipt =
+        new JoinBatchReceipt(
+            key,
+            puzzle,
+            logged.batch(),
+            now,
+            JoinBatchReceipt.Kind.of(logged.late()),
+            List.of(batch));
+    return new PlaceInLine.Receipt(
+        Base64Url.of(batch.root()), batch.people(), now, receipt.signedWith(signing(metadata)));
+  }
+
+  private Keys of(EventMetadata metadata) {
+    Keys known = workspaces.get(metadata.workspace());
+    if (known == null) {
+      HoldTokenSigner tokens =
+          new HoldTokenSigner(metadata.workspace(), catalogue.read(view -> secret(view, metadata)));
+      known = new Keys(tokens, SigningKey.ofLines(tokens));
+      workspaces.put(metadata.workspace(), known);
+    }
+    return known;
+  }
+
+  private static byte[] secret(ShardView view, EventMetadata metadata) {
+    return view.workspaces().stream()
+        .filter(each -> each.workspace().equals(metadata.workspace()))
+        .findFirst()
+        .orElseThrow(() -> Problems.eventUnknown(metadata.key()).thrown())
+        .tokenSecret()
+        .toArray();
+  }
+}

@@ -1,0 +1,47 @@
+package io.seatkeeper.server.api.inventory.waitingroom;
+
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore;
+import io.seatkeeper.server.api.inventory.documents.DocumentStores;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.DocumentOwner.OnDeletion;
+import io.seatkeeper.server.lifecycle.DocumentOwner.OnNewDate;
+import io.seatkeeper.server.lifecycle.OnGoLive;
+import java.util.function.UnaryOperator;
+
+/**
+ * Stores the notes of events' queues. An added date has its own queue, and starts without notes.
+ */
+public final class QueueSupplementalSettingsStore {
+
+  public static final DocumentKind<QueueSupplementalSettings> KIND =
+      new DocumentKind<>(
+          "line/",
+          QueueSupplementalSettings.class,
+          QueueSupplementalSettings.NONE,
+          new DocumentOwner.EventKey(OnNewDate.SKIP, OnDeletion.DELETE),
+          OnGoLive.COPY,
+          OnRestore.ROLL_BACK,
+          Archiving.WITH_EVENT,
+          QuotaClass.NORMAL);
+
+  private final DocumentStore<QueueSupplementalSettings> documents;
+
+  QueueSupplementalSettingsStore(DocumentStores stores) {
+    this.documents = stores.of(KIND);
+  }
+
+  QueueSupplementalSettings of(EventMetadata metadata) {
+    return documents.of(metadata.workspace(), metadata.key()).record();
+  }
+
+  DocumentStore.Changed<QueueSupplementalSettings> change(
+      EventMetadata metadata, UnaryOperator<QueueSupplementalSettings> change)
+      throws InterruptedException {
+    return documents.change(metadata.workspace(), metadata.key(), change);
+  }
+}

@@ -1,0 +1,371 @@
+package io.seatkeeper.server.api.inventory.waitingroom;
+
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
+
+import io.seatkeeper.core.command.AdmissionPolicy;
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.RoomCommand;
+import io.seatkeeper.core.command.RoomCommand.LetIn;
+import io.seatkeeper.core.command.RoomCommand.SetDoor;
+import io.seatkeeper.core.command.RoomCommand.SetRoom;
+import io.seatkeeper.core.command.WaitingRoomSettings;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.WaitingRoomView;
+import io.seatkeeper.core.waitingroom.QueueDrawHasher;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.PublicKeyRestrictions;
+import io.seatkeeper.server.api.inventory.context.TokenLeaseConverter;
+import io.seatkeeper.server.auth.HoldToken;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.json.ApiDoc;
+import io.seatkeeper.server.json.ResponseSchema;
+import io.seatkeeper.server.metrics.WaitingRoomStatistics;
+import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.text.NormalizedText;
+import io.seatkeeper.server.ticketing.waitingroom.DrandBeacon;
+import io.seatkeeper.server.ticketing.waitingroom.SeedDifficulty;
+import io.seatkeeper.server.webhook.WebhookUrlPolicy;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The organiser's routes for waiting rooms. */
+public final class WaitingRoomEndpoints {
+  private static final String PATH = "/v1/events/{event}/waiting-room";
+
+  private static final long OPENS_BEFORE_MILLIS = 3_600_000;
+  private static final long DRAW_BEFORE_MILLIS = 120_000;
+  private static final long INSIDE_MILLIS = 600_000;
+
+  /** With eight answers a phone needs a part of a second. */
+  private static final int PUZZLE_BITS = 13;
+
+  private final TimeSource time;
+  private final EventDirectory events;
+  private final CommandDispatcher dispatcher;
+  private final TokenLeaseConverter tokenLeaseConverter;
+  private final QueueSupplementalSettingsStore store;
+  private final WebhookUrlPolicy webhookUrlPolicy;
+  private final SecureRandom random = new SecureRandom();
+
+  WaitingRoomEndpoints(
+      EventDirectory events,
+      CommandDispatcher dispatcher,
+      TokenLeaseConverter tokenLeaseConverter,
+      QueueSupplementalSettingsStore store,
+      WebhookUrlPolicy webhookUrlPolicy,
+      TimeSource time) {
+    this.time = time;
+    this.store = store;
+    this.webhookUrlPolicy = webhookUrlPolicy;
+    this.events = events;
+    this.dispatcher = dispatcher;
+    this.tokenLeaseConverter = tokenLeaseConverter;
+  }
+
+  public List<Route> routes() {
+    return List.of(
+        Route.read(PATH, EVENT, SECRET)
+            .allowing(READER, BOX_OFFICE)
+            .returning(200, Room.class)
+            .handle(this::read),
+        Route.put(PATH, EVENT, SECRET)
+            .with(RETURNS_TOKEN)
+            .accepting(QueueRequests.WaitingRoom.class)
+            .returning(200, Room.class)
+            .handle(this::set),
+        Route.put(PATH + "/door", EVENT, SECRET)
+            .with(RETURNS_TOKEN)
+            .accepting(QueueRequests.Door.class)
+            .returning(200, Room.class)
+            .handle(this::setDoor),
+        Route.put(PATH + "/message", EVENT, SECRET)
+            .with(RETURNS_TOKEN)
+            .accepting(QueueRequests.LineMessage.class)
+            .returning(200, Room.class)
+            .handle(this::say),
+        Route.post(PATH + "/extensions", EVENT, SECRET)
+            .with(RETURNS_TOKEN)
+            .accepting(QueueRequests.MoreTime.class)
+            .returning(200, Room.class)
+            .handle(this::addTime),
+        Route.post(PATH + "/calls", EVENT, SECRET)
+            .with(RETURNS_TOKEN)
+            .accepting(QueueRequests.MorePeople.class)
+            .returning(200, Room.class)
+            .handle(this::callMore),
+        Route.postUnkeyed(PATH + "/guests", EVENT, SECRET)
+            .allowing(BOX_OFFICE)
+            .with(RETURNS_TOKEN)
+            .replaying(Route.Replay.CACHED)
+            .accepting(QueueRequests.Guest.class)
+            .returning(201, QueueEndpoints.LetIn.class)
+            .handle(this::letIn));
+  }
+
+  /**
+   * A waiting room as its organiser sees it.
+   *
+   * @param figures null when nobody ever joined it
+   */
+  @io.avaje.jsonb.Json
+  @ResponseSchema(as = "WaitingRoomState")
+  record Room(
+      boolean on,
+      long opensBeforeMillis,
+      long drawBeforeMillis,
+      long insideMillis,
+      int puzzleBits,
+      boolean paused,
+      @ApiDoc("If absent, as many as the sale can serve.") @Nullable Integer perMinute,
+      boolean drawn,
+      @Nullable WaitingRoomStatistics figures,
+      @ApiDoc("Whether people who join now enter a draw that has not closed yet.") boolean drawOpen,
+      @ApiDoc("How long one core of this node takes to compute a seed.") long seedMillis,
+      @Nullable DrandBeacon beacon,
+      @ApiDoc("The message shown to everyone waiting; empty for none.") String message,
+      QueueRegistrationEndpoints.Ways registration) {
+    static Room of(
+        WaitingRoomView room,
+        WaitingRoomStatistics figures,
+        QueueSupplementalSettings notes,
+        long stepsAMilli) {
+      WaitingRoomSettings plan = room.plan();
+      int perMinute = room.rule().perMinute();
+      return new Room(
+          plan.on(),
+          plan.opensBeforeMillis(),
+          plan.drawBeforeMillis(),
+          plan.insideMillis(),
+          plan.puzzleBits(),
+          room.rule().paused(),
+          perMinute == 0 ? null : Integer.valueOf(perMinute),
+          room.isDrawn(),
+          figures,
+          !room.draw().closed(),
+          plan.chainSteps() / stepsAMilli,
+          DrandBeacon.named(plan.beacon()),
+          notes.message(),
+          QueueRegistrationEndpoints.Ways.of(notes, null));
+    }
+
+    static Room none(QueueSupplementalSettings notes) {
+      return new Room(
+          false,
+          OPENS_BEFORE_MILLIS,
+          DRAW_BEFORE_MILLIS,
+          INSIDE_MILLIS,
+          PUZZLE_BITS,
+          false,
+          null,
+          false,
+          null,
+          true,
+          DRAW_BEFORE_MILLIS / 2,
+          null,
+          notes.message(),
+          QueueRegistrationEndpoints.Ways.of(notes, null));
+    }
+  }
+
+  private ApiResponse read(Exchange exchange) {
+    EventMetadata metadata = events.find(exchange);
+    return shown(metadata);
+  }
+
+  private ApiResponse shown(EventMetadata metadata) {
+    QueueSupplementalSettings notes = store.of(metadata);
+    long stepsAMilli = SeedDifficulty.stepsFor(1);
+    Room room =
+        metadata
+            .shard()
+            .read(
+                view -> {
+                  EventView seen = view.event(metadata.number());
+                  WaitingRoomView found = seen == null ? null : seen.room();
+                  return seen == null
+                      ? null
+                      : found == null
+                          ? Room.none(notes)
+                          : Room.of(
+                              found,
+                              WaitingRoomStatistics.of(view, seen, found),
+                              notes,
+                              stepsAMilli);
+                });
+    if (room == null) {
+      throw Problems.eventUnknown(metadata.key()).thrown();
+    }
+    return ApiResponse.json(200, room);
+  }
+
+  private ApiResponse set(Exchange exchange) throws InterruptedException {
+    QueueRequests.WaitingRoom body = exchange.body(QueueRequests.WaitingRoom.class);
+    String beacon = body.beacon() == null ? "" : beacon(body.beacon()).name();
+    return change(
+        exchange,
+        metadata ->
+            Request.unkeyed(
+                new SetRoom(metadata.number(), plan(body, beacon, Standing.of(metadata)))));
+  }
+
+  private DrandBeacon beacon(QueueRequests.BeaconWish wish) {
+    DrandBeacon usual = DrandBeacon.QUICKNET;
+    DrandBeacon beacon =
+        new DrandBeacon(
+            wish.url() == null
+                ? usual.url()
+                : QueueRegistrationEndpoints.reachable(
+                        wish.url(), usual.url(), webhookUrlPolicy, "/beacon/url")
+                    .replaceFirst("/+$", ""),
+            Objects.requireNonNullElse(wish.publicKey(), usual.publicKey())
+                .toLowerCase(Locale.ROOT),
+            or(wish.genesisSeconds(), usual.genesisSeconds()),
+            Objects.requireNonNullElse(wish.periodSeconds(), usual.periodSeconds()));
+    if (!beacon.hasKey()) {
+      throw Problems.invalidValue(
+          "/beacon/publicKey",
+          "This is not a valid public key for such a drand network. Use public_key from its"
+              + " /info.");
+    }
+    return beacon;
+  }
+
+  /**
+   * What of a waiting room the next command needs.
+   *
+   * @param isEmpty whether nobody has joined it
+   * @param maxHoldMillis how long anybody may hold places of the event
+   */
+  private record Standing(WaitingRoomSettings plan, boolean isEmpty, long maxHoldMillis) {
+    static final Standing NONE = new Standing(WaitingRoomSettings.NONE, true, 1);
+
+    static Standing of(EventMetadata metadata) {
+      return metadata
+          .shard()
+          .read(
+              view -> {
+                EventView seen = view.event(metadata.number());
+                WaitingRoomView room = seen == null ? null : seen.room();
+                return seen == null || room == null
+                    ? NONE
+                    : new Standing(
+                        room.plan(), room.people() == 0, seen.settings().maxHoldMillis());
+              });
+    }
+  }
+
+  /** The puzzle stays, and while people are in line so does the way to the seed. */
+  private WaitingRoomSettings plan(QueueRequests.WaitingRoom body, String beacon, Standing before) {
+    long draw = or(body.drawBeforeMillis(), DRAW_BEFORE_MILLIS);
+    boolean isNew = before.plan().puzzle().length() == 0;
+    boolean hasMoved = before.isEmpty() && draw != before.plan().drawBeforeMillis();
+    byte[] puzzle = new byte[QueueDrawHasher.SECRET_BYTES];
+    random.nextBytes(puzzle);
+    return new WaitingRoomSettings(
+        body.on(),
+        Math.max(draw, or(body.opensBeforeMillis(), OPENS_BEFORE_MILLIS)),
+        draw,
+        or(body.insideMillis(), INSIDE_MILLIS),
+        isNew ? Bytes.copyOf(puzzle) : before.plan().puzzle(),
+        body.puzzleBits() == null ? PUZZLE_BITS : body.puzzleBits(),
+        isNew || hasMoved ? SeedDifficulty.stepsFor(draw / 2) : before.plan().chainSteps(),
+        beacon);
+  }
+
+  private static long or(@Nullable Long value, long otherwise) {
+    return value == null ? otherwise : value;
+  }
+
+  private ApiResponse setDoor(Exchange exchange) throws InterruptedException {
+    QueueRequests.Door body = exchange.body(QueueRequests.Door.class);
+    int perMinute = body.perMinute() == null ? 0 : body.perMinute();
+    return change(
+        exchange,
+        metadata ->
+            Request.unkeyed(
+                new SetDoor(metadata.number(), new AdmissionPolicy(body.paused(), perMinute))));
+  }
+
+  private ApiResponse say(Exchange exchange) throws InterruptedException {
+    String text = NormalizedText.clean(exchange.body(QueueRequests.LineMessage.class).text());
+    EventMetadata metadata = events.find(exchange);
+    Reply reply =
+        store
+            .change(
+                metadata,
+                was ->
+                    new QueueSupplementalSettings(
+                        text, was.byMail(), was.smsUrl(), was.byCode(), was.codes()))
+            .reply();
+    return CommandDispatcher.stamped(shown(metadata), reply);
+  }
+
+  private ApiResponse addTime(Exchange exchange) throws InterruptedException {
+    long millis = exchange.body(QueueRequests.MoreTime.class).millis();
+    return change(
+        exchange,
+        metadata ->
+            new Request(
+                new RoomCommand.AddTime(metadata.number(), millis),
+                exchange.keys().requestKey(metadata.group(), null)));
+  }
+
+  private ApiResponse callMore(Exchange exchange) throws InterruptedException {
+    int people = exchange.body(QueueRequests.MorePeople.class).people();
+    return change(
+        exchange,
+        metadata ->
+            new Request(
+                new RoomCommand.CallMore(metadata.number(), people),
+                exchange.keys().requestKey(metadata.group(), null)));
+  }
+
+  private ApiResponse change(Exchange exchange, Function<EventMetadata, Request> request)
+      throws InterruptedException {
+    return dispatcher.whileMoving(
+        () -> {
+          EventMetadata metadata = events.find(exchange);
+          Reply reply = dispatcher.submit(metadata, request.apply(metadata));
+          return CommandDispatcher.stamped(shown(metadata), reply);
+        });
+  }
+
+  private ApiResponse letIn(Exchange exchange) throws InterruptedException {
+    QueueRequests.Guest body = exchange.body(QueueRequests.Guest.class);
+    String buyer = PublicKeyRestrictions.buyer(exchange.credential(), body.buyer(), null);
+    return dispatcher.whileMoving(
+        () -> {
+          EventMetadata metadata = events.find(exchange);
+          Standing standing = Standing.of(metadata);
+          long inside =
+              Math.max(1, Math.min(standing.plan().insideMillis(), standing.maxHoldMillis()));
+          HoldToken token =
+              exchange
+                  .credential()
+                  .tokens()
+                  .make(random, tokenLeaseConverter.nowMillis(), inside, buyer);
+          LetIn command =
+              new LetIn(metadata.number(), tokenLeaseConverter.in(metadata.shard(), token));
+          Reply reply = dispatcher.submit(metadata, Request.unkeyed(command));
+          QueueEndpoints.LetIn answer =
+              QueueEndpoints.LetIn.of(
+                  exchange.credential(), metadata.key(), token, inside, time.millis());
+          return CommandDispatcher.stamped(ApiResponse.json(201, answer), reply);
+        });
+  }
+}

@@ -1,0 +1,131 @@
+package io.seatkeeper.server.api.inventory.waitingroom;
+
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.RoomCommand;
+import io.seatkeeper.core.outcome.Outcome;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
+import io.seatkeeper.server.api.inventory.salesrules.PromoCodeStore;
+import io.seatkeeper.server.api.inventory.shows.EventCancellationBodies.CalledOff;
+import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
+import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
+import io.seatkeeper.server.api.inventory.wiring.ApiContext;
+import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
+import io.seatkeeper.server.metrics.CommandRates;
+import io.seatkeeper.server.scheduling.PeriodicTask;
+import io.seatkeeper.server.ticketing.page.PageTexts;
+import io.seatkeeper.server.ticketing.waitingroom.DrandClient;
+import io.seatkeeper.server.ticketing.waitingroom.QueueJoinBatcher;
+import io.seatkeeper.server.ticketing.waitingroom.RecentJoins;
+import io.seatkeeper.server.ticketing.waitingroom.WaitingRoomTask;
+import io.seatkeeper.server.webhook.WebhookClient;
+import io.seatkeeper.server.webhook.WebhookUrlPolicy;
+import java.util.function.IntFunction;
+
+/** Waiting rooms. */
+public final class WaitingRoomFeature extends ApiFeature {
+  /** A hold that takes longer is too slow. */
+  private static final int GOAL_MICROS = 300_000;
+
+  public WaitingRoomFeature(
+      ApiContext context,
+      PromoCodeStore promoCodes,
+      EventCancellationStore cancellations,
+      OrganiserProfileStore profiles,
+      PageTexts texts,
+      WebhookUrlPolicy webhookUrlPolicy) {
+    QueueSigningKeys keys =
+        new QueueSigningKeys(context.events(), context.catalogue(), context.time());
+    QueueSupplementalSettingsStore store = new QueueSupplementalSettingsStore(context.stores());
+    QueueJoinBatcher slips =
+        new QueueJoinBatcher(
+            (event, command) -> logged(context, event, command), keys::sign, context.time());
+    onClose(slips::close);
+    RecentJoins recent = new RecentJoins(context.time());
+    schedule(
+        scheduler ->
+            PeriodicTask.every(scheduler, RecentJoins.BEFORE_MILLIS, "recent-slips", recent::tidy));
+    WebhookClient webhookClient = new WebhookClient(webhookUrlPolicy, context.time());
+    onClose(webhookClient::close);
+    RegistrationLinkSender links =
+        new RegistrationLinkSender(
+            context.mail(),
+            context.events(),
+            context.workers(),
+            context.time(),
+            webhookClient,
+            keys,
+            texts,
+            profiles);
+    context.workers().handle(RegistrationLinkSender.KIND, links::sendForPeer);
+    onClose(links::close);
+
+    QueueStatusCache cache =
+        new QueueStatusCache(
+            context.events(),
+            event -> {
+              CalledOff off = cancellations.of(event.workspace(), event.key());
+              return new QueueBodies.Beside(
+                  promoCodes.of(event).hidden(), store.of(event), off == null ? null : off.note());
+            },
+            keys,
+            context.time());
+    addRoutes(
+        new QueueEndpoints(
+                cache,
+                context.dispatcher(),
+                context.leases(),
+                context.signedBuyers(),
+                context.time())
+            .routes());
+    addRoutes(
+        new QueueJoinEndpoint(cache, slips, recent, context.signedBuyers(), context.time())
+            .route());
+    addRoutes(
+        new WaitingRoomEndpoints(
+                context.events(),
+                context.dispatcher(),
+                context.leases(),
+                store,
+                webhookUrlPolicy,
+                context.time())
+            .routes());
+    addRoutes(
+        new QueueRegistrationEndpoints(
+                context.events(),
+                context.proxies(),
+                context.origins(),
+                context.time(),
+                cancellations,
+                store,
+                keys,
+                links,
+                webhookUrlPolicy)
+            .routes());
+    addRoutes(new QueueDrawEndpoints(context.events(), keys, context.time()).routes());
+
+    WaitingRoomTask rooms =
+        new WaitingRoomTask(
+            context.shards(),
+            () -> isQuick(context.metrics().commandRates()),
+            new DrandClient(webhookClient, context.time()),
+            context.time());
+    onStart(rooms::start);
+    onClose(rooms::close);
+  }
+
+  private static Outcome logged(
+      ApiContext context, String eventKey, IntFunction<RoomCommand> command)
+      throws InterruptedException {
+    EventMetadata event = context.events().find(WorkspaceScope.any(), eventKey);
+    return context
+        .dispatcher()
+        .submit(event, at -> Request.unkeyed(command.apply(at.number())))
+        .outcome();
+  }
+
+  /** Whether nearly all commands of the last second were answered in time. */
+  private static boolean isQuick(CommandRates rates) {
+    return rates.series(1).slowMicros().getFirst() <= GOAL_MICROS;
+  }
+}

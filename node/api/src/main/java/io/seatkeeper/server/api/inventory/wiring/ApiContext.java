@@ -1,0 +1,127 @@
+package io.seatkeeper.server.api.inventory.wiring;
+
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.EventArchive;
+import io.seatkeeper.server.api.inventory.context.EventAuditLog;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.SetupListener;
+import io.seatkeeper.server.api.inventory.context.TokenLeaseConverter;
+import io.seatkeeper.server.api.inventory.documents.DocumentStores;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.replication.coordination.WorkerPool;
+import io.seatkeeper.replication.node.Node;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.index.OrderIndex;
+import io.seatkeeper.server.api.inventory.quarantine.Restores;
+import io.seatkeeper.server.exchange.AllowedOrigins;
+import io.seatkeeper.server.exchange.TrustedProxies;
+import io.seatkeeper.server.mail.ActiveMailServer;
+import io.seatkeeper.server.metrics.MetricRegistry;
+import io.seatkeeper.server.payment.PageSalePolicy;
+import io.seatkeeper.server.payment.PaymentSettings;
+import io.seatkeeper.server.readmodel.ReadModel;
+import io.seatkeeper.server.scheduling.BackgroundBudget;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+import java.nio.file.Path;
+import java.time.Duration;
+
+/**
+ * Dependencies shared by all API features.
+ *
+ * @param personalData what is kept about buyers
+ * @param setups hears how charts and events come to be
+ * @param payments who takes buyers' money, and how
+ * @param mail how buyers get mail
+ * @param proxies whose word is taken for the address behind them
+ * @param origins the shops' sites
+ * @param signedBuyers whether live workspaces sell to those only whom their shops have signed
+ */
+public record ApiContext(
+    ShardRouter shards,
+    ReadModel readModel,
+    OrderIndex orderIndex,
+    PersonalDataStore personalData,
+    MetricRegistry metrics,
+    SetupListener setups,
+    PaymentSettings payments,
+    ActiveMailServer mail,
+    PageSalePolicy pageSale,
+    EventDirectory events,
+    EventArchive archive,
+    EventAuditLog auditLog,
+    Restores restores,
+    CommandDispatcher dispatcher,
+    DocumentStores stores,
+    TokenLeaseConverter leases,
+    TrustedProxies proxies,
+    AllowedOrigins origins,
+    boolean signedBuyers,
+    BackgroundBudget background,
+    WorkerPool workers,
+    Scheduler scheduler) {
+
+  /** Creates the context for a node's shards. */
+  public static ApiContext over(
+      Node node,
+      Path dataDirectory,
+      MetricRegistry metrics,
+      SetupListener setups,
+      PaymentSettings payments,
+      ActiveMailServer mail,
+      TrustedProxies proxies,
+      AllowedOrigins origins,
+      boolean signedBuyers,
+      Scheduler scheduler) {
+    ShardRouter shards = node.router();
+    PageSalePolicy pageSale = new PageSalePolicy(payments.providers(), signedBuyers);
+    EventDirectory events = new EventDirectory(shards, pageSale);
+    BackgroundBudget background = new BackgroundBudget(scheduler.time(), metrics);
+    node.placement().ifPresent(placement -> placement.restDuring(background::hadRushWithin));
+    ReadModel readModel =
+        new ReadModel(
+            dataDirectory,
+            () -> shards.catalogue().status().incarnation(),
+            background.share("index"),
+            scheduler.time());
+    CommandDispatcher dispatcher = new CommandDispatcher(events, metrics, scheduler.time());
+    return new ApiContext(
+        shards,
+        readModel,
+        new OrderIndex(readModel, shards),
+        new PersonalDataStore(node.people(), readModel, scheduler.time()),
+        metrics,
+        setups,
+        payments,
+        mail,
+        pageSale,
+        events,
+        new EventArchive(shards, events),
+        new EventAuditLog(shards),
+        new Restores(shards.catalogue()),
+        dispatcher,
+        new DocumentStores(shards.catalogue(), dispatcher),
+        new TokenLeaseConverter(shards),
+        proxies,
+        origins,
+        signedBuyers,
+        background,
+        node.workers(),
+        scheduler);
+  }
+
+  /** The node's time source. */
+  public TimeSource time() {
+    return scheduler.time();
+  }
+
+  public Shard catalogue() {
+    return shards.catalogue();
+  }
+
+  /** Whether groups may move by themselves: neither around a rush, nor in a quarantined cluster. */
+  public boolean allowsRebalancing() {
+    return !background.hadRushWithin(Duration.ofMinutes(1)) && restores.isReleased();
+  }
+}

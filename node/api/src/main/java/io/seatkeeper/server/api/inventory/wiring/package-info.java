@@ -1,0 +1,5 @@
+/** The base class of features, and the dependencies that they share. */
+@NullMarked
+package io.seatkeeper.server.api.inventory.wiring;
+
+import org.jspecify.annotations.NullMarked;

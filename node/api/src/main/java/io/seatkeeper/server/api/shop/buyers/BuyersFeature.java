@@ -1,0 +1,55 @@
+package io.seatkeeper.server.api.shop.buyers;
+
+import io.seatkeeper.server.api.shop.checkout.CheckoutForm;
+import io.seatkeeper.server.api.shop.checkout.CheckoutGuard;
+import io.seatkeeper.server.api.shop.checkout.MarketingConsents;
+import io.seatkeeper.server.api.shop.mailguard.MailGuard;
+import io.seatkeeper.server.api.shop.mails.NotificationService;
+import io.seatkeeper.server.api.shop.mails.OrderLinkRecovery;
+import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
+import io.seatkeeper.server.api.shop.orders.OrderService;
+import io.seatkeeper.server.api.shop.receipts.ReceiptService;
+import io.seatkeeper.server.api.shop.tickets.ScanStore;
+import io.seatkeeper.server.api.inventory.wiring.ApiContext;
+import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+
+/** The routes and tasks for buyers' personal data. */
+public final class BuyersFeature extends ApiFeature {
+  public BuyersFeature(
+      ApiContext context,
+      OrderService orders,
+      BuyerRetentionPolicy retention,
+      ReceiptService receipts,
+      ScanStore scans,
+      NotificationService notifications,
+      MailGuard mailGuard,
+      OrderLinkRecovery linkRecovery,
+      CheckoutForm checkoutForm,
+      CheckoutGuard checkoutGuard,
+      MarketingConsents consents) {
+    PersonalDataStore people = context.personalData();
+    addRoutes(
+        new BuyerEndpoints(
+                orders,
+                people,
+                retention,
+                notifications,
+                checkoutForm,
+                checkoutGuard,
+                consents,
+                mailGuard)
+            .routes());
+    addRoutes(new EmailVerificationEndpoint(orders, people, notifications).route());
+    addRoutes(
+        new LostOrderEndpoint(
+                linkRecovery, notifications, context.proxies(), context.time(), mailGuard)
+            .route());
+    OrderCheckIns ins = new OrderCheckIns(context.archive(), scans);
+    addRoutes(new PersonalDataExportEndpoint(people, orders, receipts, ins).route());
+    schedule(
+        new BuyerRetentionTask(
+                context.shards(), orders, people, retention, checkoutGuard, context.time())
+            ::start);
+  }
+}

@@ -1,0 +1,88 @@
+package io.seatkeeper.server.api.shop.buyers;
+
+import static io.seatkeeper.server.route.RouteAccess.OPEN;
+import static io.seatkeeper.server.route.RouteScope.ORDER;
+
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.shop.mails.NotificationService;
+import io.seatkeeper.server.api.shop.orders.OrderEndpoints;
+import io.seatkeeper.server.api.shop.orders.OrderService;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.ticketing.personaldata.MailRequests.Confirmation;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.Kept;
+
+/**
+ * Confirms the email address of a free order's buyer, using a code sent to that address. The order
+ * key would prove nothing, because whoever places the order has it.
+ */
+public final class EmailVerificationEndpoint {
+
+  private final OrderService orders;
+  private final PersonalDataStore people;
+  private final NotificationService service;
+
+  public EmailVerificationEndpoint(
+      OrderService orders, PersonalDataStore people, NotificationService service) {
+    this.orders = orders;
+    this.people = people;
+    this.service = service;
+  }
+
+  public Route route() {
+    return Route.put("/v1/events/{event}/orders/{order}/buyer/confirmation", ORDER, OPEN)
+        .replaying(Route.Replay.BY_ENDPOINT)
+        .accepting(Confirmation.class)
+        .returning(204)
+        .handle(this::confirm);
+  }
+
+  private ApiResponse confirm(Exchange exchange) throws InterruptedException {
+    String code = exchange.body(Confirmation.class).code();
+    String order = OrderEndpoints.reference(exchange);
+    EventMetadata metadata = orders.event(exchange, order);
+    boolean done = false;
+    while (!done) {
+      done = isConfirmed(metadata, order, code);
+    }
+    service.look(orders.find(metadata, order));
+    return ApiResponse.empty(204);
+  }
+
+  /** False when the buyer was changed meanwhile, and nothing was done. */
+  private boolean isConfirmed(EventMetadata metadata, String order, String code)
+      throws InterruptedException {
+    Kept kept = people.buyer(metadata.workspace(), metadata.group(), order);
+    if (kept == null
+        || !orders
+            .keysOf(metadata)
+            .isMailCode(metadata.group(), order, kept.buyer().mail(), code)) {
+      throw Problems.invalidValue(
+          "/code",
+          "This link does not match the order's email address. Use the link in the most recent"
+              + " email.");
+    }
+    if (!kept.buyer().unconfirmed()) {
+      return true;
+    }
+    try {
+      people.keep(
+          metadata.workspace(),
+          metadata.group(),
+          kept.revision(),
+          kept.endsWallMillis(),
+          kept.buyer().whoConfirmed());
+      return true;
+    } catch (ProblemException refused) {
+      if (refused.problem().is(Rejection.PAPER_CHANGED)) {
+        return false;
+      }
+      throw refused;
+    }
+  }
+}

@@ -1,0 +1,74 @@
+package io.seatkeeper.server.api.shop.buyers;
+
+import io.seatkeeper.core.chart.Venue;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.server.api.shop.buyers.PersonExportBodies.DoorNote;
+import io.seatkeeper.server.api.inventory.context.EventArchive;
+import io.seatkeeper.server.api.shop.orders.OrderService.Shown;
+import io.seatkeeper.server.api.shop.tickets.ScanStore;
+import io.seatkeeper.server.charts.SeatLabelRowSplitter;
+import io.seatkeeper.server.ticketing.ticket.PhoneScans;
+import io.seatkeeper.server.ticketing.ticket.Scan;
+import io.seatkeeper.server.ticketing.ticket.TicketCode;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+
+/** The check-in scans of an order's tickets. Not for event loops. */
+public final class OrderCheckIns {
+  private final EventArchive archive;
+  private final ScanStore scans;
+
+  public OrderCheckIns(EventArchive archive, ScanStore scans) {
+    this.archive = archive;
+    this.scans = scans;
+  }
+
+  private record House(String key, Venue venue, boolean deleted) {
+    static House of(EventView event) {
+      return new House(event.key(), event.venue(), event.deleted());
+    }
+
+    String label(int object) {
+      return object < venue.objectCount() ? SeatLabelRowSplitter.label(venue.object(object)) : "";
+    }
+  }
+
+  /** The notes, the first ones first. */
+  List<DoorNote> of(Shown shown) {
+    long order = TicketCode.orderNumber(shown.order().reference());
+    List<DoorNote> notes = new ArrayList<>();
+    for (int event : shown.order().events()) {
+      House house = archive.living(shown.home(), event, House::of);
+      // What was noted of an event is forgotten with it.
+      if (house != null) {
+        List<PhoneScans> phones =
+            house.deleted
+                ? scans.ofDeleted(shown.workspace(), event)
+                : scans.of(shown.workspace(), house.key);
+        for (PhoneScans phone : phones) {
+          phone.scans().stream()
+              .filter(scan -> scan.order() == order)
+              .map(scan -> note(house, phone, scan))
+              .forEach(notes::add);
+        }
+      }
+    }
+    // Times of one length, by one clock, are in order as texts; each phone's notes are already.
+    notes.sort(Comparator.comparing(DoorNote::at));
+    return notes;
+  }
+
+  private static DoorNote note(House house, PhoneScans phone, Scan scan) {
+    return new DoorNote(
+        house.key,
+        house.label(scan.object()),
+        phone.entrance(),
+        Instant.ofEpochSecond(scan.seconds()).toString(),
+        scan.step().name().toLowerCase(Locale.ROOT),
+        scan.byHand(),
+        scan.unsure());
+  }
+}

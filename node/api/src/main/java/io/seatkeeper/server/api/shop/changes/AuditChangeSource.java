@@ -1,0 +1,175 @@
+package io.seatkeeper.server.api.shop.changes;
+
+import io.seatkeeper.core.outcome.Change.OrderChanged;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.AuditReader.About;
+import io.seatkeeper.replication.AuditReader.AuditPage;
+import io.seatkeeper.replication.AuditReader.AuditQuery;
+import io.seatkeeper.replication.AuditReader.AuditRecord;
+import io.seatkeeper.replication.AuditReader.Direction;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.api.shop.changes.ChangeBodies.WorkspaceChange;
+import io.seatkeeper.server.api.shop.changes.ChangeFeedCursor.Position;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.Map;
+import java.util.PriorityQueue;
+import org.jspecify.annotations.Nullable;
+
+/** The audit logs of one shard's events, merged in log order. */
+final class AuditChangeSource implements ChangeSource {
+  private static final int AT_ONCE = 2000;
+
+  private final Shard shard;
+  private final ChangeFilter filter;
+  private final ChangeMapper mapper;
+  private final Map<Integer, Gap> gaps;
+  private final long lastIndex;
+  private final FeedIndex.@Nullable Spans unopened;
+  private final PriorityQueue<Source> sources =
+      new PriorityQueue<>(Comparator.comparing(source -> source.next));
+  private Position position;
+
+  /**
+   * Where an event's trail has nothing. Whoever reads page after page of a thousand events would
+   * else open a thousand trails for each page.
+   */
+  record Gap(Position after, Position next) {}
+
+  /** The trail of one event. */
+  private final class Source {
+    private final ChangeFeedEvent event;
+    private final Deque<AuditRecord> read = new ArrayDeque<>();
+    private AuditQuery query;
+    private boolean ended;
+
+    /** Nothing of it comes before this. */
+    private Position next;
+
+    Source(ChangeFeedEvent event, long firstIndex) {
+      this.event = event;
+      long afterIndex = Math.max(0, position.index() - 1);
+      this.query = AuditQuery.afterIndex(event.number(), afterIndex, AT_ONCE);
+      Gap gap = gaps.get(event.number());
+      Position earliest = gap != null && !gap.after.isAfter(position) ? gap.next : position;
+      this.next = earliest.orLater(Position.before(firstIndex));
+    }
+
+    /** Finds its next change; false when there is none. */
+    boolean advance() {
+      while (read.isEmpty() && !ended) {
+        AuditPage page = shard.audit().read(query);
+        page.records().stream()
+            .filter(each -> positionOf(each).isAfter(position))
+            .forEach(read::add);
+        ended = page.next() == 0;
+        query = query.next(page);
+      }
+      if (read.isEmpty() || read.getFirst().index() > lastIndex) {
+        return false;
+      }
+      next = positionOf(read.getFirst());
+      return true;
+    }
+  }
+
+  /**
+   * The changes after a position.
+   *
+   * @param gaps by event; what earlier readers of this shard have found
+   */
+  AuditChangeSource(
+      Shard shard,
+      Position after,
+      ChangeFilter filter,
+      ChangeMapper mapper,
+      FeedIndex index,
+      Map<Integer, Gap> gaps) {
+    this.shard = shard;
+    this.position = after;
+    this.filter = filter;
+    this.mapper = mapper;
+    this.gaps = gaps;
+    this.lastIndex = shard.read(ShardView::index);
+    this.unopened = lastIndex < after.index() ? null : index.auditLogs(shard, after.index());
+  }
+
+  /** The source that can have the next change. Adds those that begin no later than it. */
+  private @Nullable Source first() {
+    while (unopened != null) {
+      Source first = sources.peek();
+      FeedIndex.Span span = unopened.takeUpTo(first == null ? lastIndex : first.next.index());
+      if (span == null) {
+        break;
+      }
+      ChangeFeedEvent event = mapper.event(shard, Integer.parseInt(span.name()));
+      if (event != null && (isFollowed(event) || filter.isBeside(event.workspace(), event.key()))) {
+        sources.add(new Source(event, span.first()));
+      }
+    }
+    return sources.peek();
+  }
+
+  private boolean isFollowed(ChangeFeedEvent event) {
+    return filter.isIn(event.workspace(), event.key());
+  }
+
+  private static Position positionOf(AuditRecord record) {
+    return new Position(record.index(), record.change().event(), record.change().eventVersion());
+  }
+
+  /** The next change; null when there is none. */
+  @Nullable AuditRecord next() {
+    for (Source first = first(); first != null; first = first()) {
+      if (!first.read.isEmpty()) {
+        return first.read.getFirst();
+      }
+      advanceFirst();
+    }
+    position = position.orLater(Position.before(lastIndex + 1));
+    return null;
+  }
+
+  private void advanceFirst() {
+    Source first = sources.remove();
+    if (first.advance()) {
+      gaps.put(first.event.number(), new Gap(position, first.next));
+      sources.add(first);
+    }
+  }
+
+  @Override
+  public long nextWallMillis() {
+    AuditRecord next = next();
+    return next == null ? NEVER : next.wallMillis();
+  }
+
+  @Override
+  public @Nullable WorkspaceChange take() {
+    Source first = sources.element();
+    AuditRecord record = first.read.removeFirst();
+    position = positionOf(record);
+    advanceFirst();
+    // An order's changes are in the trail of its first event only.
+    boolean wanted =
+        isFollowed(first.event)
+            || (record.change() instanceof OrderChanged order
+                && mapper.eventsOf(shard, order).anyMatch(this::isFollowed));
+    return wanted ? mapper.of(shard, first.event, record, filter.types()) : null;
+  }
+
+  @Override
+  public Position position() {
+    return position;
+  }
+
+  /** Whether this shard has a version of an event in its trail that is not told yet. */
+  boolean owes(int event, long version) {
+    AuditQuery one =
+        new AuditQuery(event, Direction.OLDEST_FIRST, version - 1, 0, new About.Everything(), 1);
+    return shard.audit().read(one).records().stream()
+        .anyMatch(
+            each -> each.change().eventVersion() == version && positionOf(each).isAfter(position));
+  }
+}

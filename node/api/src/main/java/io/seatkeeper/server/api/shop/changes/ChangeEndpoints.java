@@ -1,0 +1,235 @@
+package io.seatkeeper.server.api.shop.changes;
+
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+
+import io.seatkeeper.replication.ShardException;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.shop.changes.ChangeBodies.ChangePage;
+import io.seatkeeper.server.api.shop.changes.ChangeBodies.WorkspaceChange;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.route.Content;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerResponse;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Endpoints that serve the change feed: paginated, by long polling, or as a stream. */
+final class ChangeEndpoints implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(ChangeEndpoints.class);
+  private static final String EVENT_STREAM = "text/event-stream";
+  private static final int PAGE = 100;
+  private static final int LARGEST_PAGE = 1000;
+
+  /** Less than a gateway waits for an answer. */
+  private static final int LONGEST_WAIT_SECONDS = 15;
+
+  private static final int MAX_WAITING = 64;
+  private static final Duration LOOK_EVERY = Duration.ofMillis(200);
+  private static final Duration SIGN_OF_LIFE = Duration.ofSeconds(10);
+  private static final long SLOWEST_READER_SECONDS = 30;
+
+  private final TimeSource time;
+  private final ChangeFeed feed;
+  private final EventDirectory events;
+  private final Semaphore waiting = new Semaphore(MAX_WAITING);
+  private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+
+  ChangeEndpoints(ChangeFeed feed, EventDirectory events, TimeSource time) {
+    this.time = time;
+    this.feed = feed;
+    this.events = events;
+  }
+
+  private record Asked(ChangeFilter interest, ChangeFeedCursor after, int limit) {}
+
+  private record Begun(Asked asked, ChangePage page) {}
+
+  /** What is written to a caller who waits. */
+  @FunctionalInterface
+  private interface Telling {
+    void to(HttpServerResponse response)
+        throws InterruptedException, ExecutionException, TimeoutException;
+  }
+
+  List<Route> routes() {
+    return List.of(
+        Route.read("/v1/changes", WORKSPACE, SECRET)
+            .allowing(READER, BOX_OFFICE)
+            .query("after", "event", "types")
+            .integerQuery("limit", "wait")
+            .returning(200, ChangePage.class)
+            .handleOnLoop(this::list),
+        Route.read("/v1/changes/stream", WORKSPACE, SECRET)
+            .allowing(READER, BOX_OFFICE)
+            .query("after", "event", "types")
+            .header("Last-Event-ID")
+            .returning(200, Content.EVENT_STREAM)
+            .handleOnLoop(this::stream));
+  }
+
+  private Asked asked(Exchange exchange, @Nullable String after) {
+    String types = exchange.query("types");
+    ChangeTypeFilter wanted =
+        ChangeTypeFilter.of(
+            types == null ? List.of() : List.of(types.split(",", -1)),
+            sentence -> Problem.of(ProblemCode.QUERY_INVALID, sentence).about("types"));
+    String event = exchange.query("event");
+    if (event != null) {
+      var _ = events.findKept(WorkspaceScope.of(exchange), event);
+    }
+    ChangeFeedCursor cursor =
+        after == null
+            ? feed.start()
+            : after.equals("now") ? feed.now() : ChangeFeedCursor.of(after);
+    if (!feed.knows(cursor)) {
+      throw Problem.of(
+              ProblemCode.CURSOR_FOREIGN,
+              "The cursor belongs to another cluster, or predates a restore from backup. Read from"
+                  + " the start, without a cursor.")
+          .about("after")
+          .thrown();
+    }
+    Set<String> keys = event == null ? Set.of() : Set.of(EventDirectory.keyOf(event));
+    return new Asked(
+        new ChangeFilter(exchange.credential().workspace(), keys, wanted),
+        cursor,
+        (int) exchange.query("limit", 1, LARGEST_PAGE, PAGE));
+  }
+
+  private void list(Exchange exchange) {
+    Duration wait = Duration.ofSeconds(exchange.query("wait", 0, LONGEST_WAIT_SECONDS, 0));
+    exchange.offload(
+        () -> {
+          Asked asked = asked(exchange, exchange.query(Route.AFTER));
+          return new Begun(asked, feed.read(asked.interest, asked.after, asked.limit));
+        },
+        begun -> {
+          if (wait.isZero() || isNews(begun.page)) {
+            exchange.answer(ApiResponse.json(200, begun.page));
+          } else {
+            aside(
+                exchange,
+                ApiResponse.JSON,
+                response -> {
+                  ChangePage next = await(begun.asked, begun.page, wait, response);
+                  ChangePage page = exchange.isStillAuthenticated() ? next : begun.page;
+                  sent(response.end(Buffer.buffer(Json.type(ChangePage.class).toJsonBytes(page))));
+                });
+          }
+        });
+  }
+
+  private static boolean isNews(ChangePage page) {
+    return page.more() || !page.items().isEmpty();
+  }
+
+  /**
+   * What follows a page, as soon as there is something; an empty page when nothing comes in time.
+   */
+  private ChangePage await(Asked asked, ChangePage last, Duration wait, HttpServerResponse response)
+      throws InterruptedException {
+    long endNanos = time.nanos() + wait.toNanos();
+    ChangePage page = new ChangePage(List.of(), last.cursor(), false);
+    boolean atOnce = last.more();
+    while (!isNews(page) && time.nanos() - endNanos < 0 && !response.closed()) {
+      time.sleep(atOnce ? Duration.ZERO : LOOK_EVERY);
+      atOnce = false;
+      try {
+        page = feed.read(asked.interest, ChangeFeedCursor.of(page.cursor()), asked.limit);
+      } catch (ShardException | ProblemException e) {
+        LOG.debug("Could not read changes; will retry: {}", e.getMessage());
+      }
+    }
+    return page;
+  }
+
+  private void stream(Exchange exchange) {
+    if (exchange.request().method().equals(HttpMethod.HEAD)) {
+      exchange.answer(ApiResponse.of(200, EVENT_STREAM, new byte[0]));
+      return;
+    }
+    String resumed = exchange.header("last-event-id");
+    exchange.offload(
+        () -> asked(exchange, resumed == null ? exchange.query(Route.AFTER) : resumed),
+        asked ->
+            aside(
+                exchange,
+                EVENT_STREAM,
+                response -> {
+                  sent(response.setChunked(true).write("retry: 1000\n\n"));
+                  ChangePage page = new ChangePage(List.of(), asked.after.text(), true);
+                  page = await(asked, page, SIGN_OF_LIFE, response);
+                  while (!response.closed() && exchange.isStillAuthenticated()) {
+                    sent(response.write(messages(page)));
+                    page = await(asked, page, SIGN_OF_LIFE, response);
+                  }
+                  sent(response.end());
+                }));
+  }
+
+  /** The last message has the cursor: who is cut off before it gets the page again. */
+  private static String messages(ChangePage page) {
+    List<String> data =
+        page.items().stream()
+            .map(change -> "data: " + Json.type(WorkspaceChange.class).toJson(change) + "\n")
+            .toList();
+    return String.join("\n", data) + "id: " + page.cursor() + "\n\n";
+  }
+
+  /** Lets a caller wait where it takes no place from those who buy. */
+  private void aside(Exchange exchange, String contentType, Telling telling) {
+    if (!waiting.tryAcquire()) {
+      throw Problems.overloaded(2).thrown();
+    }
+    HttpServerResponse response = exchange.stream();
+    response.putHeader("content-type", contentType).putHeader("x-accel-buffering", "no");
+    threads.execute(
+        () -> {
+          try {
+            telling.to(response);
+          } catch (InterruptedException
+              | ExecutionException
+              | TimeoutException
+              | RuntimeException e) {
+            LOG.debug("Disconnecting a change feed consumer", e);
+            var _ = response.reset();
+          } finally {
+            waiting.release();
+          }
+        });
+  }
+
+  private static void sent(Future<Void> writing)
+      throws InterruptedException, ExecutionException, TimeoutException {
+    writing.toCompletionStage().toCompletableFuture().get(SLOWEST_READER_SECONDS, TimeUnit.SECONDS);
+  }
+
+  @Override
+  public void close() {
+    threads.shutdownNow();
+  }
+}

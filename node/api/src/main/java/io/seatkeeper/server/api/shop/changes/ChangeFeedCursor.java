@@ -1,0 +1,113 @@
+package io.seatkeeper.server.api.shop.changes;
+
+import io.seatkeeper.server.problem.Problems;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * A consumer's position in a workspace's change feed: one position in the catalogue's documents,
+ * then one per event shard. Its size does not grow with the number of events.
+ *
+ * @param incarnation the history that it belongs to; a restored backup begins another
+ */
+record ChangeFeedCursor(long incarnation, List<Position> positions) {
+  private static final int RADIX = 36;
+
+  ChangeFeedCursor {
+    positions = List.copyOf(positions);
+  }
+
+  /**
+   * A place in one order of changes; all up to it is told.
+   *
+   * @param index of a log entry, or the revision of a paper
+   * @param event the number of an event that the entry changed; 0 for papers
+   * @param version of that event, or the number of a scan
+   */
+  record Position(long index, int event, long version) implements Comparable<Position> {
+    static final Position START = before(0);
+
+    private static final Comparator<Position> ORDER =
+        Comparator.comparingLong(Position::index)
+            .thenComparingInt(Position::event)
+            .thenComparingLong(Position::version);
+
+    /** Behind all that came before an index. */
+    static Position before(long index) {
+      return new Position(index, 0, 0);
+    }
+
+    boolean isAfter(Position other) {
+      return compareTo(other) > 0;
+    }
+
+    Position orLater(Position other) {
+      return isAfter(other) ? this : other;
+    }
+
+    @Override
+    public int compareTo(Position other) {
+      return ORDER.compare(this, other);
+    }
+  }
+
+  /** Its position in one of the orders of changes. */
+  Position at(int strand) {
+    return strand < positions.size() ? positions.get(strand) : Position.START;
+  }
+
+  /** Keeps its positions in added shards that this node has not opened yet. */
+  ChangeFeedCursor advancedTo(List<Position> reached) {
+    return new ChangeFeedCursor(
+        incarnation,
+        Stream.concat(reached.stream(), positions.stream().skip(reached.size())).toList());
+  }
+
+  /** Letters, digits, dots and dashes. */
+  String text() {
+    StringBuilder text = new StringBuilder(Long.toUnsignedString(incarnation, RADIX));
+    for (Position position : positions) {
+      text.append('.').append(Long.toString(position.index, RADIX));
+      if (position.event != 0 || position.version != 0) {
+        text.append('-').append(Long.toString(position.event, RADIX));
+        text.append('-').append(Long.toString(position.version, RADIX));
+      }
+    }
+    return text.toString();
+  }
+
+  /**
+   * Reads what {@link #text} wrote.
+   *
+   * @throws io.seatkeeper.server.problem.ProblemException when it is nothing of that kind
+   */
+  static ChangeFeedCursor of(String text) {
+    String[] parts = text.split("\\.", -1);
+    try {
+      List<Position> positions = Stream.of(parts).skip(1).map(ChangeFeedCursor::position).toList();
+      if (positions.size() >= 2) {
+        return new ChangeFeedCursor(Long.parseUnsignedLong(parts[0], RADIX), positions);
+      }
+    } catch (NumberFormatException _) {
+      // Refused like a text without positions.
+    }
+    throw Problems.invalidQuery(
+        "after",
+        "Invalid cursor. Send the unmodified cursor from an earlier response, the word now, or"
+            + " no cursor.");
+  }
+
+  private static Position position(String text) {
+    String[] numbers = text.split("-", 3);
+    long index = Long.parseLong(numbers[0], RADIX);
+    if (numbers.length == 1) {
+      return Position.before(index);
+    }
+    long version = numbers.length == 2 ? -1 : Long.parseLong(numbers[2], RADIX);
+    if (version < 0) {
+      throw new NumberFormatException(text);
+    }
+    return new Position(index, Integer.parseInt(numbers[1], RADIX), version);
+  }
+}

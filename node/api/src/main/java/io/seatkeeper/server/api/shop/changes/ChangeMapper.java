@@ -1,0 +1,263 @@
+package io.seatkeeper.server.api.shop.changes;
+
+import io.seatkeeper.core.chart.ObjectKind;
+import io.seatkeeper.core.chart.Venue;
+import io.seatkeeper.core.chart.VenueObject;
+import io.seatkeeper.core.command.OrderCommand.TicketAction;
+import io.seatkeeper.core.outcome.Change;
+import io.seatkeeper.core.outcome.Change.EventChanged;
+import io.seatkeeper.core.outcome.Change.ObjectChanged;
+import io.seatkeeper.core.outcome.Change.OrderChanged;
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.replication.AuditReader.AuditRecord;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.api.shop.changes.ChangeBodies.ChangeData;
+import io.seatkeeper.server.api.shop.changes.ChangeBodies.ChangedPlace;
+import io.seatkeeper.server.api.shop.changes.ChangeBodies.WorkspaceChange;
+import io.seatkeeper.server.api.inventory.context.EventArchive;
+import io.seatkeeper.server.api.inventory.context.EventAuditLog;
+import io.seatkeeper.server.api.shop.orders.OrderMapper;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SequencedMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Maps audit records to the changes that shops receive. The mapping is deterministic across nodes.
+ */
+final class ChangeMapper {
+  private static final int KEPT_EVENTS = 16;
+
+  private final EventArchive archive;
+  private final EventAuditLog auditLog;
+  private final Map<Integer, ChangeFeedEvent> events = new ConcurrentHashMap<>();
+  private final Map<Integer, Venue> venues = new ConcurrentHashMap<>();
+  private final SequencedMap<Integer, OrderStateHistory> turns = new LinkedHashMap<>();
+
+  ChangeMapper(EventArchive archive, EventAuditLog auditLog) {
+    this.archive = archive;
+    this.auditLog = auditLog;
+  }
+
+  /** The event with a number; null when nothing is kept of it. */
+  @Nullable ChangeFeedEvent event(Shard likely, int number) {
+    ChangeFeedEvent known = events.get(number);
+    if (known == null) {
+      known = read(likely, number, ChangeFeedEvent::of);
+      if (known != null) {
+        events.put(number, known);
+      }
+    }
+    return known;
+  }
+
+  private <T> @Nullable T read(Shard likely, int event, Function<EventView, T> wanted) {
+    T living = archive.living(likely, event, wanted);
+    return living == null ? archive.deleted(event, wanted) : living;
+  }
+
+  /** A record as a change; null when it is of no type that is wanted. */
+  @Nullable WorkspaceChange of(
+      Shard shard, ChangeFeedEvent event, AuditRecord record, ChangeTypeFilter filter) {
+    Change change = record.change();
+    String type = type(shard, change);
+    if (!filter.has(type)) {
+      return null;
+    }
+    String by = orNull(change.by());
+    long version = change.eventVersion();
+    ChangeData data =
+        switch (change) {
+          case OrderChanged order ->
+              new ChangeData(
+                  event.key(),
+                  version,
+                  by,
+                  order.order(),
+                  reference(order(shard, change, order.order())),
+                  OrderMapper.state(order.state()),
+                  order.total(),
+                  null,
+                  null,
+                  order.action() == TicketAction.RESELL ? true : null,
+                  null);
+          case ObjectChanged object -> place(shard, event, object);
+          case EventChanged fact when fact.fact() == Change.EventFact.WAITING_LIST_ENTRY -> {
+            String[] idAndStatus = fact.detail().toLowerCase(Locale.ROOT).split(" ", 2);
+            yield new ChangeData(
+                event.key(),
+                version,
+                by,
+                null,
+                null,
+                idAndStatus[1],
+                null,
+                null,
+                null,
+                null,
+                idAndStatus[0]);
+          }
+          case EventChanged fact ->
+              new ChangeData(event.key(), version, by, null, null, sale(fact), null, null, null);
+        };
+    // With the time: after a restore from a backup, versions are given out again.
+    String id =
+        "chg_%d_%d_%s".formatted(event.number(), version, Long.toString(record.wallMillis(), 36));
+    return new WorkspaceChange(
+        id, type, Instant.ofEpochMilli(record.wallMillis()).toString(), data);
+  }
+
+  /** The events of which an order has or had places. */
+  Stream<ChangeFeedEvent> eventsOf(Shard shard, OrderChanged change) {
+    OrderView order = order(shard, change, change.order());
+    return order == null
+        ? Stream.empty()
+        : order.events().stream().flatMap(number -> Stream.ofNullable(event(shard, number)));
+  }
+
+  /** Empty for what concerns operators only. */
+  private String type(Shard shard, Change change) {
+    return switch (change) {
+      case OrderChanged order ->
+          switch (order.action()) {
+            case OFFER_RETURN -> "order.return-offered";
+            case WITHDRAW_RETURN, EXPIRE_RETURN -> "order.return-withdrawn";
+            case TRANSFER -> "order.ticket-transferred";
+            case NONE, RESELL, END_BY_RESALE, NUMBER ->
+                "order." + (isRepeat(shard, order) ? "changed" : step(order.state()));
+          };
+      case ObjectChanged object ->
+          switch (object.reason()) {
+            case HELD -> "hold.begun";
+            case EXPIRED -> "hold.ended";
+            case RELEASED -> object.token() == 0 ? "place.released" : "hold.ended";
+            case BOOKED -> "place.booked";
+            case STATUS_CHANGED -> "place.status-changed";
+            case UPDATED -> object.blocked() ? "place.blocked" : "place.updated";
+          };
+      case EventChanged event ->
+          switch (event.fact()) {
+            case CREATED -> "event.created";
+            case UPDATED -> "event.updated";
+            case PRICED -> "event.priced";
+            case SALE_CHANGED, SALE_OPENED -> "event.sale-changed";
+            case CHART_CHANGED -> "event.chart-changed";
+            case DELETED -> "event.deleted";
+            case WAITING_LIST_CHANGED -> "waiting-list.changed";
+            case WAITING_LIST_ENTRY -> "waiting-list.entry-changed";
+            case BROUGHT_BACK -> "event.brought-back";
+            case FENCED, MOVED_AWAY, MOVED_HERE, ROOM_CHANGED, DRAW_CLOSED, FORGOTTEN -> "";
+          };
+    };
+  }
+
+  private static String step(OrderState state) {
+    return switch (state) {
+      case OPEN -> "opened";
+      case CAPTURED -> "paid";
+      case CONFIRMED, FAILED, EXPIRED, CANCELLED, VOIDED, REFUND_DUE, REFUNDED ->
+          OrderMapper.state(state);
+    };
+  }
+
+  private static @Nullable String sale(EventChanged change) {
+    return switch (change.fact()) {
+      case SALE_OPENED -> "on-sale";
+      case SALE_CHANGED, WAITING_LIST_CHANGED ->
+          change.detail().toLowerCase(Locale.ROOT).replace('_', '-');
+      default -> null;
+    };
+  }
+
+  /** Most orders show that they were never in a state twice; of the others the trail tells. */
+  private boolean isRepeat(Shard shard, OrderChanged change) {
+    OrderView order = order(shard, change, change.order());
+    boolean plain =
+        order != null
+            && order.ledger().isEmpty()
+            && !order.marks().prolonged()
+            && order.marks().extendedUntilWallMillis() == 0
+            && order.marks().failedRefunds().isEmpty();
+    return !plain && turnsOf(change.event()).isRepeat(change.eventVersion());
+  }
+
+  private synchronized OrderStateHistory turnsOf(int event) {
+    OrderStateHistory known = turns.get(event);
+    known = known == null ? new OrderStateHistory(auditLog, event) : known;
+    turns.putLast(event, known);
+    if (turns.size() > KEPT_EVENTS) {
+      turns.pollFirstEntry();
+    }
+    return known;
+  }
+
+  private ChangeData place(Shard shard, ChangeFeedEvent event, ObjectChanged change) {
+    String named = change.order();
+    OrderView order = named.isEmpty() ? null : order(shard, change, named);
+    boolean ordered =
+        order != null
+            || (!named.isEmpty()
+                && archive.living(shard, event.number(), EventView::event) == null
+                && turnsOf(event.number()).isOrder(named, change.eventVersion()));
+    VenueObject drawn = drawn(shard, event.number(), change.object());
+    ChangedPlace place =
+        new ChangedPlace(
+            drawn.label(),
+            change.quantity(),
+            drawn.kind() == ObjectKind.AREA ? null : change.status(),
+            change.blocked(),
+            change.forSale(),
+            ordered ? null : orNull(named));
+    return new ChangeData(
+        event.key(),
+        change.eventVersion(),
+        orNull(change.by()),
+        ordered ? named : null,
+        reference(order),
+        null,
+        null,
+        place,
+        null);
+  }
+
+  /** Places keep their indexes: a venue is read again only for a place that it does not have. */
+  private VenueObject drawn(Shard shard, int event, int object) {
+    Venue venue = venues.get(event);
+    if (venue == null || object >= venue.objectCount()) {
+      venue = Objects.requireNonNull(read(shard, event, EventView::venue));
+      if (venues.size() > KEPT_EVENTS * KEPT_EVENTS) {
+        venues.clear();
+      }
+      venues.put(event, venue);
+    }
+    return venue.object(object);
+  }
+
+  /** The order as it is now, wherever its event has moved; null when there is none any more. */
+  private @Nullable OrderView order(Shard likely, Change change, String reference) {
+    return Stream.concat(
+            Stream.of(likely),
+            auditLog.shards().ofEvents().stream().filter(shard -> !shard.equals(likely)))
+        .flatMap(
+            shard -> Stream.ofNullable(shard.read(view -> view.order(change.event(), reference))))
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** The shop's own reference of an order; null for none. */
+  static @Nullable String reference(@Nullable OrderView order) {
+    return order == null ? null : orNull(order.marks().note().reference());
+  }
+
+  private static @Nullable String orNull(String text) {
+    return text.isEmpty() ? null : text;
+  }
+}

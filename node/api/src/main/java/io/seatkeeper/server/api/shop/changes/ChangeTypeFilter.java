@@ -1,0 +1,80 @@
+package io.seatkeeper.server.api.shop.changes;
+
+import io.seatkeeper.server.problem.Problem;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+
+/** The change types that a consumer subscribes to. */
+record ChangeTypeFilter(Set<String> wanted) {
+  /** Sent to every webhook after a restore, whatever it subscribes to. */
+  static final String RESTORED = "workspace.restored";
+
+  /** Every type. Programs rely on these words: add to them, and change none. */
+  static final List<String> ALL =
+      List.of(
+          "order.opened",
+          "order.confirmed",
+          "order.paid",
+          "order.changed",
+          "order.failed",
+          "order.expired",
+          "order.cancelled",
+          "order.voided",
+          "order.refund-due",
+          "order.refunded",
+          "order.return-offered",
+          "order.return-withdrawn",
+          "order.ticket-transferred",
+          "place.booked",
+          "place.released",
+          "place.status-changed",
+          "place.blocked",
+          "place.updated",
+          "hold.begun",
+          "hold.ended",
+          "event.created",
+          "event.updated",
+          "event.priced",
+          "event.sale-changed",
+          "event.chart-changed",
+          "event.show-changed",
+          "event.called-off",
+          "event.deleted",
+          "event.brought-back",
+          "waiting-list.changed",
+          "waiting-list.entry-changed",
+          "scan.in",
+          "scan.out",
+          "scan.undone");
+
+  /**
+   * The types that words stand for, such as {@code order.paid}, or {@code order} for all of orders.
+   * No words stand for all but holds and waiting lists, which can change thousands of times a
+   * second.
+   *
+   * @param refusal makes the problem of a sentence about a word that stands for none
+   */
+  static ChangeTypeFilter of(List<String> words, Function<String, Problem> refusal) {
+    Set<String> wanted = new HashSet<>();
+    for (String word : words.isEmpty() ? List.of("order", "place", "event", "scan") : words) {
+      List<String> meant =
+          ALL.stream().filter(type -> type.equals(word) || type.startsWith(word + ".")).toList();
+      if (meant.isEmpty()) {
+        throw refusal
+            .apply(
+                "Each type must be one of these, or the part before its dot: "
+                    + String.join(", ", ALL)
+                    + ".")
+            .thrown();
+      }
+      wanted.addAll(meant);
+    }
+    return new ChangeTypeFilter(Set.copyOf(wanted));
+  }
+
+  boolean has(String type) {
+    return wanted.contains(type);
+  }
+}

@@ -1,0 +1,45 @@
+package io.seatkeeper.server.api.shop.changes;
+
+import io.seatkeeper.server.api.inventory.wiring.ApiContext;
+import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
+import io.seatkeeper.server.webhook.WebhookClient;
+import io.seatkeeper.server.webhook.WebhookUrlPolicy;
+
+/** The change feed and webhooks. */
+public final class ChangesFeature extends ApiFeature {
+  private final WebhookEndpoints webhooks;
+
+  public ChangesFeature(ApiContext context, WebhookUrlPolicy webhookUrlPolicy) {
+    ChangeFeed feed =
+        new ChangeFeed(
+            context.shards(),
+            context.readModel(),
+            new DocumentChangeSource.Books(context.catalogue(), context.events()),
+            new ChangeMapper(context.archive(), context.auditLog()));
+    ChangeEndpoints changes = new ChangeEndpoints(feed, context.events(), context.time());
+    onClose(changes::close);
+    addRoutes(changes.routes());
+    WebhookClient webhookClient = new WebhookClient(webhookUrlPolicy, context.time());
+    onClose(webhookClient::close);
+    WebhookStore book =
+        new WebhookStore(context.catalogue(), context.stores(), context.time(), webhookClient);
+    webhooks = new WebhookEndpoints(book, feed, webhookUrlPolicy, context.time());
+    addRoutes(webhooks.routes());
+    WebhookDispatcher dispatcher =
+        new WebhookDispatcher(
+            book,
+            feed,
+            context.catalogue(),
+            context.workers(),
+            context.background().share("webhook"),
+            context.metrics(),
+            context.time());
+    onClose(dispatcher::close);
+    schedule(dispatcher::start);
+  }
+
+  /** Gives the live workspace the webhooks of the trial. */
+  public void carryOver(String trial, String live) throws InterruptedException {
+    webhooks.carryOver(trial, live);
+  }
+}

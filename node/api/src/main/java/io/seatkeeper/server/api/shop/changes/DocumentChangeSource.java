@@ -1,0 +1,223 @@
+package io.seatkeeper.server.api.shop.changes;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.EventView.AreaShareView;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.StoredDocument;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.api.shop.changes.ChangeBodies.ChangeData;
+import io.seatkeeper.server.api.shop.changes.ChangeBodies.ChangedPlace;
+import io.seatkeeper.server.api.shop.changes.ChangeBodies.WorkspaceChange;
+import io.seatkeeper.server.api.shop.changes.ChangeFeedCursor.Position;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
+import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
+import io.seatkeeper.server.api.shop.tickets.ScanStore;
+import io.seatkeeper.server.api.shop.tickets.ScanStore.Stored;
+import io.seatkeeper.server.auth.WorkspaceKeys;
+import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.ticketing.ticket.TicketCode;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.PriorityQueue;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Changes that come from stored documents rather than audit logs: scans, event dates and event
+ * cancellations.
+ */
+final class DocumentChangeSource implements ChangeSource {
+  private final Books books;
+  private final List<FeedIndex.Spans> unopened = new ArrayList<>();
+  private final ChangeFilter filter;
+  private final long lastRevision;
+  private final PriorityQueue<Entry> entries =
+      new PriorityQueue<>(Comparator.comparing(Entry::position));
+  private Position position;
+
+  /** Where such papers are. */
+  record Books(Shard catalogue, EventDirectory events) {
+    List<String> folders() {
+      return List.of(
+          EventDetailsStore.KIND.prefix(),
+          EventCancellationStore.KIND.prefix(),
+          ScanStore.KIND.prefix());
+    }
+
+    /** The prefix of the types of a document's changes. */
+    String type(String name) {
+      if (ScanStore.KIND.matches(name)) {
+        return "scan.";
+      }
+      return EventDetailsStore.KIND.matches(name) ? "event.show-changed" : "event.called-off";
+    }
+  }
+
+  private record Entry(
+      Position position, long wallMillis, String event, String type, @Nullable Stored scan) {}
+
+  DocumentChangeSource(Books books, FeedIndex index, Position after, ChangeFilter filter) {
+    this.books = books;
+    this.filter = filter;
+    this.position = after;
+    this.lastRevision = books.catalogue.read(ShardView::paperRevision);
+    for (String folder : lastRevision < after.index() ? List.<String>of() : books.folders()) {
+      if (filter.types().wanted().stream().anyMatch(type -> type.startsWith(books.type(folder)))) {
+        unopened.add(index.documents(filter.workspace(), folder, after.index()));
+      }
+    }
+  }
+
+  /** Reads the documents that can have a change before the next known one. */
+  private void openUpToNext(FeedIndex.Spans spans) {
+    while (true) {
+      Entry next = entries.peek();
+      FeedIndex.Span span = spans.takeUpTo(next == null ? lastRevision : next.position.index());
+      if (span == null) {
+        return;
+      }
+      StoredDocument document =
+          books.catalogue.read(view -> view.paper(filter.workspace(), span.name()));
+      if (document != null) {
+        open(document);
+      }
+    }
+  }
+
+  private void open(StoredDocument document) {
+    String name = document.name();
+    String type = books.type(name);
+    long wallMillis = document.storedWallMillis();
+    if (!ScanStore.KIND.matches(name)) {
+      String event = name.substring(name.indexOf('/') + 1);
+      add(new Entry(new Position(document.revision(), 0, 1), wallMillis, event, type, null));
+      return;
+    }
+    for (Stored scan : ScanStore.scansIn(document)) {
+      add(
+          new Entry(
+              new Position(scan.revision(), 0, scan.number() + 1L),
+              wallMillis,
+              scan.event(),
+              type + scan.scan().step().name().toLowerCase(Locale.ROOT),
+              scan));
+    }
+  }
+
+  private void add(Entry entry) {
+    if (entry.position.isAfter(position)
+        && entry.position.index() <= lastRevision
+        && filter.types().has(entry.type)
+        && filter.isIn(filter.workspace(), entry.event)) {
+      entries.add(entry);
+    }
+  }
+
+  @Override
+  public long nextWallMillis() {
+    unopened.forEach(this::openUpToNext);
+    Entry next = entries.peek();
+    if (next == null) {
+      position = position.orLater(Position.before(lastRevision + 1));
+      return NEVER;
+    }
+    return next.wallMillis;
+  }
+
+  @Override
+  public WorkspaceChange take() {
+    Entry entry = entries.remove();
+    position = entry.position;
+    Stored scan = entry.scan;
+    if (scan == null) {
+      return new WorkspaceChange(
+          "chg_p%d_%s".formatted(position.index(), Long.toString(entry.wallMillis, 36)),
+          entry.type,
+          Instant.ofEpochMilli(entry.wallMillis).toString(),
+          new ChangeData(entry.event, null, null, null, null, null, null, null, null));
+    }
+    // By its content: a sheet of an earlier behaviour version brings its older scans again.
+    String content =
+        String.join(
+            "/", scan.event(), scan.phone(), Integer.toString(scan.number()), scan.scan().text());
+    return new WorkspaceChange(
+        "chg_s"
+            + HexFormat.of()
+                .formatHex(WorkspaceKeys.sha256().digest(content.getBytes(UTF_8)), 0, 12),
+        entry.type,
+        Instant.ofEpochSecond(scan.scan().seconds()).toString(),
+        scanned(scan));
+  }
+
+  private ChangeData scanned(Stored stored) {
+    ChangeData bare =
+        new ChangeData(stored.event(), null, null, null, null, null, null, null, stored.entrance());
+    EventMetadata event;
+    try {
+      event = books.events.findKept(WorkspaceScope.of(filter.workspace()), stored.event());
+    } catch (ProblemException e) {
+      if (e.problem().status() != 404) {
+        throw e;
+      }
+      return bare;
+    }
+    return event
+        .shard()
+        .read(
+            view -> {
+              EventView seen = view.event(event.number());
+              // A phone can name any place.
+              return seen == null || stored.scan().object() >= seen.venue().objectCount()
+                  ? bare
+                  : scanned(view, seen, stored);
+            });
+  }
+
+  /** A scan names its order by a hash: that is found among those who have the place. */
+  private static ChangeData scanned(ShardView view, EventView event, Stored stored) {
+    int object = stored.scan().object();
+    Stream<String> owners =
+        event.venue().areaOf(object) < 0
+            ? Stream.of(event.order(object))
+            : event.areaShares(object).stream().map(AreaShareView::order);
+    String owner =
+        owners
+            .filter(each -> TicketCode.orderNumber(each) == stored.scan().order())
+            .findFirst()
+            .orElse(null);
+    OrderView order = owner == null ? null : view.order(event.event(), owner);
+    ChangedPlace place =
+        new ChangedPlace(
+            event.venue().object(object).label(),
+            1,
+            null,
+            null,
+            null,
+            order == null ? owner : null);
+    return new ChangeData(
+        event.key(),
+        null,
+        null,
+        order == null ? null : owner,
+        ChangeMapper.reference(order),
+        null,
+        null,
+        place,
+        stored.entrance());
+  }
+
+  @Override
+  public Position position() {
+    return position;
+  }
+}

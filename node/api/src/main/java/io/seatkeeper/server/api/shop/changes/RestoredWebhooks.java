@@ -1,0 +1,57 @@
+package io.seatkeeper.server.api.shop.changes;
+
+import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.StoredDocument;
+import io.seatkeeper.server.api.shop.changes.WebhookStore.Hook;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+
+/**
+ * Keeps a restore from bringing back webhook secrets that were given up.
+ *
+ * @param restored the catalogue at the restore point
+ * @param later the catalogue at the end of the backup
+ */
+public record RestoredWebhooks(ShardView restored, ShardView later) {
+  /** Gives each webhook its latest secret, and pauses those that were deleted later. */
+  public List<StorePaper> updates(String workspace, Consumer<String> notices) {
+    List<StorePaper> updates = new ArrayList<>();
+    for (StoredDocument document : restored.papers(workspace, WebhookStore.WEBHOOKS.prefix())) {
+      String name = document.name();
+      Hook hook = Objects.requireNonNull(DocumentStore.read(restored, workspace, name, Hook.class));
+      Hook last = DocumentStore.read(later, workspace, name, Hook.class);
+      if (last == null) {
+        notices.accept(
+            "The %s was deleted after the restore point, so it is paused.".formatted(shown(name)));
+      }
+      Hook secret = Objects.requireNonNullElse(last, hook);
+      Hook updated =
+          new Hook(
+              hook.url(),
+              hook.types(),
+              hook.events(),
+              hook.paused() || last == null,
+              secret.salt(),
+              secret.previous());
+      if (!updated.equals(hook)) {
+        updates.add(DocumentStore.replace(workspace, name, Hook.class, updated));
+      }
+    }
+    for (StoredDocument document : later.papers(workspace, WebhookStore.WEBHOOKS.prefix())) {
+      if (restored.paper(workspace, document.name()) == null) {
+        notices.accept(
+            "The %s was created after the restore point, and is not restored."
+                .formatted(shown(document.name())));
+      }
+    }
+    return updates;
+  }
+
+  private static String shown(String document) {
+    return "webhook " + document.substring(WebhookStore.WEBHOOKS.prefix().length());
+  }
+}

@@ -1,0 +1,166 @@
+package io.seatkeeper.server.api.shop.changes;
+
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.shop.changes.ChangeBodies.ChangePage;
+import io.seatkeeper.server.api.shop.changes.WebhookProgress.Parcel;
+import io.seatkeeper.server.api.shop.changes.WebhookStore.Hook;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore.Kept;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.scheduling.BackgroundBudget;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** Delivers one webhook's changes in a loop while this node leads the catalogue. */
+final class WebhookDeliveryLoop {
+  /** A cursor that only passed what nobody wants is worth an entry in the log that seldom. */
+  private static final long STORE_EVERY_MILLIS = Duration.ofMinutes(10).toMillis();
+
+  /** After a restore, logs may stand at moments that are some time apart. */
+  private static final long OVERLAP_MILLIS = Duration.ofHours(1).toMillis();
+
+  /** In Standard Webhooks, the receiver wants no more deliveries. */
+  private static final int GONE = 410;
+
+  private final TimeSource time;
+  private final WebhookStore store;
+  private final ChangeFeed feed;
+  private final WebhookSender sender;
+  private final BackgroundBudget.Share budget;
+  private volatile long caughtUpNanos;
+
+  /** The stored cursor, and where this node has come to from it without finding anything. */
+  private String stored = "";
+
+  private String passed = "";
+
+  /** The outcome of a round that a full document store refused. Nothing is sent until it is in. */
+  private @Nullable UnaryOperator<WebhookProgress> unsaved;
+
+  WebhookDeliveryLoop(
+      WebhookStore store,
+      ChangeFeed feed,
+      WebhookSender sender,
+      BackgroundBudget.Share budget,
+      TimeSource time) {
+    this.time = time;
+    this.store = store;
+    this.feed = feed;
+    this.sender = sender;
+    this.budget = budget;
+    this.caughtUpNanos = time.nanos();
+  }
+
+  /** The time since a round last reached the end of the change feed. */
+  long lagSeconds() {
+    return Duration.ofNanos(time.nanos() - caughtUpNanos).toSeconds();
+  }
+
+  /** Sends what is due and what is new; says whether there may be more at once. */
+  boolean goRound(Kept<Hook> hook) throws InterruptedException {
+    if (unsaved != null) {
+      save(hook, unsaved);
+    }
+    Kept<WebhookProgress> kept = store.progress.of(hook.workspace(), hook.name());
+    WebhookProgress before = kept.record();
+    if (before.cursor().isEmpty() || hook.record().paused() || before.isThrottled(time.millis())) {
+      return false;
+    }
+    if (!feed.knows(ChangeFeedCursor.of(before.cursor()))) {
+      long since = Math.max(before.fromMillis(), before.reachedMillis() - OVERLAP_MILLIS);
+      store.note(hook, now -> now.afterRestore(feed.start(), since, time.millis()));
+      return true;
+    }
+    if (!stored.equals(before.cursor())) {
+      stored = before.cursor();
+      passed = stored;
+    }
+    ChangeFilter filter = interest(hook);
+    if (!before.unblocked(filter).equals(before)) {
+      store.note(hook, now -> now.unblocked(filter));
+      return true;
+    }
+    long nowMillis = time.millis();
+    List<Parcel> parcels = new ArrayList<>(before.due(nowMillis));
+    ChangePage page =
+        read(filter.of(before.undeferred(filter.types().wanted())), passed, before, parcels);
+    if (!page.more()) {
+      caughtUpNanos = time.nanos();
+    }
+    Map<String, String> deferred = new HashMap<>();
+    boolean moved = false;
+    for (Map.Entry<String, String> lane : before.deferred().entrySet()) {
+      ChangePage its = read(filter.of(Set.of(lane.getKey())), lane.getValue(), before, parcels);
+      // A type that has caught up goes by the main cursor again. That was read first, and skips
+      // none.
+      if (its.more() || page.more()) {
+        deferred.put(lane.getKey(), its.cursor());
+      }
+      moved |= !its.cursor().equals(lane.getValue()) && its.more();
+    }
+    boolean worthStoring =
+        moved
+            || deferred.size() < before.deferred().size()
+            || nowMillis - kept.storedWallMillis() >= STORE_EVERY_MILLIS;
+    if (parcels.isEmpty() && !worthStoring) {
+      boolean advanced = !passed.equals(page.cursor());
+      passed = page.cursor();
+      return advanced && page.more();
+    }
+    List<Parcel> tried = sender.send(hook, parcels).orElse(null);
+    if (tried == null) {
+      return true;
+    }
+    // Where another node has gone on meanwhile, its word stands.
+    save(
+        hook,
+        now ->
+            now.cursor().equals(before.cursor()) && now.deferred().equals(before.deferred())
+                ? now.after(tried, page.cursor(), deferred)
+                : now);
+    if (tried.stream().anyMatch(parcel -> parcel.status() == GONE)) {
+      store.pause(hook);
+      return false;
+    }
+    return tried.stream().anyMatch(Parcel::isDelivered);
+  }
+
+  private void save(Kept<Hook> hook, UnaryOperator<WebhookProgress> outcome)
+      throws InterruptedException {
+    unsaved = null;
+    try {
+      store.note(hook, outcome);
+    } catch (ProblemException refused) {
+      unsaved = refused.problem().is(Rejection.TOO_MUCH_STATE) ? outcome : null;
+      throw refused;
+    }
+  }
+
+  /** Adds new changes to a round's parcels, as far as the round and their retry queue have room. */
+  private ChangePage read(
+      ChangeFilter filter, String cursor, WebhookProgress progress, List<Parcel> parcels) {
+    int room = Math.min(progress.batch() - parcels.size(), progress.room(filter.types().wanted()));
+    if (room <= 0) {
+      return new ChangePage(List.of(), cursor, true);
+    }
+    ChangePage page = budget.charge(() -> feed.read(filter, ChangeFeedCursor.of(cursor), room));
+    page.items().stream().filter(progress::isFor).map(Parcel::of).forEach(parcels::add);
+    return page;
+  }
+
+  private static ChangeFilter interest(Kept<Hook> hook) {
+    return new ChangeFilter(
+        hook.workspace(),
+        Set.copyOf(hook.record().events()),
+        ChangeTypeFilter.of(
+            hook.record().types(), sentence -> Problem.of(ProblemCode.VALUE_INVALID, sentence)));
+  }
+}

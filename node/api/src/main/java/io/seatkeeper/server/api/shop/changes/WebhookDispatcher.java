@@ -1,0 +1,123 @@
+package io.seatkeeper.server.api.shop.changes;
+
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.coordination.WorkerPool;
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.shop.changes.WebhookStore.Hook;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore.Kept;
+import io.seatkeeper.server.metrics.MetricRegistry;
+import io.seatkeeper.server.scheduling.BackgroundBudget;
+import io.seatkeeper.server.scheduling.PeriodicTask;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Stream;
+
+/**
+ * Runs the delivery loops of all webhooks on the catalogue's leader. A slow webhook does not block
+ * the others.
+ */
+final class WebhookDispatcher implements AutoCloseable {
+  private static final long EVERY_MILLIS = 250;
+  private static final String NAME = "webhooks";
+
+  private final TimeSource time;
+  private final WebhookStore store;
+  private final ChangeFeed feed;
+  private final Shard catalogue;
+  private final WebhookSender sender;
+  private final BackgroundBudget.Share budget;
+  private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+  private final Map<String, Running> runs = new HashMap<>();
+  private final LongAdder failed = new LongAdder();
+  private volatile int waiting;
+  private volatile long lagSeconds;
+
+  private record Running(WebhookDeliveryLoop run, Future<?> round) {}
+
+  WebhookDispatcher(
+      WebhookStore store,
+      ChangeFeed feed,
+      Shard catalogue,
+      WorkerPool workers,
+      BackgroundBudget.Share budget,
+      MetricRegistry metricRegistry,
+      TimeSource time) {
+    this.time = time;
+    this.store = store;
+    this.feed = feed;
+    this.catalogue = catalogue;
+    this.sender = new WebhookSender(store, workers, threads, failed, time);
+    this.budget = budget;
+    metricRegistry.gauge(
+        "webhook.lag.seconds",
+        "How long the slowest webhook has been behind the change feed, on the node that sends them",
+        () -> lagSeconds);
+    metricRegistry.gauge(
+        "webhook.waiting",
+        "Changes that a webhook has not taken, on the node that sends them",
+        () -> waiting);
+    metricRegistry.counter(
+        "webhook.failed",
+        "Attempts that a webhook's address did not answer with success",
+        failed::sum);
+  }
+
+  ScheduledTask start(Scheduler scheduler) {
+    return PeriodicTask.every(scheduler, EVERY_MILLIS, NAME, this::look);
+  }
+
+  private void look() {
+    List<Kept<Hook>> hooks = catalogue.isLedHere() ? store.hooks.all() : List.of();
+    runs.values().removeIf(running -> hooks.isEmpty() && running.round.isDone());
+    waiting =
+        hooks.stream()
+            .mapToInt(
+                hook -> store.progress.of(hook.workspace(), hook.name()).record().waiting().size())
+            .sum();
+    lagSeconds =
+        hooks.stream()
+            .filter(hook -> !hook.record().paused())
+            .flatMap(hook -> Stream.ofNullable(runs.get(nameOf(hook))))
+            .mapToLong(running -> running.run.lagSeconds())
+            .max()
+            .orElse(0);
+    for (Kept<Hook> hook : hooks) {
+      String name = nameOf(hook);
+      Running last = runs.get(name);
+      if (last == null || last.round.isDone()) {
+        WebhookDeliveryLoop run =
+            last == null ? new WebhookDeliveryLoop(store, feed, sender, budget, time) : last.run;
+        runs.put(name, new Running(run, threads.submit(() -> keepUp(run, hook))));
+      }
+    }
+  }
+
+  private static String nameOf(Kept<Hook> hook) {
+    return hook.workspace() + "/" + hook.name();
+  }
+
+  private boolean keepUp(WebhookDeliveryLoop run, Kept<Hook> hook) throws InterruptedException {
+    PeriodicTask.attempt(
+        NAME,
+        () -> {
+          boolean more = true;
+          while (more && catalogue.isLedHere()) {
+            budget.awaitTurn();
+            more = run.goRound(store.hooks.of(hook.workspace(), hook.name()));
+          }
+        });
+    return true;
+  }
+
+  @Override
+  public void close() {
+    threads.shutdownNow();
+  }
+}

@@ -1,0 +1,261 @@
+package io.seatkeeper.server.api.shop.changes;
+
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+
+import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.shop.changes.ChangeBodies.ChangeData;
+import io.seatkeeper.server.api.shop.changes.ChangeBodies.WorkspaceChange;
+import io.seatkeeper.server.api.shop.changes.WebhookBodies.Delivery;
+import io.seatkeeper.server.api.shop.changes.WebhookBodies.NewWebhook;
+import io.seatkeeper.server.api.shop.changes.WebhookBodies.Redelivery;
+import io.seatkeeper.server.api.shop.changes.WebhookBodies.RotatedSecret;
+import io.seatkeeper.server.api.shop.changes.WebhookBodies.SecretRotation;
+import io.seatkeeper.server.api.shop.changes.WebhookBodies.Webhook;
+import io.seatkeeper.server.api.shop.changes.WebhookBodies.WebhookList;
+import io.seatkeeper.server.api.shop.changes.WebhookProgress.Parcel;
+import io.seatkeeper.server.api.shop.changes.WebhookStore.Hook;
+import io.seatkeeper.server.api.shop.changes.WebhookStore.PreviousSecret;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore.Kept;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.webhook.WebhookUrlPolicy;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.regex.Pattern;
+
+/** Endpoints that create, read, test and delete webhooks, and rotate their secrets. */
+final class WebhookEndpoints {
+  private static final int OVERLAP_HOURS = 24;
+  private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9-]{0,31}");
+  private static final int MOST = 20;
+  private static final String ONE = "/v1/webhooks/{webhook}";
+
+  /** Clocks of nodes may differ by that much. */
+  private static final long EARLIER_MILLIS = Duration.ofHours(1).toMillis();
+
+  private final TimeSource time;
+  private final WebhookStore store;
+  private final ChangeFeed feed;
+  private final WebhookUrlPolicy webhookUrlPolicy;
+
+  WebhookEndpoints(
+      WebhookStore store, ChangeFeed feed, WebhookUrlPolicy webhookUrlPolicy, TimeSource time) {
+    this.time = time;
+    this.store = store;
+    this.feed = feed;
+    this.webhookUrlPolicy = webhookUrlPolicy;
+  }
+
+  List<Route> routes() {
+    return List.of(
+        Route.read("/v1/webhooks", WORKSPACE, SECRET)
+            .returning(200, WebhookList.class)
+            .handle(this::list),
+        Route.put(ONE, WORKSPACE, SECRET)
+            .accepting(NewWebhook.class)
+            .returning(200, Webhook.class)
+            .handle(this::set),
+        Route.delete(ONE, WORKSPACE, SECRET).returning(204).handle(this::remove),
+        Route.post(ONE + "/secret-rotations", WORKSPACE, SECRET)
+            .accepting(SecretRotation.class)
+            .returning(200, RotatedSecret.class)
+            .handle(this::rotate),
+        Route.postUnkeyed(ONE + "/deliveries", WORKSPACE, SECRET)
+            .replaying(Route.Replay.CACHED)
+            .accepting(Redelivery.class)
+            .returning(200, Delivery.class)
+            .handle(this::deliver));
+  }
+
+  private ApiResponse list(Exchange exchange) {
+    List<Webhook> all =
+        store.hooks.all(exchange.credential().workspace()).values().stream()
+            .map(this::shown)
+            .toList();
+    return ApiResponse.json(200, new WebhookList(all));
+  }
+
+  private ApiResponse set(Exchange exchange) throws InterruptedException {
+    NewWebhook body = exchange.body(NewWebhook.class);
+    String workspace = exchange.credential().workspace();
+    String name = name(exchange);
+    List<String> types = Objects.requireNonNullElse(body.types(), List.of());
+    ChangeTypeFilter.of(
+        types, sentence -> Problem.of(ProblemCode.VALUE_INVALID, sentence).at("/types"));
+    String url = checked(body.url());
+    Map<String, Kept<Hook>> all = store.hooks.all(workspace);
+    Kept<Hook> before = all.get(name);
+    if (before == null) {
+      if (all.size() >= MOST) {
+        throw Problem.of(
+                ProblemCode.VALUE_INVALID,
+                "A workspace can have at most " + MOST + " webhooks. Delete one first.")
+            .thrown();
+      }
+      beginNow(workspace, name);
+    }
+    Hook hook =
+        new Hook(
+            url,
+            types,
+            Objects.requireNonNullElse(body.events(), List.of()),
+            Boolean.TRUE.equals(body.paused()),
+            before == null ? UUID.randomUUID().toString() : before.record().salt(),
+            before == null ? null : before.record().previous());
+    Reply reply = store.hooks.store(workspace, name, before == null ? 0 : before.revision(), hook);
+    if (before != null && (before.record().paused() || !before.record().url().equals(url))) {
+      store.note(before, WebhookProgress::unthrottled);
+    }
+    return CommandDispatcher.stamped(
+        ApiResponse.json(200, shown(store.hooks.of(workspace, name))), reply);
+  }
+
+  private ApiResponse rotate(Exchange exchange) throws InterruptedException {
+    int hours =
+        Objects.requireNonNullElse(
+            exchange.body(SecretRotation.class).overlapHours(), OVERLAP_HOURS);
+    String workspace = exchange.credential().workspace();
+    Kept<Hook> kept = store.hooks.of(workspace, name(exchange));
+    if (kept.revision() == 0) {
+      throw Problem.of(
+              ProblemCode.WEBHOOK_UNKNOWN, "Unknown webhook. Use one that GET /v1/webhooks lists.")
+          .thrown();
+    }
+    Hook before = kept.record();
+    long untilMillis = time.millis() + Duration.ofHours(hours).toMillis();
+    Hook rotated =
+        new Hook(
+            before.url(),
+            before.types(),
+            before.events(),
+            before.paused(),
+            UUID.randomUUID().toString(),
+            new PreviousSecret(before.salt(), untilMillis));
+    Reply reply = store.hooks.store(workspace, kept.name(), kept.revision(), rotated);
+    RotatedSecret response =
+        new RotatedSecret(
+            store.secret(workspace, rotated).text(), Instant.ofEpochMilli(untilMillis).toString());
+    return CommandDispatcher.stamped(ApiResponse.json(200, response), reply);
+  }
+
+  private void beginNow(String workspace, String name) throws InterruptedException {
+    WebhookProgress fresh = WebhookProgress.from(feed.now(), time.millis() - EARLIER_MILLIS);
+    store.progress.store(workspace, name, PaperCommand.ANY_REVISION, fresh);
+  }
+
+  /** Copies are paused: they have new secrets, which their shops do not know yet. */
+  void carryOver(String trial, String live) throws InterruptedException {
+    for (Kept<Hook> kept : store.hooks.all(trial).values()) {
+      Hook hook = kept.record();
+      beginNow(live, kept.name());
+      Hook paused = new Hook(hook.url(), hook.types(), hook.events(), true, hook.salt(), null);
+      store.hooks.store(live, kept.name(), PaperCommand.ANY_REVISION, paused);
+    }
+  }
+
+  private String checked(String url) {
+    try {
+      URI uri = WebhookUrlPolicy.parsed(url);
+      webhookUrlPolicy.resolve(uri);
+      return uri.toString();
+    } catch (WebhookUrlPolicy.Closed e) {
+      throw Problems.invalidValue("/url", String.valueOf(e.getMessage()));
+    }
+  }
+
+  private static String name(Exchange exchange) {
+    String name = exchange.param("webhook");
+    if (!NAME.matcher(name).matches()) {
+      throw Problem.of(
+              ProblemCode.VALUE_INVALID,
+              "A webhook name must be 1 to 32 lower-case letters, digits and hyphens, such as"
+                  + " shop.")
+          .about("webhook")
+          .thrown();
+    }
+    return name;
+  }
+
+  private ApiResponse remove(Exchange exchange) throws InterruptedException {
+    String workspace = exchange.credential().workspace();
+    store.hooks.forget(workspace, name(exchange));
+    store.progress.forget(workspace, name(exchange));
+    return ApiResponse.empty(204);
+  }
+
+  private ApiResponse deliver(Exchange exchange) throws InterruptedException {
+    String id = exchange.body(Redelivery.class).change();
+    Kept<Hook> hook = store.hooks.of(exchange.credential().workspace(), name(exchange));
+    Optional<Parcel> parcel =
+        id == null
+            ? Optional.of(Parcel.of(test()))
+            : parcels(hook).stream().filter(each -> each.change().id().equals(id)).findFirst();
+    if (hook.revision() == 0 || parcel.isEmpty()) {
+      throw Problem.of(
+              ProblemCode.WEBHOOK_UNKNOWN,
+              "Unknown webhook or delivery. Use one that GET /v1/webhooks lists. For older changes,"
+                  + " use GET /v1/changes.")
+          .thrown();
+    }
+    Parcel tried =
+        store.send(hook.record(), store.secret(hook.workspace(), hook.record()), parcel.get());
+    if (id != null) {
+      store.note(hook, now -> now.after(List.of(tried), now.cursor(), now.deferred()));
+    }
+    return ApiResponse.json(200, shown(tried, id != null && tried.waits()));
+  }
+
+  private WorkspaceChange test() {
+    return new WorkspaceChange(
+        "chg_t" + UUID.randomUUID(),
+        "test",
+        time.instant().toString(),
+        new ChangeData("", null, null, null, null, null, null, null, null));
+  }
+
+  private List<Parcel> parcels(Kept<Hook> hook) {
+    return store.progress.of(hook.workspace(), hook.name()).record().parcels();
+  }
+
+  private Webhook shown(Kept<Hook> kept) {
+    Hook hook = kept.record();
+    List<Delivery> deliveries =
+        parcels(kept).reversed().stream().map(each -> shown(each, each.waits())).toList();
+    return new Webhook(
+        kept.name(),
+        hook.url(),
+        hook.types(),
+        hook.events(),
+        hook.paused(),
+        store.secret(kept.workspace(), hook).text(),
+        hook.previousAt(time.millis())
+            .map(previous -> Instant.ofEpochMilli(previous.untilMillis()).toString())
+            .orElse(null),
+        deliveries);
+  }
+
+  private static Delivery shown(Parcel parcel, boolean waits) {
+    return new Delivery(
+        parcel.change(),
+        parcel.isDelivered() ? "delivered" : waits ? "waiting" : "given-up",
+        parcel.attempts(),
+        parcel.status(),
+        parcel.fault(),
+        Instant.ofEpochMilli(parcel.triedMillis()).toString(),
+        waits ? Instant.ofEpochMilli(parcel.nextMillis()).toString() : null);
+  }
+}

@@ -1,0 +1,253 @@
+package io.seatkeeper.server.api.shop.changes;
+
+import io.avaje.jsonb.Json;
+import io.seatkeeper.server.api.shop.changes.ChangeBodies.ChangeData;
+import io.seatkeeper.server.api.shop.changes.ChangeBodies.WorkspaceChange;
+import io.seatkeeper.server.retry.RetryPolicy;
+import io.seatkeeper.server.webhook.WebhookClient;
+import io.seatkeeper.server.webhook.WebhookClient.Receipt;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The delivery position of a webhook. Stored as a document, so another node can resume from it.
+ *
+ * @param cursor all changes up to it were delivered, or are among the parcels
+ * @param fromMillis changes that happened earlier are passed over
+ * @param failures attempts that have failed since the last one that did not
+ * @param parcels the oldest first
+ * @param deferred types that the address keeps rejecting, each with a cursor and a retry queue of
+ *     its own, so that they hold up no others
+ */
+@Json
+record WebhookProgress(
+    String cursor,
+    long fromMillis,
+    int failures,
+    List<Parcel> parcels,
+    Map<String, String> deferred) {
+  WebhookProgress {
+    // Earlier releases stored none.
+    deferred = deferred == null ? Map.of() : Map.copyOf(deferred);
+  }
+
+  static final WebhookProgress NONE = new WebhookProgress("", 0, 0, List.of(), Map.of());
+
+  /** Statuses that say that the address is down or busy, and nothing about the change. */
+  private static final Set<Integer> OUTAGES = Set.of(408, 429, 502, 503, 504);
+
+  /** With so many in a retry queue, further changes stay in their trails. */
+  static final int MAX_WAITING = 100;
+
+  private static final int KEPT_DELIVERED = 20;
+  private static final int KEPT_GIVEN_UP = 100;
+  private static final RetryPolicy RETRIES =
+      new RetryPolicy(Duration.ofSeconds(5), Duration.ofHours(1));
+  private static final long PATIENCE_MILLIS = Duration.ofDays(3).toMillis();
+  private static final long PROBE_MILLIS = Duration.ofSeconds(30).toMillis();
+
+  /**
+   * A change that was sent.
+   *
+   * @param nextMillis when it is sent again; 0 for never
+   * @param hurried whether its pause was cut short once, because the address was back
+   * @param throttled whether the receiver asked for a pause: nothing is sent before this is due
+   */
+  @Json
+  record Parcel(
+      WorkspaceChange change,
+      int attempts,
+      int status,
+      String fault,
+      long firstMillis,
+      long triedMillis,
+      long nextMillis,
+      boolean hurried,
+      boolean throttled) {
+    static Parcel of(WorkspaceChange change) {
+      return new Parcel(change, 0, 0, "", 0, 0, 0, false, false);
+    }
+
+    boolean waits() {
+      return nextMillis != 0;
+    }
+
+    boolean isDelivered() {
+      return new Receipt(status, fault).isDelivered();
+    }
+
+    /** After one more attempt. */
+    Parcel tried(Receipt receipt, long nowMillis) {
+      long first = attempts == 0 || !waits() ? nowMillis : firstMillis;
+      long pause = RETRIES.delay(attempts + 1, receipt.retryAfter()).toMillis();
+      boolean over = receipt.isDelivered() || nowMillis - first >= PATIENCE_MILLIS;
+      return new Parcel(
+          change,
+          attempts + 1,
+          receipt.status(),
+          receipt.fault(),
+          first,
+          nowMillis,
+          over ? 0 : nowMillis + pause,
+          hurried,
+          receipt.isThrottled());
+    }
+
+    /** Not sent, because the receiver has just throttled another one. */
+    Parcel postponed(Parcel cause) {
+      long next = Math.max(cause.nextMillis, cause.triedMillis);
+      return new Parcel(
+          change, attempts, cause.status, "", firstMillis, cause.triedMillis, next, hurried, true);
+    }
+
+    private boolean isRejected() {
+      return waits() && status >= 400 && !OUTAGES.contains(status);
+    }
+
+    private Parcel givenUp() {
+      return dueAt(0, hurried);
+    }
+
+    private Parcel hurry() {
+      return waits() && !hurried ? dueAt(triedMillis, true) : this;
+    }
+
+    private Parcel unthrottled() {
+      return waits() && throttled ? dueAt(triedMillis, hurried) : this;
+    }
+
+    private Parcel dueAt(long millis, boolean isHurried) {
+      return new Parcel(
+          change, attempts, status, fault, firstMillis, triedMillis, millis, isHurried, false);
+    }
+  }
+
+  static WebhookProgress from(ChangeFeedCursor cursor, long fromMillis) {
+    return new WebhookProgress(cursor.text(), fromMillis, 0, List.of(), Map.of());
+  }
+
+  /** Begins again in another history, and tells the receiver to resynchronise. */
+  WebhookProgress afterRestore(ChangeFeedCursor start, long sinceMillis, long nowMillis) {
+    WorkspaceChange restored =
+        new WorkspaceChange(
+            "chg_r" + Long.toUnsignedString(start.incarnation(), Character.MAX_RADIX),
+            ChangeTypeFilter.RESTORED,
+            Instant.ofEpochMilli(nowMillis).toString(),
+            new ChangeData("", null, null, null, null, null, null, null, null));
+    List<Parcel> queued = new ArrayList<>(parcels);
+    queued.addFirst(new Parcel(restored, 0, 0, "", 0, 0, nowMillis, false, false));
+    return new WebhookProgress(start.text(), sinceMillis, failures, queued, Map.of());
+  }
+
+  /** When the last change happened that it has come to; not before its beginning. */
+  long reachedMillis() {
+    return parcels.isEmpty()
+        ? fromMillis
+        : Instant.parse(parcels.getLast().change.timestamp()).toEpochMilli();
+  }
+
+  /** Scans tell the time of a phone, which may have been without a network for long. */
+  boolean isFor(WorkspaceChange change) {
+    return change.type().startsWith("scan.")
+        || Instant.parse(change.timestamp()).toEpochMilli() >= fromMillis;
+  }
+
+  List<Parcel> waiting() {
+    return parcels.stream().filter(Parcel::waits).toList();
+  }
+
+  /** Whether the pause that the receiver asked for still lasts. */
+  boolean isThrottled(long nowMillis) {
+    return parcels.stream().anyMatch(each -> each.throttled && each.nextMillis > nowMillis);
+  }
+
+  /** Ends that pause. */
+  WebhookProgress unthrottled() {
+    List<Parcel> freed = parcels.stream().map(Parcel::unthrottled).toList();
+    return new WebhookProgress(cursor, fromMillis, failures, freed, deferred);
+  }
+
+  /** How many changes go out in one round: an address that fails is not flooded. */
+  int batch() {
+    return failures == 0 ? MAX_WAITING : WebhookClient.AT_ONCE;
+  }
+
+  /** Free capacity of the retry queue that these types share. */
+  int room(Set<String> types) {
+    return MAX_WAITING
+        - (int) waiting().stream().filter(each -> types.contains(each.change.type())).count();
+  }
+
+  /** The wanted types that go by the main cursor. */
+  Set<String> undeferred(Set<String> wanted) {
+    return wanted.stream().filter(type -> !deferred.containsKey(type)).collect(Collectors.toSet());
+  }
+
+  /**
+   * Gives up what is not wanted any more. If the main retry queue is full, defers the types that
+   * were rejected.
+   */
+  WebhookProgress unblocked(ChangeFilter filter) {
+    Set<String> wanted = filter.types().wanted();
+    Map<String, String> lanes = new HashMap<>(deferred);
+    lanes.keySet().retainAll(wanted);
+    List<Parcel> kept =
+        parcels.stream().map(each -> filter.wants(each.change) ? each : each.givenUp()).toList();
+    WebhookProgress left = new WebhookProgress(cursor, fromMillis, failures, kept, lanes);
+    if (left.room(left.undeferred(wanted)) > 0) {
+      return left;
+    }
+    kept.stream()
+        .filter(Parcel::isRejected)
+        .forEach(each -> lanes.putIfAbsent(each.change.type(), cursor));
+    return new WebhookProgress(cursor, fromMillis, failures, kept, lanes);
+  }
+
+  /**
+   * What is to be sent again now. While new changes cannot ask whether the address is back, an old
+   * one does.
+   */
+  List<Parcel> due(long nowMillis) {
+    List<Parcel> waiting = waiting();
+    List<Parcel> due =
+        waiting.stream().filter(each -> each.nextMillis <= nowMillis).limit(batch()).toList();
+    boolean stuck =
+        waiting.size() >= MAX_WAITING
+            && waiting.stream().allMatch(each -> nowMillis - each.triedMillis >= PROBE_MILLIS);
+    return due.isEmpty() && stuck
+        ? List.of(Collections.min(waiting, Comparator.comparingLong(Parcel::triedMillis)))
+        : due;
+  }
+
+  /** After a round of attempts. */
+  WebhookProgress after(List<Parcel> tried, String newCursor, Map<String, String> newDeferred) {
+    SequencedMap<String, Parcel> all = new LinkedHashMap<>();
+    parcels.forEach(each -> all.put(each.change.id(), each));
+    boolean arrived = tried.stream().anyMatch(Parcel::isDelivered);
+    if (arrived && failures > 0) {
+      all.replaceAll((_, parcel) -> parcel.hurry());
+    }
+    tried.forEach(each -> all.put(each.change.id(), each));
+    List<Parcel> kept = new ArrayList<>();
+    int delivered = 0;
+    int givenUp = 0;
+    for (Parcel parcel : all.reversed().values()) {
+      if (parcel.waits()
+          || (parcel.isDelivered() ? delivered++ < KEPT_DELIVERED : givenUp++ < KEPT_GIVEN_UP)) {
+        kept.add(parcel);
+      }
+    }
+    return new WebhookProgress(
+        newCursor, fromMillis, arrived ? 0 : failures + tried.size(), kept.reversed(), newDeferred);
+  }
+}

@@ -1,0 +1,210 @@
+package io.seatkeeper.server.api.shop.checkout;
+
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+
+import io.seatkeeper.core.command.KeyRole;
+import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.server.api.inventory.context.EventArchive;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore;
+import io.seatkeeper.server.api.inventory.export.CsvTable;
+import io.seatkeeper.server.api.inventory.export.DownloadSlots;
+import io.seatkeeper.server.api.inventory.export.StreamedRows;
+import io.seatkeeper.server.api.inventory.export.TableExport;
+import io.seatkeeper.server.api.inventory.export.XlsxTable;
+import io.seatkeeper.server.api.shop.orders.OrderBodies.Line;
+import io.seatkeeper.server.api.shop.orders.OrderMapper;
+import io.seatkeeper.server.api.inventory.salesrules.CheckoutBodies.CheckoutSettings;
+import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
+import io.seatkeeper.server.api.inventory.shows.ShowTimeParser;
+import io.seatkeeper.server.api.shop.tickets.HeldTicket;
+import io.seatkeeper.server.api.shop.tickets.TicketHolders;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.route.Content;
+import io.seatkeeper.server.ticketing.personaldata.Buyer;
+import io.seatkeeper.server.ticketing.personaldata.CheckoutRecord;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Exports an event's attendees: one row for each line and holder of its paid, free and reserved
+ * orders.
+ */
+final class AttendeeEndpoints {
+  private static final String PATH = "/v1/events/{event}/attendees";
+
+  private final PersonalDataStore personalData;
+  private final EventDirectory events;
+  private final EventArchive archive;
+  private final EventDetailsStore shows;
+  private final DocumentStore<CheckoutSettings> settings;
+  private final MarketingConsents consents;
+  private final TicketHolders holders;
+  private final DownloadSlots downloads = new DownloadSlots();
+
+  AttendeeEndpoints(
+      PersonalDataStore personalData,
+      EventDirectory events,
+      EventArchive archive,
+      EventDetailsStore shows,
+      DocumentStore<CheckoutSettings> settings,
+      MarketingConsents consents,
+      TicketHolders holders) {
+    this.personalData = personalData;
+    this.events = events;
+    this.archive = archive;
+    this.holders = holders;
+    this.shows = shows;
+    this.settings = settings;
+    this.consents = consents;
+  }
+
+  List<Route> routes() {
+    return List.of(
+        Route.read(PATH + ".csv", EVENT, SECRET)
+            .allowing(KeyRole.BOX_OFFICE)
+            .returning(200, Content.CSV)
+            .handleOnLoop(exchange -> export(exchange, _ -> new CsvTable())),
+        Route.read(PATH + ".xlsx", EVENT, SECRET)
+            .allowing(KeyRole.BOX_OFFICE)
+            .returning(200, Content.XLSX)
+            .handleOnLoop(exchange -> export(exchange, zone -> new XlsxTable("Attendees", zone))));
+  }
+
+  private void export(Exchange exchange, Function<ZoneId, TableExport> format) {
+    downloads.send(
+        exchange,
+        "attendees-" + exchange.param("event"),
+        () -> {
+          EventMetadata event = events.find(exchange);
+          List<OrderView> orders =
+              event.shard().read(view -> view.orders(event.number())).stream()
+                  .filter(order -> order.state().isBooked())
+                  .toList();
+          TableExport table =
+              format.apply(
+                  ShowTimeParser.of(shows.of(event.workspace(), event.key()).record()).zone());
+          return new StreamedRows<>(
+              table, orders.iterator(), new Rows(event, orders, table)::write);
+        });
+  }
+
+  private final class Rows {
+    private final EventMetadata event;
+    private final TableExport table;
+    private final OrderMapper mapper;
+
+    /** By key. A question that was removed keeps its column while anybody's answer is stored. */
+    private final Map<String, String> questions = new LinkedHashMap<>();
+
+    Rows(EventMetadata event, List<OrderView> orders, TableExport table) {
+      this.event = event;
+      this.table = table;
+      this.mapper = new OrderMapper(archive, event.shard());
+      settings
+          .of(event.workspace(), event.key())
+          .record()
+          .questionsAsked()
+          .forEach(question -> questions.put(question.key(), question.label()));
+      orders.stream()
+          .flatMap(order -> Stream.ofNullable(buyerOf(order)))
+          .flatMap(buyer -> buyer.checkoutOrNone().answers().stream())
+          .forEach(answer -> questions.putIfAbsent(answer.key(), answer.question()));
+      Stream<String> fixed =
+          Stream.of(
+              "name",
+              "email",
+              "order",
+              "status",
+              "ticket type",
+              "place",
+              "tickets",
+              "price with fee",
+              "currency",
+              "ordered" + table.timesIn(),
+              "language",
+              "marketing consent" + table.timesIn(),
+              "terms accepted" + table.timesIn());
+      table.head(Stream.concat(fixed, questions.values().stream()).toArray(String[]::new));
+    }
+
+    private @Nullable Buyer buyerOf(OrderView order) {
+      PersonalDataStore.Kept kept =
+          personalData.buyer(order.workspace(), order.group(), order.reference());
+      return kept == null ? null : kept.buyer();
+    }
+
+    void write(OrderView order) {
+      if (order.marks().tickets().transfers().isEmpty()) {
+        order.lines().forEach(line -> write(order, line, null));
+        return;
+      }
+      holders.of(event.shard(), order).stream()
+          .collect(
+              Collectors.groupingBy(
+                  ticket -> List.of(ticket.line(), ticket.holderKey()),
+                  LinkedHashMap::new,
+                  Collectors.toList()))
+          .values()
+          .forEach(
+              same ->
+                  write(
+                      order,
+                      same.getFirst().line().of(same.size()),
+                      same.getFirst().transferred() ? same.getFirst() : null));
+    }
+
+    /**
+     * @param received one of the tickets if a recipient holds them, to whom the buyer's answers do
+     *     not apply
+     */
+    private void write(OrderView order, OrderLine tickets, @Nullable HeldTicket received) {
+      if (tickets.event() != event.number()) {
+        return;
+      }
+      Line line = mapper.lines(List.of(tickets)).getFirst();
+      Buyer buyer = received == null ? buyerOf(order) : null;
+      CheckoutRecord checkout = buyer == null ? CheckoutRecord.NONE : buyer.checkoutOrNone();
+      table
+          .cell(received != null ? received.recipientName() : buyer == null ? "" : buyer.name())
+          .cell(received != null ? received.recipientMail() : buyer == null ? "" : buyer.mail())
+          .cell(order.reference())
+          .cell(order.awaitsPayment() ? "awaiting payment" : order.isFree() ? "free" : "paid")
+          .cell(line.ticketTypeName())
+          .cell(line.displayedLabel())
+          .cell(line.quantity())
+          .amount(line.price() + line.fee(), PriceBodies.digits(order.currency()))
+          .cell(order.currency())
+          .time(order.openedWallMillis())
+          .cell(buyer == null ? "" : buyer.language());
+      time(
+          received == null && MarketingConsents.isVerified(order, buyer)
+              ? consents.givenAt(order.workspace(), order.group(), order.reference())
+              : null);
+      time(checkout.termsAcceptedAt());
+      questions.keySet().forEach(key -> table.cell(checkout.answerTo(key)));
+      table.end();
+    }
+
+    private void time(@Nullable String at) {
+      if (at == null) {
+        table.cell("");
+      } else {
+        table.time(Instant.parse(at).toEpochMilli());
+      }
+    }
+  }
+}

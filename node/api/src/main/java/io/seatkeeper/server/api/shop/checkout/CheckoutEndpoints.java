@@ -1,0 +1,104 @@
+package io.seatkeeper.server.api.shop.checkout;
+
+import io.seatkeeper.core.chart.Venue;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.version.VersionedFeature;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.context.CommandVersionGuard;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.documents.DocumentEndpoint;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore;
+import io.seatkeeper.server.api.inventory.salesrules.CheckoutBodies.CheckoutQuestion;
+import io.seatkeeper.server.api.inventory.salesrules.CheckoutBodies.CheckoutSettings;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.route.RouteAccess;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/** Endpoints for an event's checkout settings, which anyone can read. */
+final class CheckoutEndpoints {
+  private static final Pattern KEY = Pattern.compile("[A-Za-z0-9_-]+");
+
+  private final Shard catalogue;
+  private final EventDirectory events;
+  private final TimeSource time;
+  private final DocumentStore<CheckoutSettings> store;
+
+  CheckoutEndpoints(
+      Shard catalogue,
+      EventDirectory events,
+      TimeSource time,
+      DocumentStore<CheckoutSettings> store) {
+    this.catalogue = catalogue;
+    this.events = events;
+    this.time = time;
+    this.store = store;
+  }
+
+  List<Route> routes() {
+    return new DocumentEndpoint<>(
+            events,
+            store,
+            this::checked,
+            (_, _, kept) -> ApiResponse.json(200, kept.record()),
+            time)
+        .routes("/v1/events/{event}/checkout", RouteAccess.OPEN, CheckoutSettings.class);
+  }
+
+  private CheckoutSettings checked(EventMetadata event, CheckoutSettings wanted) {
+    // Older nodes would ignore these rules, and drop the answers when they update a buyer.
+    CommandVersionGuard.require(catalogue, VersionedFeature.CHECKOUT_AND_STAFF);
+    if (Boolean.TRUE.equals(wanted.ticketList()) && !hasOnlyAreas(event.venue())) {
+      throw Problems.invalidValue(
+          "/ticketList", "The ticket list needs a seating chart that has only standing areas.");
+    }
+    Set<String> keys = new HashSet<>();
+    for (CheckoutQuestion question : wanted.questionsAsked()) {
+      check(question, "/questions/" + keys.size(), keys);
+    }
+    Boolean before = store.of(event.workspace(), event.key()).record().shortReceiptNumbers();
+    Boolean after = wanted.shortReceiptNumbers();
+    if (after != null && after != Boolean.TRUE.equals(before) && hasReceipts(event)) {
+      throw Problems.invalidValue(
+          "/shortReceiptNumbers",
+          "Receipts were already issued, and keep their numbers. Omit this field.");
+    }
+    return after == null ? wanted.withShortReceiptNumbers(before) : wanted;
+  }
+
+  private static boolean hasOnlyAreas(Venue venue) {
+    return IntStream.range(0, venue.objectCount())
+        .allMatch(object -> venue.areaOf(object) >= 0 || venue.object(object).isGone());
+  }
+
+  private static boolean hasReceipts(EventMetadata event) {
+    return event
+        .shard()
+        .read(view -> view.orders(event.number()).stream().anyMatch(OrderView::isTaken));
+  }
+
+  private static void check(CheckoutQuestion question, String place, Set<String> keys) {
+    if (!KEY.matcher(question.key()).matches() || !keys.add(question.key())) {
+      throw Problems.invalidValue(
+          place + "/key", "Give each question its own key of letters, digits, _ and -.");
+    }
+    if (question.label().isBlank()) {
+      throw Problems.invalidValue(place + "/label", "Enter the question.");
+    }
+    List<String> options = Objects.requireNonNullElse(question.options(), List.of());
+    if (question.type().equals("choice") == options.isEmpty()
+        || options.stream().anyMatch(String::isBlank)) {
+      throw Problems.invalidValue(
+          place + "/options",
+          "A choice needs options that are not blank. Other questions have none.");
+    }
+  }
+}

@@ -1,0 +1,78 @@
+package io.seatkeeper.server.api.shop.checkout;
+
+import io.seatkeeper.server.api.inventory.documents.DocumentStore;
+import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
+import io.seatkeeper.server.api.shop.orders.OrderService;
+import io.seatkeeper.server.api.shop.receipts.SellerEndpoints;
+import io.seatkeeper.server.api.inventory.salesrules.CheckoutBodies.CheckoutSettings;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
+import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
+import io.seatkeeper.server.api.shop.tickets.TicketHolders;
+import io.seatkeeper.server.api.inventory.wiring.ApiContext;
+import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
+import io.seatkeeper.server.ticketing.page.PageTexts;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+
+/** The checkout's settings and rules, marketing consents, and the attendee export. */
+public final class CheckoutFeature extends ApiFeature {
+  private final CheckoutForm checkoutForm;
+  private final CheckoutGuard checkoutGuard;
+  private final MarketingConsents consents;
+
+  public CheckoutFeature(
+      ApiContext context,
+      DocumentStore<CheckoutSettings> checkoutSettings,
+      EventDetailsStore eventDetails,
+      OrganiserProfileStore profiles,
+      PageTexts texts,
+      OrderService orders,
+      BuyerRetentionPolicy retention,
+      SellerEndpoints sellers,
+      TicketHolders holders) {
+    PersonalDataStore people = context.personalData();
+    checkoutForm = new CheckoutForm(checkoutSettings, sellers, context.time());
+    checkoutGuard =
+        new CheckoutGuard(
+            checkoutSettings, sellers, people, new AddressLimit(orders, people, retention));
+    consents =
+        new MarketingConsents(
+            context.catalogue(),
+            context.personalData(),
+            context.time(),
+            orders,
+            retention,
+            profiles,
+            texts);
+    addRoutes(
+        new CheckoutEndpoints(
+                context.catalogue(), context.events(), context.time(), checkoutSettings)
+            .routes());
+    addRoutes(new ConsentEndpoints(consents).routes());
+    addRoutes(
+        new AttendeeEndpoints(
+                context.personalData(),
+                context.events(),
+                context.archive(),
+                eventDetails,
+                checkoutSettings,
+                consents,
+                holders)
+            .routes());
+    schedule(consents::start);
+    orders
+        .hooks()
+        .onExchange((event, reference) -> checkoutGuard.recount(orders.find(event, reference)));
+  }
+
+  public CheckoutForm checkoutForm() {
+    return checkoutForm;
+  }
+
+  public CheckoutGuard checkoutGuard() {
+    return checkoutGuard;
+  }
+
+  public MarketingConsents consents() {
+    return consents;
+  }
+}

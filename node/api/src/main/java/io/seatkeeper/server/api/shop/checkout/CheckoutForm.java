@@ -1,0 +1,101 @@
+package io.seatkeeper.server.api.shop.checkout;
+
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore;
+import io.seatkeeper.server.api.shop.orders.OrderService.Found;
+import io.seatkeeper.server.api.shop.receipts.SellerEndpoints;
+import io.seatkeeper.server.api.inventory.salesrules.CheckoutBodies.CheckoutQuestion;
+import io.seatkeeper.server.api.inventory.salesrules.CheckoutBodies.CheckoutSettings;
+import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.text.NormalizedText;
+import io.seatkeeper.server.ticketing.personaldata.CheckoutRecord;
+import io.seatkeeper.server.ticketing.personaldata.CheckoutRecord.CheckoutAnswer;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.NewBuyer;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Validates what a buyer accepts and answers at the checkout. */
+public final class CheckoutForm {
+  static final String TICKED = "yes";
+
+  private final DocumentStore<CheckoutSettings> settings;
+  private final SellerEndpoints sellers;
+  private final TimeSource time;
+
+  CheckoutForm(DocumentStore<CheckoutSettings> settings, SellerEndpoints sellers, TimeSource time) {
+    this.settings = settings;
+    this.sellers = sellers;
+    this.time = time;
+  }
+
+  /** The record after a request; what the request omits stays as it was. */
+  public CheckoutRecord apply(Found order, NewBuyer request, CheckoutRecord before) {
+    Map<String, String> typed = request.answers();
+    List<CheckoutAnswer> answers = typed == null ? before.answers() : answers(order, typed);
+    String terms = Objects.requireNonNullElse(sellers.of(order.event().workspace()).terms(), "");
+    Boolean accepts = request.acceptsTerms();
+    if (accepts == null || (accepts && terms.equals(before.terms()))) {
+      return new CheckoutRecord(before.terms(), before.termsAcceptedAt(), answers);
+    }
+    return accepts && !terms.isEmpty()
+        ? new CheckoutRecord(terms, time.instant().toString(), answers)
+        : new CheckoutRecord(null, null, answers);
+  }
+
+  private List<CheckoutAnswer> answers(Found order, Map<String, String> typed) {
+    // Dates that ask under the same key share the answer.
+    Set<String> keys = new HashSet<>();
+    List<CheckoutQuestion> questions =
+        Stream.concat(Stream.of(order.event().key()), order.eventKeys().stream())
+            .distinct()
+            .flatMap(
+                event ->
+                    settings
+                        .of(order.event().workspace(), event)
+                        .record()
+                        .questionsAsked()
+                        .stream())
+            .filter(question -> keys.add(question.key()))
+            .toList();
+    for (String key : typed.keySet()) {
+      if (questions.stream().noneMatch(question -> question.key().equals(key))) {
+        throw invalid("The event has no question " + key + ". Read its checkout settings.");
+      }
+    }
+    List<CheckoutAnswer> answers = new ArrayList<>();
+    for (CheckoutQuestion question : questions) {
+      String answer = typed.getOrDefault(question.key(), "");
+      if (!answer.isBlank()) {
+        answers.add(
+            new CheckoutAnswer(question.key(), question.label(), checked(question, answer)));
+      }
+    }
+    return answers;
+  }
+
+  private static String checked(CheckoutQuestion question, String answer) {
+    if (question.type().equals("text")) {
+      return NormalizedText.clean(answer);
+    }
+    List<String> options = Objects.requireNonNullElse(question.options(), List.of());
+    List<String> possible = options.isEmpty() ? List.of(TICKED) : options;
+    if (!possible.contains(answer)) {
+      throw invalid(
+          "The answer to "
+              + question.key()
+              + " must be one of: "
+              + String.join(", ", possible)
+              + ".");
+    }
+    return answer;
+  }
+
+  private static RuntimeException invalid(String detail) {
+    return Problems.invalidValue("/answers", detail);
+  }
+}

@@ -1,0 +1,79 @@
+package io.seatkeeper.server.api.shop.checkout;
+
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+
+import io.seatkeeper.core.command.KeyRole;
+import io.seatkeeper.server.api.inventory.export.CsvTable;
+import io.seatkeeper.server.api.inventory.export.DownloadSlots;
+import io.seatkeeper.server.api.inventory.export.StreamedRows;
+import io.seatkeeper.server.api.inventory.export.TableExport;
+import io.seatkeeper.server.api.inventory.export.XlsxTable;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.route.Content;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.Forgotten;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.Person;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** Endpoints that export and withdraw marketing consents. */
+final class ConsentEndpoints {
+  private static final String PATH = "/v1/marketing-consents";
+
+  private final MarketingConsents consents;
+  private final DownloadSlots downloads = new DownloadSlots();
+
+  ConsentEndpoints(MarketingConsents consents) {
+    this.consents = consents;
+  }
+
+  List<Route> routes() {
+    return List.of(
+        Route.get(PATH + ".csv", WORKSPACE, SECRET)
+            .returning(200, Content.CSV)
+            .handleOnLoop(exchange -> export(exchange, CsvTable::new)),
+        Route.get(PATH + ".xlsx", WORKSPACE, SECRET)
+            .returning(200, Content.XLSX)
+            .handleOnLoop(
+                exchange -> export(exchange, () -> new XlsxTable("Consents", ZoneId.of("UTC")))),
+        Route.post(PATH + "/withdrawals", WORKSPACE, SECRET)
+            .allowing(KeyRole.BOX_OFFICE)
+            .accepting(Person.class)
+            .returning(200, Forgotten.class)
+            .handle(this::withdraw));
+  }
+
+  private void export(Exchange exchange, Supplier<TableExport> format) {
+    downloads.send(
+        exchange,
+        "marketing-consents",
+        () -> {
+          TableExport table = format.get();
+          table.head(
+              "email", "name", "language", "given" + table.timesIn(), "event", "order", "wording");
+          return new StreamedRows<>(
+              table,
+              consents.given(exchange.credential().workspace()).iterator(),
+              consent ->
+                  table
+                      .cell(consent.mail())
+                      .cell(consent.name())
+                      .cell(consent.language())
+                      .time(Instant.parse(consent.givenAt()).toEpochMilli())
+                      .cell(consent.event())
+                      .cell(consent.order())
+                      .cell(consent.wording())
+                      .end());
+        });
+  }
+
+  private ApiResponse withdraw(Exchange exchange) throws InterruptedException {
+    int records =
+        consents.withdraw(exchange.credential().workspace(), exchange.body(Person.class).mail());
+    return ApiResponse.json(200, new Forgotten(records));
+  }
+}

@@ -1,0 +1,246 @@
+package io.seatkeeper.server.api.shop.checkout;
+
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.workspace.WorkspaceView;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.personaldata.PersonalDataChange;
+import io.seatkeeper.replication.personaldata.PersonalDataRecord;
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
+import io.seatkeeper.server.api.shop.orders.OrderOperations;
+import io.seatkeeper.server.api.shop.orders.OrderService;
+import io.seatkeeper.server.api.shop.orders.OrderService.Found;
+import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
+import io.seatkeeper.server.lifecycle.OnGoLive;
+import io.seatkeeper.server.lifecycle.PersonalDataKind;
+import io.seatkeeper.server.lifecycle.PersonalDataKind.BelongsTo;
+import io.seatkeeper.server.scheduling.PeriodicTask;
+import io.seatkeeper.server.ticketing.page.EmailTexts;
+import io.seatkeeper.server.ticketing.page.PageTexts;
+import io.seatkeeper.server.ticketing.personaldata.Buyer;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.Kept;
+import java.util.List;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores marketing consents, one for each order. A consent is pending, and expires, until its order
+ * is bought and its address verified. From then on it outlives the buyer's other data, until it is
+ * withdrawn or erased.
+ */
+public final class MarketingConsents {
+
+  public static final PersonalDataKind<Consent> KIND =
+      new PersonalDataKind<>("consent", Consent.class, BelongsTo.WORKSPACE, OnGoLive.SKIP_SALES);
+
+  private static final String PENDING = "pending/";
+  private static final String GIVEN = "given/";
+  private static final long EVERY_MILLIS = 60_000;
+
+  private final Shard catalogue;
+  private final TimeSource time;
+  private final PersonalDataStore people;
+  private final OrderService orders;
+  private final BuyerRetentionPolicy retention;
+  private final OrganiserProfileStore profiles;
+  private final PageTexts texts;
+
+  /**
+   * @param wording the sentence that the checkout showed; empty if a shop's server sent the consent
+   */
+  @io.avaje.jsonb.Json
+  record Consent(
+      String mail,
+      String name,
+      String event,
+      String order,
+      String language,
+      String givenAt,
+      String wording) {}
+
+  MarketingConsents(
+      Shard catalogue,
+      PersonalDataStore people,
+      TimeSource time,
+      OrderService orders,
+      BuyerRetentionPolicy retention,
+      OrganiserProfileStore profiles,
+      PageTexts texts) {
+    this.orders = orders;
+    this.retention = retention;
+    this.catalogue = catalogue;
+    this.time = time;
+    this.people = people;
+    this.profiles = profiles;
+    this.texts = texts;
+  }
+
+  /** When an order's buyer consented; null if not. */
+  public @Nullable String givenAt(String workspace, String group, String order) {
+    Consent consent = find(workspace, group, order);
+    return consent == null ? null : consent.givenAt;
+  }
+
+  private @Nullable Consent find(String workspace, String group, String order) {
+    PersonalDataRecord given = people.record(workspace, KIND, GIVEN + order + "/" + group);
+    PersonalDataRecord record =
+        given == null ? people.record(workspace, KIND, PENDING + order + "/" + group) : given;
+    return record == null ? null : parse(record);
+  }
+
+  /**
+   * Follows a change of an order's buyer. A consent does not pass to another address.
+   *
+   * @param consents null to leave it as it is
+   * @param byBuyer whether the buyer sent it, and has thus read our wording
+   */
+  public void update(EventMetadata event, Buyer buyer, @Nullable Boolean consents, boolean byBuyer)
+      throws InterruptedException {
+    String workspace = event.workspace();
+    Consent before = find(workspace, event.group(), buyer.order());
+    if (before != null
+        && before.mail.equalsIgnoreCase(buyer.mail())
+        && !Boolean.FALSE.equals(consents)) {
+      return;
+    }
+    if (before != null) {
+      forget(workspace, event.group(), buyer.order());
+    }
+    if (Boolean.TRUE.equals(consents) && !buyer.mail().isEmpty()) {
+      Consent consent =
+          new Consent(
+              buyer.mail(),
+              buyer.name(),
+              event.key(),
+              buyer.order(),
+              buyer.language(),
+              time.instant().toString(),
+              byBuyer ? wording(workspace, buyer.language()) : "");
+      people.store(
+          workspace,
+          KIND,
+          PENDING + buyer.order() + "/" + event.group(),
+          PersonalDataChange.ANY_REVISION,
+          retention.endWallMillis(workspace, event.key(), false),
+          consent);
+    }
+  }
+
+  private String wording(String workspace, String language) {
+    return new EmailTexts(texts, language).marketingConsent(profiles.letterhead(workspace).name());
+  }
+
+  /** Forgets the consent of one order, if it has one. */
+  public void forget(String workspace, String group, String order) throws InterruptedException {
+    if (find(workspace, group, order) != null) {
+      people.change(
+          List.of(
+              removal(workspace, GIVEN + order + "/" + group),
+              removal(workspace, PENDING + order + "/" + group)));
+    }
+  }
+
+  /** Forgets all consents of an address, and returns how many there were. */
+  int withdraw(String workspace, String mail) throws InterruptedException {
+    List<PersonalDataChange> removals =
+        people.index().about(workspace, mail).stream()
+            .filter(KIND::matches)
+            .map(record -> removal(workspace, record.key()))
+            .toList();
+    people.change(removals);
+    return removals.size();
+  }
+
+  /** The consents of bought orders. */
+  Stream<Consent> given(String workspace) throws InterruptedException {
+    confirmBought(workspace);
+    return people.records(workspace, KIND, GIVEN).stream().map(MarketingConsents::parse);
+  }
+
+  ScheduledTask start(Scheduler scheduler) {
+    return PeriodicTask.every(
+        scheduler,
+        EVERY_MILLIS,
+        "marketing-consents",
+        () -> {
+          if (people.isLeader()) {
+            for (WorkspaceView workspace : catalogue.read(ShardView::workspaces)) {
+              confirmBought(workspace.workspace());
+            }
+          }
+        });
+  }
+
+  private void confirmBought(String workspace) throws InterruptedException {
+    List<List<PersonalDataChange>> changes =
+        people.records(workspace, KIND, PENDING).stream()
+            .map(this::confirming)
+            .filter(each -> !each.isEmpty())
+            .toList();
+    for (List<List<PersonalDataChange>> batch :
+        changes.stream().gather(Gatherers.windowFixed(100)).toList()) {
+      // If one was withdrawn meanwhile, the next round confirms the others.
+      OrderOperations.tolerating(
+          () -> people.change(batch.stream().flatMap(List::stream).toList()),
+          Rejection.PAPER_CHANGED);
+    }
+  }
+
+  /** An unverified consent stays pending for as long as its buyer is stored. */
+  private List<PersonalDataChange> confirming(PersonalDataRecord pending) {
+    String workspace = pending.workspace();
+    Consent consent = parse(pending);
+    Found found = orders.findOrNull(workspace, consent.event, consent.order);
+    Kept kept = buyerOf(workspace, consent);
+    if (found == null || kept == null || !found.isBought()) {
+      return List.of();
+    }
+    byte[] bytes = pending.bytes().toArray();
+    if (!isVerified(found.order(), kept.buyer())) {
+      return pending.endsWallMillis() == kept.endsWallMillis()
+          ? List.of()
+          : List.of(
+              PersonalDataChange.store(
+                  workspace,
+                  KIND.name(),
+                  pending.key(),
+                  pending.revision(),
+                  kept.endsWallMillis(),
+                  bytes));
+    }
+    return List.of(
+        KIND.erase(workspace, pending.key(), pending.revision()),
+        PersonalDataChange.store(
+            workspace,
+            KIND.name(),
+            GIVEN + pending.key().substring(PENDING.length()),
+            PersonalDataChange.ANY_REVISION,
+            Long.MAX_VALUE,
+            bytes));
+  }
+
+  private @Nullable Kept buyerOf(String workspace, Consent consent) {
+    return people.buyer(workspace, EventDirectory.groupOf(consent.event), consent.order);
+  }
+
+  /** Anybody can enter a stranger's address for an order that costs them nothing. */
+  static boolean isVerified(OrderView order, @Nullable Buyer buyer) {
+    return order.isTaken() || buyer == null || !buyer.unconfirmed();
+  }
+
+  private static PersonalDataChange removal(String workspace, String key) {
+    return KIND.erase(workspace, key);
+  }
+
+  private static Consent parse(PersonalDataRecord record) {
+    return KIND.parse(record);
+  }
+}

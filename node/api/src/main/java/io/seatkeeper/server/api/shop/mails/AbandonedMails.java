@@ -1,0 +1,95 @@
+package io.seatkeeper.server.api.shop.mails;
+
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.server.api.inventory.quarantine.LaterSale;
+import io.seatkeeper.server.api.inventory.quarantine.LaterSale.LaterOrder;
+import io.seatkeeper.server.api.inventory.quarantine.Restores;
+import io.seatkeeper.server.ticketing.personaldata.Buyer;
+import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
+import io.seatkeeper.server.ticketing.personaldata.MailOutbox;
+import io.seatkeeper.server.ticketing.personaldata.MailOutbox.Waiting;
+import io.seatkeeper.server.ticketing.personaldata.NotifiedState;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.Kept;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The emails of a history that a restore has abandoned. Personal data is restored to its latest
+ * state, so buyers' records still list them. Not for event loops.
+ */
+public final class AbandonedMails {
+  private static final Set<String> ABOUT_THE_ORDER =
+      Set.of(
+          NotificationService.RESERVATION,
+          NotificationService.TICKETS,
+          NotificationService.UPDATED,
+          NotificationService.CANCELLED);
+
+  /** Stands for places that no order has, so that the buyer is told of the real ones. */
+  private static final int OTHER_PLACES = 0;
+
+  private final Restores restores;
+  private final PersonalDataStore people;
+  private final MailOutbox outbox;
+
+  AbandonedMails(Restores restores, PersonalDataStore people, MailOutbox outbox) {
+    this.restores = restores;
+    this.people = people;
+    this.outbox = outbox;
+  }
+
+  boolean includes(BuyerMail mail) {
+    return restores.isAbandoned(Instant.parse(mail.at()).toEpochMilli());
+  }
+
+  /** Whether an email must wait, because it is about a later sale that is still pending. */
+  boolean isOnHold(Waiting mail) {
+    return restores.isAbandoned(mail.mail().since())
+        && restores.laterSales().pending(mail.workspace(), mail.group(), mail.mail().order())
+            != null;
+  }
+
+  /**
+   * Whether an order's buyer may be told of its state. If the order has gone another way than its
+   * pending later sale, that sale's emails no longer count.
+   */
+  boolean release(OrderView order) throws InterruptedException {
+    LaterSale sale =
+        restores.laterSales().pending(order.workspace(), order.group(), order.reference());
+    LaterOrder later = sale == null ? null : sale.order();
+    if (sale == null || later == null || later.changedMillis() == order.changedWallMillis()) {
+      return true;
+    }
+    if (restores.laterSales().isOnHold(order)) {
+      return false;
+    }
+    forget(order.workspace(), sale);
+    return true;
+  }
+
+  /** Forgets what a buyer was told about a later sale that will not be applied. */
+  public void forget(String workspace, LaterSale sale) throws InterruptedException {
+    LaterOrder later = sale.order();
+    while (later != null) {
+      Kept kept = people.buyer(workspace, sale.group(), sale.reference());
+      if (kept == null) {
+        return;
+      }
+      Buyer buyer = kept.buyer();
+      List<BuyerMail> mails =
+          buyer.mails().stream()
+              .filter(mail -> ABOUT_THE_ORDER.contains(mail.kind()) && includes(mail))
+              .toList();
+      NotifiedState known =
+          mails.stream().anyMatch(mail -> mail.state().equals(BuyerMail.SENT))
+              ? new NotifiedState(
+                  OTHER_PLACES, Math.min(buyer.knownMoneyBack(), later.moneyBackBefore()))
+              : buyer.told();
+      if (mails.isEmpty() || outbox.forget(workspace, kept, mails, known)) {
+        return;
+      }
+    }
+  }
+}

@@ -1,0 +1,140 @@
+package io.seatkeeper.server.api.shop.mails;
+
+import io.seatkeeper.replication.personaldata.PersonalDataChange;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.shop.orders.OrderBodies;
+import io.seatkeeper.server.api.shop.tickets.OrderEventDetails;
+import io.seatkeeper.server.mail.EmailBody;
+import io.seatkeeper.server.mail.EmailMessage;
+import io.seatkeeper.server.mail.MailSettings;
+import io.seatkeeper.server.ticketing.page.EmailTexts;
+import io.seatkeeper.server.ticketing.personaldata.Buyer;
+import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
+import io.seatkeeper.server.ticketing.personaldata.MailOutbox.Waiting;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+import io.seatkeeper.server.ticketing.personaldata.QueuedEmail;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.LongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Emails to people other than an order's buyer. They share the outbox; later features word them.
+ */
+public final class ContactMails {
+  /** Begins the kind of every such email. */
+  public static final String KIND = QueuedEmail.TO_CONTACT;
+
+  /** Ends the kind of an email that an outsider can request. */
+  public static final String REQUESTED = "-link";
+
+  private final Map<String, Writer> writers = new ConcurrentHashMap<>();
+  private final List<Audience> audiences = new CopyOnWriteArrayList<>();
+
+  /**
+   * An email before its branding.
+   *
+   * @param limit the rate limit that it counts towards, if anybody could have asked for it;
+   *     otherwise null
+   */
+  public record Draft(
+      String to, EmailTexts words, String subject, EmailBody body, @Nullable String limit) {}
+
+  /** Words an email when it is sent. */
+  @FunctionalInterface
+  public interface Writer {
+    /** Null if it is no longer needed. */
+    @Nullable Draft write(Waiting mail, String pages);
+  }
+
+  /**
+   * An address that holds tickets without having ordered them.
+   *
+   * @param last its latest email of a kind; null for none
+   * @param queueing gives the changes that queue one with a number
+   */
+  public record Holder(
+      String address, @Nullable BuyerMail last, LongFunction<List<PersonalDataChange>> queueing) {}
+
+  /** People who get the emails of buyers although they have no order. */
+  public interface Audience {
+    /**
+     * One for each address that has a ticket for an event, or lost it when the event was cancelled.
+     */
+    List<Holder> holders(EventMetadata event, String kind);
+
+    /** Emails an address the links to its tickets, unless it has none or got them lately. */
+    void sendLinks(String workspace, String address, Duration pause) throws InterruptedException;
+  }
+
+  public void register(String kindPrefix, Writer writer) {
+    writers.put(kindPrefix, writer);
+  }
+
+  public void include(Audience audience) {
+    audiences.add(audience);
+  }
+
+  /** The holders whose addresses are not among those of some buyers. */
+  public List<Holder> holders(EventMetadata event, String kind, Stream<Buyer> buyers) {
+    Set<String> told =
+        buyers.map(buyer -> PersonalDataStore.normalised(buyer.mail())).collect(Collectors.toSet());
+    return audiences.stream()
+        .flatMap(audience -> audience.holders(event, kind).stream())
+        .filter(holder -> !told.contains(holder.address))
+        .toList();
+  }
+
+  void sendLinks(String workspace, String address, Duration pause) throws InterruptedException {
+    for (Audience audience : audiences) {
+      audience.sendLinks(workspace, address, pause);
+    }
+  }
+
+  static boolean isToContact(Waiting mail) {
+    return mail.mail().kind().startsWith(KIND);
+  }
+
+  @Nullable EmailMessage write(Waiting mail, MailSettings settings) {
+    Draft draft =
+        writers.entrySet().stream()
+            .filter(each -> mail.mail().kind().startsWith(each.getKey()))
+            .findFirst()
+            .map(each -> each.getValue().write(mail, settings.pages()))
+            .orElse(null);
+    if (draft == null) {
+      return null;
+    }
+    String id =
+        UUID.nameUUIDFromBytes(mail.mail().toString().getBytes(StandardCharsets.UTF_8))
+            + settings.from().substring(settings.from().lastIndexOf('@'));
+    return new EmailMessage(
+        id,
+        draft.to,
+        draft.subject,
+        draft.body,
+        draft.words.language(),
+        null,
+        "",
+        null,
+        draft.limit != null && !mail.mail().byStaff() ? List.of(draft.limit) : List.of());
+  }
+
+  /** The name, time and venue of an event, as in emails to buyers. */
+  public static String facts(OrderEventDetails.Evening event, EmailTexts words) {
+    return TicketEmails.facts(event, words.ofTickets());
+  }
+
+  /** The seat or the standing places of a line, as in emails to buyers. */
+  public static String place(OrderBodies.Line line, EmailTexts words) {
+    return UnticketedEmails.place(line, words);
+  }
+}

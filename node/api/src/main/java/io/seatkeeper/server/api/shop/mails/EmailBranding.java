@@ -1,0 +1,24 @@
+package io.seatkeeper.server.api.shop.mails;
+
+import io.seatkeeper.server.api.shop.receipts.SellerEndpoints;
+import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
+import io.seatkeeper.server.api.inventory.shows.SellerRequests.Seller;
+import io.seatkeeper.server.mail.EmailBody;
+import io.seatkeeper.server.text.Letterhead;
+import io.seatkeeper.server.ticketing.page.EmailTexts;
+
+/**
+ * Gives emails to buyers the organiser's name and logo, and the seller's contact and legal links.
+ */
+public record EmailBranding(OrganiserProfileStore profiles, SellerEndpoints sellers) {
+  void apply(EmailBody body, String workspace, EmailTexts texts) {
+    Seller seller = sellers.of(workspace);
+    Letterhead house = profiles.letterhead(workspace);
+    body.from(house)
+        .footer(house.name().equals(seller.name()) ? null : seller.name())
+        .footer(seller.contact())
+        .footerLink(texts.legalPage("terms"), seller.terms())
+        .footerLink(texts.legalPage("privacy"), seller.privacy())
+        .footerLink(texts.legalPage("imprint"), seller.imprint());
+  }
+}

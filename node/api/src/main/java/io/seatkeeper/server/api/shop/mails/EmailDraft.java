@@ -1,0 +1,15 @@
+package io.seatkeeper.server.api.shop.mails;
+
+import io.seatkeeper.server.mail.EmailBody;
+import io.seatkeeper.server.ticketing.personaldata.NotifiedState;
+import io.vertx.core.buffer.Buffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The text of an email being composed.
+ *
+ * @param paper a PDF that goes with them; null for none
+ * @param told what they say of the order; null for nothing new
+ */
+record EmailDraft(
+    String subject, EmailBody text, @Nullable Buffer paper, @Nullable NotifiedState told) {}

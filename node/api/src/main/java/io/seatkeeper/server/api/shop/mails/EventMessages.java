@@ -1,0 +1,169 @@
+package io.seatkeeper.server.api.shop.mails;
+
+import io.avaje.jsonb.Json;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore;
+import io.seatkeeper.server.api.inventory.documents.DocumentStores;
+import io.seatkeeper.server.api.shop.orders.OrderService.Found;
+import io.seatkeeper.server.api.shop.tickets.OrderEventDetails;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.DocumentOwner.OnDeletion;
+import io.seatkeeper.server.lifecycle.DocumentOwner.OnNewDate;
+import io.seatkeeper.server.lifecycle.OnGoLive;
+import io.seatkeeper.server.mail.EmailBody;
+import io.seatkeeper.server.mail.GreetingName;
+import io.seatkeeper.server.ticketing.page.EmailTexts;
+import io.seatkeeper.server.ticketing.page.PageTexts;
+import io.seatkeeper.server.ticketing.personaldata.Buyer;
+import io.seatkeeper.server.ticketing.personaldata.QueuedEmail;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The organiser's messages to the buyers of events, and their emails. */
+public final class EventMessages {
+
+  public static final DocumentKind<Stored> MESSAGES =
+      new DocumentKind<>(
+          "message/",
+          Stored.class,
+          new Stored(List.of()),
+          new DocumentOwner.EventKey(OnNewDate.SKIP, OnDeletion.DELETE),
+          OnGoLive.SKIP_SALES,
+          OnRestore.ROLL_BACK,
+          Archiving.WITH_EVENT,
+          QuotaClass.NORMAL);
+
+  /** Begins the kind of a message's emails; its id follows. */
+  private static final String KIND = "message-";
+
+  private static final Pattern BLANK_LINE = Pattern.compile("\\n\\s*\\n");
+
+  private final DocumentStore<Stored> store;
+  private final EmailBranding branding;
+  private final PageTexts texts;
+
+  /** The messages of one event, oldest first. */
+  @Json
+  public record Stored(List<Message> messages) {}
+
+  /**
+   * One message.
+   *
+   * @param perHour the most emails an hour; 0 for no limit
+   * @param result null until every email has left the outbox
+   */
+  @Json
+  public record Message(
+      String id,
+      String subject,
+      String text,
+      long createdMillis,
+      int perHour,
+      @Nullable Delivery result) {
+    public String kind() {
+      return KIND + id;
+    }
+
+    public Message finished(Delivery delivery) {
+      return new Message(id, subject, text, createdMillis, perHour, delivery);
+    }
+  }
+
+  /** Counts of addresses. */
+  @Json
+  public record Delivery(int recipients, int sent, int failed) {}
+
+  EventMessages(DocumentStores stores, EmailBranding branding, PageTexts texts) {
+    this.store = stores.of(MESSAGES);
+    this.branding = branding;
+    this.texts = texts;
+  }
+
+  public DocumentStore<Stored> store() {
+    return store;
+  }
+
+  public static boolean isMessage(String kind) {
+    return kind.startsWith(KIND);
+  }
+
+  /** The email of a queued message; null if a restore or a deletion has removed the message. */
+  @Nullable EmailDraft draft(
+      QueuedEmail email, Found found, Buyer buyer, EmailTexts words, String pages) {
+    String workspace = found.event().workspace();
+    for (EventName event : found.event().shard().read(view -> EventName.of(view, found.order()))) {
+      for (Message message : store.of(workspace, event.key).record().messages()) {
+        if (message.kind().equals(email.kind())) {
+          EmailBody body =
+              body(event.name, message.text, buyer.name(), found.document(pages).url(), words);
+          return new EmailDraft(message.subject, body, null, null);
+        }
+      }
+    }
+    return null;
+  }
+
+  /** A message's email to the recipient of a transferred ticket; null if the message is gone. */
+  public ContactMails.@Nullable Draft draft(
+      String workspace,
+      OrderEventDetails.Evening event,
+      String kind,
+      String to,
+      String link,
+      EmailTexts words) {
+    return store.of(workspace, event.event()).record().messages().stream()
+        .filter(message -> message.kind().equals(kind))
+        .findFirst()
+        .map(
+            message ->
+                new ContactMails.Draft(
+                    to,
+                    words,
+                    message.subject,
+                    body(event.name(), message.text, "", link, words),
+                    null))
+        .orElse(null);
+  }
+
+  /** An order can have several events, and the message be about any of them. */
+  private record EventName(String key, String name) {
+    static List<EventName> of(ShardView view, OrderView order) {
+      return order.events().stream()
+          .flatMap(number -> Stream.ofNullable(view.event(number)))
+          .map(event -> new EventName(event.key(), event.name()))
+          .toList();
+    }
+  }
+
+  /** The email as buyers will get it, without a name and with a link to the event's page. */
+  public EmailBody preview(EventMetadata event, String text, String language, String pages) {
+    String name =
+        event
+            .shard()
+            .read(
+                view -> {
+                  EventView seen = view.event(event.number());
+                  return seen == null ? event.key() : seen.name();
+                });
+    EmailTexts words = new EmailTexts(texts, language);
+    EmailBody body = body(name, text, "", pages + "/e/" + event.key(), words);
+    branding.apply(body, event.workspace(), words);
+    return body;
+  }
+
+  private static EmailBody body(
+      String event, String text, String buyer, String link, EmailTexts words) {
+    EmailBody body = new EmailBody().title(event).paragraph(words.greeting(GreetingName.of(buyer)));
+    BLANK_LINE.splitAsStream(text.replace("\r\n", "\n")).forEach(body::paragraph);
+    return body.button(words.confirmOpen(), link).footer(words.messageReason(event));
+  }
+}

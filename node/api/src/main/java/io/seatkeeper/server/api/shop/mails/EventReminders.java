@@ -1,0 +1,148 @@
+package io.seatkeeper.server.api.shop.mails;
+
+import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.replication.personaldata.PersonalDataChange;
+import io.seatkeeper.replication.personaldata.PersonalDataRecord;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
+import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
+import io.seatkeeper.server.api.inventory.shows.EventSchedule;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.DocumentOwner.OnDeletion;
+import io.seatkeeper.server.lifecycle.DocumentOwner.OnNewDate;
+import io.seatkeeper.server.lifecycle.OnGoLive;
+import io.seatkeeper.server.lifecycle.PersonalDataKind;
+import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.ticketing.personaldata.Buyer;
+import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
+import io.seatkeeper.server.ticketing.personaldata.MailRequests.Reminder;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+
+/** Sends buyers a reminder some hours before their event, if the organiser has enabled it. */
+public final class EventReminders {
+
+  public static final DocumentKind<Reminder> OVERRIDES =
+      new DocumentKind<>(
+          "reminder/",
+          Reminder.class,
+          new Reminder(0),
+          new DocumentOwner.EventKey(OnNewDate.COPY, OnDeletion.DELETE),
+          OnGoLive.COPY,
+          OnRestore.ROLL_BACK,
+          Archiving.WITH_EVENT,
+          QuotaClass.NORMAL);
+
+  private static final PersonalDataKind<Reminder> KIND =
+      PersonalDataStore.RULES.withType(Reminder.class);
+  private static final String KEY = "reminder";
+
+  private final TimeSource time;
+  private final EventDirectory events;
+  private final EventSchedule schedule;
+  private final EventCancellationStore calledOff;
+  private final PersonalDataStore people;
+  private final NotificationService service;
+  private final DocumentStore<Reminder> own;
+
+  /**
+   * @param own the hours of shows that have some of their own, by the keys of their events
+   */
+  public EventReminders(
+      EventDirectory events,
+      EventSchedule schedule,
+      EventCancellationStore calledOff,
+      PersonalDataStore people,
+      NotificationService service,
+      DocumentStore<Reminder> own,
+      TimeSource time) {
+    this.time = time;
+    this.events = events;
+    this.schedule = schedule;
+    this.calledOff = calledOff;
+    this.people = people;
+    this.service = service;
+    this.own = own;
+  }
+
+  /** How many hours before shows their buyers are reminded; 0 for not at all. */
+  int hours(String workspace) {
+    PersonalDataRecord record = people.record(workspace, KIND, KEY);
+    return record == null ? 0 : KIND.parse(record).hours();
+  }
+
+  void setHours(String workspace, Reminder reminder) throws InterruptedException {
+    people.store(workspace, KIND, KEY, PersonalDataChange.ANY_REVISION, Long.MAX_VALUE, reminder);
+  }
+
+  /** The hours that count for one show. */
+  int hours(EventMetadata metadata) {
+    DocumentStore.Kept<Reminder> its = own.of(metadata.workspace(), metadata.key());
+    return its.revision() == 0 ? hours(metadata.workspace()) : its.record().hours();
+  }
+
+  /** Whether a show has hours of its own. */
+  boolean hasOwn(EventMetadata metadata) {
+    return own.of(metadata.workspace(), metadata.key()).revision() != 0;
+  }
+
+  void setHours(EventMetadata metadata, Reminder reminder) throws InterruptedException {
+    own.store(metadata.workspace(), metadata.key(), PaperCommand.ANY_REVISION, reminder);
+  }
+
+  /** From now on the hours of all shows count for this one, too. */
+  void forgetHours(EventMetadata metadata) throws InterruptedException {
+    own.forget(metadata.workspace(), metadata.key());
+  }
+
+  /** Writes to the buyers of the shows that begin soon, once for each beginning. */
+  void look() throws InterruptedException {
+    Instant now = time.instant();
+    for (DocumentStore.Kept<Show> show : schedule.notEnded(now)) {
+      String text = show.record().startsAt();
+      Instant starts = text == null ? null : OffsetDateTime.parse(text).toInstant();
+      if (starts != null && starts.isAfter(now)) {
+        look(
+            WorkspaceScope.of(show.workspace()),
+            show.name(),
+            starts,
+            Duration.between(now, starts));
+      }
+    }
+  }
+
+  private void look(WorkspaceScope scope, String key, Instant starts, Duration left)
+      throws InterruptedException {
+    EventMetadata metadata;
+    try {
+      metadata = events.find(scope, key);
+    } catch (ProblemException e) {
+      // The event is gone.
+      return;
+    }
+    Duration before = Duration.ofHours(hours(metadata));
+    if (left.compareTo(before) <= 0 && calledOff.of(metadata.workspace(), key) == null) {
+      service.writeToAll(
+          metadata,
+          NotificationService.REMINDER,
+          starts.getEpochSecond(),
+          buyer -> hadTicketsBefore(starts.minus(before), buyer));
+    }
+  }
+
+  /** Whoever has just got the tickets needs no reminder. */
+  private static boolean hadTicketsBefore(Instant moment, Buyer buyer) {
+    BuyerMail tickets = buyer.mail(NotificationService.TICKETS);
+    return tickets == null || Instant.parse(tickets.at()).isBefore(moment);
+  }
+}

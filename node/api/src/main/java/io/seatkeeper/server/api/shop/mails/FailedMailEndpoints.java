@@ -1,0 +1,113 @@
+package io.seatkeeper.server.api.shop.mails;
+
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.ticketing.personaldata.Buyer;
+import io.seatkeeper.server.ticketing.personaldata.MailOutbox;
+import io.seatkeeper.server.ticketing.personaldata.MailRequests.FailedMail;
+import io.seatkeeper.server.ticketing.personaldata.MailRequests.FailedMailList;
+import io.seatkeeper.server.ticketing.personaldata.MailRequests.MailRetry;
+import io.seatkeeper.server.ticketing.personaldata.MailRequests.WrittenTo;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.Kept;
+import io.seatkeeper.server.ticketing.personaldata.QueuedEmail;
+import io.seatkeeper.server.ticketing.personaldata.UndeliveredMails;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Endpoints that list and resend the emails that did not reach their recipients. */
+final class FailedMailEndpoints {
+  private static final String PATH = "/v1/mails/failures";
+  private static final int MAX_LISTED = 1_000;
+
+  /** Buyers per log entry. */
+  private static final int BATCH = 100;
+
+  private final PersonalDataStore people;
+  private final MailOutbox outbox;
+  private final NotificationService service;
+
+  FailedMailEndpoints(PersonalDataStore people, MailOutbox outbox, NotificationService service) {
+    this.people = people;
+    this.outbox = outbox;
+    this.service = service;
+  }
+
+  List<Route> routes() {
+    return List.of(
+        Route.get(PATH, WORKSPACE, SECRET)
+            .allowing(BOX_OFFICE)
+            .returning(200, FailedMailList.class)
+            .handle(this::list),
+        Route.post(PATH + "/retries", WORKSPACE, SECRET)
+            .allowing(BOX_OFFICE)
+            .accepting(MailRetry.class)
+            .returning(200, WrittenTo.class)
+            .handle(this::retry));
+  }
+
+  private ApiResponse list(Exchange exchange) {
+    List<FailedMail> all = new ArrayList<>();
+    String workspace = exchange.credential().workspace();
+    for (Kept kept : people.index().buyersWithFailedMails(workspace, MAX_LISTED)) {
+      Buyer buyer = kept.buyer();
+      buyer
+          .failedMails()
+          .forEach(
+              mail -> all.add(new FailedMail(buyer.event(), buyer.order(), buyer.mail(), mail)));
+    }
+    List<UndeliveredMails.Failure> others = outbox.undelivered().all(workspace);
+    // Outsiders can cause these, and must not push buyers off the list.
+    for (UndeliveredMails.Failure failure :
+        others.subList(0, Math.clamp((long) MAX_LISTED - all.size(), 0, others.size()))) {
+      QueuedEmail queued = failure.queued();
+      all.add(
+          new FailedMail(
+              queued == null ? "" : queued.event(), "", failure.mail(), failure.result()));
+    }
+    all.sort(Comparator.comparing((FailedMail each) -> Instant.parse(each.mail().at())).reversed());
+    int total =
+        Math.max(all.size(), (int) people.index().failedMailCount(workspace) + others.size());
+    FailedMailList list =
+        new FailedMailList(all.subList(0, Math.min(all.size(), MAX_LISTED)), total);
+    return ApiResponse.json(200, list);
+  }
+
+  private ApiResponse retry(Exchange exchange) throws InterruptedException {
+    String order = exchange.body(MailRetry.class).order();
+    service.requireServer();
+    String workspace = exchange.credential().workspace();
+    List<Kept> failed =
+        people.index().buyersWithFailedMails(workspace, Integer.MAX_VALUE).stream()
+            .filter(kept -> order == null || kept.buyer().order().equals(order))
+            .filter(kept -> !kept.buyer().failedMails().isEmpty())
+            .toList();
+    for (int first = 0; first < failed.size(); first += BATCH) {
+      requeue(workspace, failed.subList(first, Math.min(failed.size(), first + BATCH)));
+    }
+    int others = order == null ? outbox.undelivered().requeue(workspace) : 0;
+    return ApiResponse.json(200, new WrittenTo(failed.size() + others));
+  }
+
+  /** Reads the buyers again whenever one of them has changed meanwhile. */
+  private void requeue(String workspace, List<Kept> batch) throws InterruptedException {
+    List<Kept> current = batch;
+    while (!outbox.requeueFailed(workspace, current)) {
+      current =
+          current.stream()
+              .flatMap(
+                  kept ->
+                      Stream.ofNullable(
+                          people.buyer(workspace, kept.group(), kept.buyer().order())))
+              .toList();
+    }
+  }
+}

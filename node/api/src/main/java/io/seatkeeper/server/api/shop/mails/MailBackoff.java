@@ -1,0 +1,105 @@
+package io.seatkeeper.server.api.shop.mails;
+
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.retry.RetryPolicy;
+import io.seatkeeper.server.ticketing.personaldata.MailOutbox.Waiting;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Tracks when each queued email may be sent again. Thread-safe. */
+final class MailBackoff {
+  private static final RetryPolicy RETRIES =
+      new RetryPolicy(Duration.ofSeconds(1), Duration.ofMinutes(5));
+
+  /** For a single email that the server defers while it accepts others. */
+  private static final RetryPolicy DEFERRED_RETRIES =
+      new RetryPolicy(RETRIES.first(), Duration.ofMinutes(30));
+
+  private final TimeSource time;
+  private final Map<Name, Delay> delays = new ConcurrentHashMap<>();
+
+  /** The orders with an email in flight. The next email depends on the content of that one. */
+  private final Set<List<String>> busyOrders = ConcurrentHashMap.newKeySet();
+
+  private record Name(String workspace, String group, String order, String kind, long number) {
+    static Name of(Waiting waiting) {
+      return new Name(
+          waiting.workspace(),
+          waiting.group(),
+          waiting.mail().order(),
+          waiting.mail().kind(),
+          waiting.mail().number());
+    }
+  }
+
+  /**
+   * A delay until a moment of the node's monotonic clock.
+   *
+   * @param failures consecutive failed attempts
+   * @param deferred whether the server temporarily rejected the email
+   */
+  record Delay(long untilNanos, int failures, boolean deferred) {
+    static final Delay NONE = new Delay(0, 0, false);
+
+    boolean isOver(long nowNanos) {
+      return equals(NONE) || nowNanos - untilNanos >= 0;
+    }
+
+    Delay afterFailure(long nowNanos) {
+      return next(nowNanos, RETRIES, deferred);
+    }
+
+    Delay afterDeferral(long nowNanos) {
+      return next(nowNanos, DEFERRED_RETRIES, true);
+    }
+
+    private Delay next(long nowNanos, RetryPolicy policy, boolean isDeferred) {
+      return new Delay(nowNanos + policy.delay(failures + 1).toNanos(), failures + 1, isDeferred);
+    }
+  }
+
+  MailBackoff(TimeSource time) {
+    this.time = time;
+  }
+
+  boolean isDue(Waiting mail) {
+    // In this order, because end() stores the delay before it frees the order.
+    return !busyOrders.contains(orderOf(mail)) && delayOf(mail).isOver(time.nanos());
+  }
+
+  boolean isDeferred(Waiting mail) {
+    return delayOf(mail).deferred();
+  }
+
+  /** Marks an email as in flight until {@link #end}, and returns its previous delay. */
+  Delay begin(Waiting mail) {
+    busyOrders.add(orderOf(mail));
+    return delayOf(mail);
+  }
+
+  void end(Waiting mail, Delay next) {
+    delays.put(Name.of(mail), next);
+    busyOrders.remove(orderOf(mail));
+  }
+
+  /** Drops the expired delays of emails that are no longer queued. */
+  void retain(List<Waiting> queued) {
+    Set<Name> gone = new HashSet<>(delays.keySet());
+    queued.forEach(mail -> gone.remove(Name.of(mail)));
+    for (Name name : gone) {
+      delays.computeIfPresent(name, (_, delay) -> delay.isOver(time.nanos()) ? null : delay);
+    }
+  }
+
+  private Delay delayOf(Waiting mail) {
+    return delays.getOrDefault(Name.of(mail), Delay.NONE);
+  }
+
+  private static List<String> orderOf(Waiting mail) {
+    return List.of(mail.workspace(), mail.group(), mail.mail().order());
+  }
+}

@@ -1,0 +1,44 @@
+package io.seatkeeper.server.api.shop.mails;
+
+import io.seatkeeper.server.ticketing.personaldata.MailOutbox;
+import io.seatkeeper.server.ticketing.personaldata.MailOutbox.Result;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Records the results of emails in batches, because a log entry costs a cluster more than an email
+ * does. If the node dies, the emails with unrecorded results are sent again. Thread-safe.
+ */
+final class MailResults {
+  static final int BATCH = 25;
+
+  private final MailOutbox outbox;
+  private final Consumer<Result> recorded;
+  private final List<Result> unrecorded = new ArrayList<>();
+
+  /**
+   * @param recorded is told of each result once it is in the log
+   */
+  MailResults(MailOutbox outbox, Consumer<Result> recorded) {
+    this.outbox = outbox;
+    this.recorded = recorded;
+  }
+
+  synchronized void add(Result result) {
+    unrecorded.add(result);
+  }
+
+  synchronized void recordIfFull() throws InterruptedException {
+    if (unrecorded.size() >= BATCH) {
+      record();
+    }
+  }
+
+  /** After a failure, the results stay for the next call. */
+  synchronized void record() throws InterruptedException {
+    outbox.settle(unrecorded);
+    unrecorded.forEach(recorded);
+    unrecorded.clear();
+  }
+}

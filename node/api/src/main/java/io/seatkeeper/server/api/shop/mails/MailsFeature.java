@@ -1,0 +1,163 @@
+package io.seatkeeper.server.api.shop.mails;
+
+import io.seatkeeper.server.api.inventory.documents.DocumentStore;
+import io.seatkeeper.server.api.shop.mailguard.MailGuard;
+import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
+import io.seatkeeper.server.api.shop.orders.OrderSearch;
+import io.seatkeeper.server.api.shop.orders.OrderService;
+import io.seatkeeper.server.api.shop.orders.UnpaidOrderSearch;
+import io.seatkeeper.server.api.shop.payments.PaymentMethods;
+import io.seatkeeper.server.api.shop.receipts.SellerEndpoints;
+import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
+import io.seatkeeper.server.api.inventory.shows.EventSchedule;
+import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
+import io.seatkeeper.server.api.shop.tickets.OrderEventDetails;
+import io.seatkeeper.server.api.shop.tickets.TicketPlaceLookup;
+import io.seatkeeper.server.api.shop.tickets.TicketService;
+import io.seatkeeper.server.api.inventory.wiring.ApiContext;
+import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
+import io.seatkeeper.server.auth.ApiKeyCache;
+import io.seatkeeper.server.scheduling.BackgroundBudget;
+import io.seatkeeper.server.ticketing.mailworker.MailWorker;
+import io.seatkeeper.server.ticketing.page.PageTexts;
+import io.seatkeeper.server.ticketing.personaldata.MailOutbox;
+import io.seatkeeper.server.ticketing.personaldata.MailRequests.Reminder;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+import java.time.Duration;
+import java.util.Objects;
+
+/** The routes and tasks for emails to buyers. */
+public final class MailsFeature extends ApiFeature {
+  private final NotificationService notifications;
+  private final MailGuard mailGuard;
+  private final AbandonedMails abandonedMails;
+  private final OrderLinkRecovery linkRecovery;
+  private final EventMessages messages;
+  private final ContactMails contactMails = new ContactMails();
+
+  /**
+   * The part that sends mails.
+   *
+   * @param handover how long a node that begins to send mail leaves it to the one before
+   */
+  public MailsFeature(
+      ApiContext context,
+      EventDetailsStore eventDetails,
+      EventSchedule eventSchedule,
+      EventCancellationStore cancellations,
+      OrganiserProfileStore profiles,
+      PageTexts texts,
+      OrderService orders,
+      OrderSearch orderSearch,
+      UnpaidOrderSearch unpaidSearch,
+      BuyerRetentionPolicy retention,
+      SellerEndpoints sellers,
+      PaymentMethods paymentMethods,
+      TicketPlaceLookup places,
+      TicketService tickets,
+      ApiKeyCache keys,
+      Duration handover) {
+    mailGuard = new MailGuard(context.proxies(), keys, context.time());
+    PersonalDataStore people = context.personalData();
+    MailOutbox book = new MailOutbox(people, context.time());
+    abandonedMails = new AbandonedMails(context.restores(), people, book);
+    notifications =
+        new NotificationService(
+            orders, people, book, retention, context.mail(), abandonedMails, contactMails, places);
+    DocumentStore<Reminder> hours = context.stores().of(EventReminders.OVERRIDES);
+    EventReminders reminders =
+        new EventReminders(
+            context.events(),
+            eventSchedule,
+            cancellations,
+            people,
+            notifications,
+            hours,
+            context.time());
+    addRoutes(new MailEndpoints(orders, eventDetails, notifications, reminders).routes());
+    addRoutes(new FailedMailEndpoints(people, book, notifications).routes());
+    linkRecovery =
+        new OrderLinkRecovery(context.shards(), orders, people, book, contactMails, context.time());
+    EmailBranding branding = new EmailBranding(profiles, sellers);
+    messages = new EventMessages(context.stores(), branding, texts);
+    MailTransport transport =
+        new MailTransport(
+            context.mail(),
+            settings ->
+                new OrderEmailComposer(
+                    orders,
+                    tickets,
+                    paymentMethods,
+                    new OrderEventDetails(context.archive(), eventDetails, cancellations),
+                    people,
+                    texts,
+                    settings,
+                    new OrderLinksEmail(linkRecovery, eventDetails, texts, settings),
+                    branding,
+                    messages,
+                    contactMails,
+                    mailGuard,
+                    context.restores()));
+    BackgroundBudget.Share budget = context.background().share("mail");
+    MailWorker worker =
+        new MailWorker(
+            transport::server,
+            mail ->
+                book.waits(mail)
+                    ? transport.compose(Objects.requireNonNull(transport.way()), mail)
+                    : null,
+            budget);
+    context.workers().handle(MailWorker.KIND, worker);
+    OutboxSender outboxSender =
+        new OutboxSender(
+            book, abandonedMails, transport, context.workers(), handover, budget, context.time());
+    OrderNotificationTask task =
+        new OrderNotificationTask(
+            context.shards(),
+            context.personalData(),
+            context.time(),
+            orders,
+            orderSearch,
+            notifications,
+            reminders,
+            outboxSender);
+    onClose(task::close);
+    schedule(task::start);
+    schedule(linkRecovery::start);
+    schedule(
+        new PaymentReminders(
+                context.catalogue(),
+                context.personalData(),
+                context.events(),
+                context.time(),
+                unpaidSearch,
+                notifications)
+            ::start);
+    MailMetrics.watch(context.metrics(), outboxSender);
+  }
+
+  public NotificationService notifications() {
+    return notifications;
+  }
+
+  public MailGuard mailGuard() {
+    return mailGuard;
+  }
+
+  public AbandonedMails abandonedMails() {
+    return abandonedMails;
+  }
+
+  public OrderLinkRecovery linkRecovery() {
+    return linkRecovery;
+  }
+
+  public EventMessages messages() {
+    return messages;
+  }
+
+  public ContactMails contactMails() {
+    return contactMails;
+  }
+}

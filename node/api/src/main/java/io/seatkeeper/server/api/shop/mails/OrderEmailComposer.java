@@ -1,0 +1,234 @@
+package io.seatkeeper.server.api.shop.mails;
+
+import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.shop.mailguard.MailGuard;
+import io.seatkeeper.server.api.shop.orders.OrderBodies.Order;
+import io.seatkeeper.server.api.shop.orders.OrderService;
+import io.seatkeeper.server.api.shop.payments.PaymentMethods;
+import io.seatkeeper.server.api.inventory.quarantine.Restores;
+import io.seatkeeper.server.api.shop.tickets.OrderEventDetails;
+import io.seatkeeper.server.api.shop.tickets.TicketService;
+import io.seatkeeper.server.auth.OrderKeys;
+import io.seatkeeper.server.mail.EmailBody;
+import io.seatkeeper.server.mail.EmailMessage;
+import io.seatkeeper.server.mail.GreetingName;
+import io.seatkeeper.server.mail.MailSettings;
+import io.seatkeeper.server.ticketing.page.EmailTexts;
+import io.seatkeeper.server.ticketing.page.PageTexts;
+import io.seatkeeper.server.ticketing.personaldata.Buyer;
+import io.seatkeeper.server.ticketing.personaldata.MailOutbox.Waiting;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.Kept;
+import io.seatkeeper.server.ticketing.personaldata.QueuedEmail;
+import io.seatkeeper.server.ticketing.ticket.TicketEligibility;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Composes emails about orders from their state at the time of sending. */
+public final class OrderEmailComposer {
+  private static final Set<String> CAUSED_BY_BUYERS =
+      Set.of(
+          NotificationService.CONFIRMATION,
+          NotificationService.RESERVATION,
+          NotificationService.PAYMENT_REMINDER,
+          NotificationService.CANCELLED,
+          NotificationService.TICKETS);
+
+  private final MailGuard guard;
+  private final OrderService orders;
+  private final TicketEmails tickets;
+  private final UnticketedEmails unticketed;
+  private final PersonalDataStore people;
+  private final PageTexts texts;
+  private final MailSettings settings;
+  private final OrderLinksEmail ofLostOrders;
+  private final EmailBranding branding;
+  private final EventMessages messages;
+  private final Restores restores;
+  private final ContactMails contacts;
+
+  public OrderEmailComposer(
+      OrderService orders,
+      TicketService tickets,
+      PaymentMethods methods,
+      OrderEventDetails orderEventDetails,
+      PersonalDataStore people,
+      PageTexts texts,
+      MailSettings settings,
+      OrderLinksEmail ofLostOrders,
+      EmailBranding branding,
+      EventMessages messages,
+      ContactMails contacts,
+      MailGuard guard,
+      Restores restores) {
+    this.guard = guard;
+    this.contacts = contacts;
+    this.restores = restores;
+    this.branding = branding;
+    this.messages = messages;
+    this.orders = orders;
+    this.tickets = new TicketEmails(tickets, orderEventDetails, settings);
+    this.unticketed = new UnticketedEmails(methods, orderEventDetails, settings);
+    this.people = people;
+    this.texts = texts;
+    this.settings = settings;
+    this.ofLostOrders = ofLostOrders;
+  }
+
+  /** Whether an email must wait, because its network or event has caused too many. */
+  boolean isHeldBack(Waiting waiting) {
+    Kept kept =
+        CAUSED_BY_BUYERS.contains(waiting.mail().kind())
+            ? people.buyer(waiting.workspace(), waiting.group(), waiting.mail().order())
+            : null;
+    String network = kept == null ? null : kept.buyer().network();
+    OrderService.Found found = network == null ? null : find(waiting.workspace(), waiting.mail());
+    if (kept == null || network == null || found == null) {
+      return false;
+    }
+    if (!kept.buyer().unconfirmed()) {
+      guard.confirmed(network, kept.buyer().mail(), found.event());
+      return false;
+    }
+    // Test payments cost nothing, but a load test on the node's machine is no outsider. Live
+    // tickets need a payment, a confirmed address or a request by staff.
+    boolean exempt =
+        found.event().mode() == Mode.TEST
+            ? network.equals(MailGuard.LOCAL)
+            : waiting.mail().kind().equals(NotificationService.TICKETS)
+                || (found.order().isTaken() && !found.order().isFree());
+    return !exempt && !guard.permits(network, kept.buyer().mail(), found.event());
+  }
+
+  /** The recipient of an email, and the limits that it counts towards. */
+  record Envelope(String to, List<String> counts) {}
+
+  /** The envelope of an email about one order, without composing it; null for any other. */
+  @Nullable Envelope envelope(Waiting waiting) {
+    if (ContactMails.isToContact(waiting)
+        || waiting.mail().kind().equals(NotificationService.ORDERS)) {
+      return null;
+    }
+    Kept kept = people.buyer(waiting.workspace(), waiting.group(), waiting.mail().order());
+    OrderService.Found found = find(waiting.workspace(), waiting.mail());
+    return kept == null || found == null || kept.buyer().mail().isEmpty()
+        ? null
+        : new Envelope(kept.buyer().mail(), counts(found, waiting, kept.buyer()));
+  }
+
+  /** The mail; null when nobody needs it any more. */
+  @Nullable EmailMessage write(Waiting waiting) {
+    EmailMessage email =
+        ContactMails.isToContact(waiting) ? contacts.write(waiting, settings) : worded(waiting);
+    if (email != null) {
+      branding.apply(email.text(), waiting.workspace(), new EmailTexts(texts, email.language()));
+    }
+    return email;
+  }
+
+  private @Nullable EmailMessage worded(Waiting waiting) {
+    QueuedEmail queuedEmail = waiting.mail();
+    Kept kept = people.buyer(waiting.workspace(), waiting.group(), queuedEmail.order());
+    if (kept == null || kept.buyer().mail().isEmpty()) {
+      return null;
+    }
+    Buyer buyer = kept.buyer();
+    if (queuedEmail.kind().equals(NotificationService.ORDERS)) {
+      return ofLostOrders.write(waiting, buyer, keys -> messageId(waiting, keys));
+    }
+    OrderService.Found found = find(waiting.workspace(), queuedEmail);
+    boolean cancelled = queuedEmail.kind().equals(NotificationService.CANCELLED);
+    if (found == null || (!cancelled && EventDirectory.isDeleted(found.event()))) {
+      return null;
+    }
+    EmailTexts emailTexts = new EmailTexts(texts, buyer.language());
+    EmailDraft draft =
+        switch (queuedEmail.kind()) {
+          case NotificationService.CANCELLED -> unticketed.ended(found, buyer, emailTexts);
+          case NotificationService.RESERVATION, NotificationService.PAYMENT_REMINDER ->
+              unticketed.reservation(queuedEmail, found, buyer, emailTexts);
+          case String kind
+              when kind.equals(NotificationService.CHANGED)
+                  && OrderNotificationRule.isReserved(found.order()) ->
+              unticketed.reservation(queuedEmail, found, buyer, emailTexts);
+          case NotificationService.CONFIRMATION -> confirmation(found, buyer, emailTexts);
+          case String kind when EventMessages.isMessage(kind) ->
+              messages.draft(queuedEmail, found, buyer, emailTexts, settings.pages());
+          default -> tickets.write(queuedEmail, found, buyer, emailTexts);
+        };
+    if (draft == null) {
+      return null;
+    }
+    return new EmailMessage(
+        messageId(waiting, found.keys()),
+        buyer.mail(),
+        draft.subject(),
+        draft.text(),
+        emailTexts.language(),
+        draft.paper(),
+        queuedEmail.order() + ".pdf",
+        draft.told(),
+        counts(found, waiting, buyer));
+  }
+
+  /** Who pays, pays for the mail, too; nobody does in a test workspace. */
+  private static List<String> counts(OrderService.Found found, Waiting waiting, Buyer buyer) {
+    String order = MailRateLimiter.ofOrder(waiting.group(), buyer.order());
+    if (!buyer.unconfirmed() || OrderNotificationRule.isNotice(waiting.mail().kind())) {
+      return List.of();
+    }
+    return !found.order().isTaken() || found.event().mode() == Mode.TEST
+        ? List.of(order, MailRateLimiter.ofAddress(buyer.mail()))
+        : List.of(order);
+  }
+
+  /** The order; null when its event is forgotten. */
+  private OrderService.@Nullable Found find(String workspace, QueuedEmail queuedEmail) {
+    return orders.findOrNull(workspace, queuedEmail.event(), queuedEmail.order());
+  }
+
+  /**
+   * The same whenever a mail is sent again: readers then show it once. Different after a restore,
+   * which can give a number twice.
+   */
+  private String messageId(Waiting waiting, OrderKeys keys) {
+    QueuedEmail queuedEmail = waiting.mail();
+    int series = restores.seriesAt(queuedEmail.since());
+    String name =
+        queuedEmail.kind() + "/" + queuedEmail.number() + (series == 0 ? "" : "/" + series);
+    String domain = settings.from().substring(settings.from().lastIndexOf('@') + 1);
+    return keys.mailId(waiting.group(), queuedEmail.order(), name) + "@" + domain;
+  }
+
+  static String greeting(Buyer buyer, EmailTexts emailTexts) {
+    return emailTexts.greeting(GreetingName.of(buyer.name()));
+  }
+
+  /**
+   * Asks whether an address is the buyer's. It goes to addresses that anybody has typed, and so has
+   * nothing else that they typed; null when nobody needs to know any more.
+   */
+  private @Nullable EmailDraft confirmation(
+      OrderService.Found found, Buyer buyer, EmailTexts emailTexts) {
+    OrderView order = found.order();
+    if (!TicketEligibility.hasTickets(order)
+        || !OrderNotificationRule.awaitsConfirmation(order, buyer)) {
+      return null;
+    }
+    Order document = found.document(settings.pages());
+    String code = found.keys().mailCode(found.event().group(), order.reference(), buyer.mail());
+    // Behind the hash it is in no log, and no program that looks at links confirms anything.
+    String page = document.url() + "#mail=" + code;
+    EmailBody body =
+        new EmailBody()
+            .title(document.eventName())
+            .paragraph(emailTexts.greeting(""))
+            .paragraph(emailTexts.confirm())
+            .button(emailTexts.confirmOpen(), page)
+            .paragraph(emailTexts.confirmNot());
+    return new EmailDraft(emailTexts.confirmSubject(document.eventName()), body, null, null);
+  }
+}

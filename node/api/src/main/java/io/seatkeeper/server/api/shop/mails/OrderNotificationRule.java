@@ -1,0 +1,170 @@
+package io.seatkeeper.server.api.shop.mails;
+
+import io.seatkeeper.core.command.OrderCommand.TicketAction;
+import io.seatkeeper.core.order.TicketChange;
+import io.seatkeeper.core.order.TicketHistory;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.server.api.shop.tickets.TicketPlaceLookup;
+import io.seatkeeper.server.payment.LostDisputes;
+import io.seatkeeper.server.payment.OfflinePayment;
+import io.seatkeeper.server.ticketing.personaldata.Buyer;
+import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
+import io.seatkeeper.server.ticketing.personaldata.NotifiedState;
+import io.seatkeeper.server.ticketing.ticket.TicketEligibility;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The single rule that decides which email an order needs, from its history and what its buyer has
+ * already been sent.
+ */
+final class OrderNotificationRule {
+  private OrderNotificationRule() {}
+
+  /** A mail that is to be sent. */
+  record Due(String kind, long number) {}
+
+  /** Null when the buyer knows all, or a mail that will say it is waiting. */
+  static @Nullable Due due(OrderView order, Buyer buyer) {
+    if (buyer.mail().isEmpty()) {
+      return null;
+    }
+    NotifiedState notifiedState = buyer.told();
+    if (TicketEligibility.hasTickets(order)) {
+      Due due = ofTickets(order, buyer);
+      due = due == null ? notice(order, buyer, NotificationService.TRANSFERRED) : due;
+      return due == null ? notice(order, buyer, NotificationService.NOT_RESOLD) : due;
+    }
+    if (isReserved(order)) {
+      boolean known = notifiedState != null && told(order).equals(notifiedState.withStarts(null));
+      return next(buyer, NotificationService.RESERVATION, !known);
+    }
+    if (TicketEligibility.isAwaited(order)) {
+      return null;
+    }
+    boolean moreMoney = moneyBack(order) > buyer.knownMoneyBack();
+    boolean affected =
+        moreMoney
+            || buyer.mail(NotificationService.TICKETS) != null
+            || OfflinePayment.later(order) != null;
+    return affected
+        ? next(buyer, NotificationService.CANCELLED, moreMoney && notifiedState != null)
+        : null;
+  }
+
+  /** The first mail of a kind, or another one with news once the last was sent. */
+  private static @Nullable Due next(Buyer buyer, String kind, boolean news) {
+    BuyerMail before = buyer.mail(kind);
+    if (before == null) {
+      return new Due(kind, 1);
+    }
+    return news && before.state().equals(BuyerMail.SENT)
+        ? new Due(kind, before.number() + 1)
+        : null;
+  }
+
+  private static @Nullable Due ofTickets(OrderView order, Buyer buyer) {
+    BuyerMail tickets = buyer.mail(NotificationService.TICKETS);
+    if (tickets == null) {
+      return next(
+          buyer,
+          awaitsConfirmation(order, buyer)
+              ? NotificationService.CONFIRMATION
+              : NotificationService.TICKETS,
+          false);
+    }
+    BuyerMail before = buyer.mail(NotificationService.UPDATED);
+    boolean waits = before != null && before.state().equals(BuyerMail.WAITING);
+    return tickets.state().equals(BuyerMail.SENT) && !waits && isNews(order, tickets, buyer.told())
+        ? new Due(NotificationService.UPDATED, before == null ? 1 : before.number() + 1)
+        : null;
+  }
+
+  /** Whether a kind of email tells of single tickets. */
+  static boolean isNotice(String kind) {
+    return kind.equals(NotificationService.TRANSFERRED)
+        || kind.equals(NotificationService.NOT_RESOLD);
+  }
+
+  /** The buyer's own accepted transfers, or the offers that ended unsold. */
+  static List<TicketChange> noticed(OrderView order, String kind) {
+    TicketHistory history = order.marks().tickets();
+    return kind.equals(NotificationService.NOT_RESOLD)
+        ? history.of(TicketAction.EXPIRE_RETURN)
+        : history.transfers().stream()
+            .filter(transfer -> !history.isTransferOrdinal(transfer.ordinal()))
+            .toList();
+  }
+
+  /**
+   * A notice is numbered by the time of its latest change. It follows the tickets, which are rate
+   * limited.
+   */
+  private static @Nullable Due notice(OrderView order, Buyer buyer, String kind) {
+    List<TicketChange> changes = noticed(order, kind);
+    BuyerMail tickets = buyer.mail(NotificationService.TICKETS);
+    if (changes.isEmpty()
+        || tickets == null
+        || !(tickets.state().equals(BuyerMail.SENT)
+            || NotificationService.areTicketsHeldBack(buyer))) {
+      return null;
+    }
+    BuyerMail before = buyer.mail(kind);
+    long latest = changes.getLast().wallMillis();
+    return before == null || (before.number() < latest && !before.state().equals(BuyerMail.WAITING))
+        ? new Due(kind, latest)
+        : null;
+  }
+
+  /** Other places are news at once, money without them once it has gone back. */
+  private static boolean isNews(
+      OrderView order, BuyerMail tickets, @Nullable NotifiedState notifiedState) {
+    if (notifiedState == null) {
+      // The tickets went out with an earlier release, which did not say what they told.
+      return TicketPlaceLookup.isChanged(order)
+          && order.changedWallMillis() > Instant.parse(tickets.at()).toEpochMilli();
+    }
+    return notifiedState.places() != told(order).places()
+        || refunded(order) > notifiedState.moneyBack();
+  }
+
+  /** Whether it is booked, and its buyer is to pay by bank transfer or at the counter. */
+  static boolean isReserved(OrderView order) {
+    return order.awaitsPayment() && OfflinePayment.later(order) != null;
+  }
+
+  /**
+   * Whether the address may be anybody's: who pays nothing can name any, as often as there are
+   * places.
+   */
+  static boolean awaitsConfirmation(OrderView order, Buyer buyer) {
+    return order.isFree() && buyer.unconfirmed();
+  }
+
+  /** The refunded amount plus the refund due, in minor units. */
+  static long moneyBack(OrderView order) {
+    return order.refundDue() + refunded(order);
+  }
+
+  /** Without what banks have taken back. */
+  private static long refunded(OrderView order) {
+    return order.refunded() - LostDisputes.returned(order);
+  }
+
+  /** The notified state to store once a mail about the order is sent. */
+  static NotifiedState told(OrderView order) {
+    String places =
+        order.lines().stream()
+            .map(
+                line ->
+                    "%d/%d/%s/%d"
+                        .formatted(line.event(), line.object(), line.ticketType(), line.quantity()))
+            .collect(Collectors.joining(" "));
+    long extended = order.marks().extendedUntilWallMillis();
+    String terms =
+        isReserved(order) ? " " + order.total() + (extended == 0 ? "" : " " + extended) : "";
+    return new NotifiedState((places + terms).hashCode(), moneyBack(order));
+  }
+}

@@ -1,0 +1,110 @@
+package io.seatkeeper.server.api.shop.mails;
+
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.scheduling.BackgroundBudget;
+import io.seatkeeper.server.scheduling.BackgroundBudget.SlicedWork;
+import io.seatkeeper.server.ticketing.personaldata.MailOutbox.Waiting;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Stream;
+
+/** The queued emails in their sending order, and their metrics. One thread refreshes it. */
+final class OutboxListing {
+  /** A longer queue is listed less often: 20,000 emails every five seconds. */
+  private static final long NANOS_PER_MAIL = Duration.ofMillis(1).toNanos() / 4;
+
+  /** Anybody can cause these without paying, so tickets never wait behind them. */
+  private static final Set<String> REQUESTED =
+      Set.of(
+          NotificationService.CONFIRMATION,
+          NotificationService.ORDERS,
+          NotificationService.RESERVATION,
+          NotificationService.PAYMENT_REMINDER,
+          NotificationService.CANCELLED);
+
+  private static final Comparator<Waiting> SENDING_ORDER =
+      Comparator.<Waiting>comparingInt(each -> rank(each.mail().kind()))
+          .thenComparingLong(each -> each.mail().since());
+
+  private final MailBackoff backoff;
+  private final BackgroundBudget.Share budget;
+  private final TimeSource time;
+  private final Queue<Waiting> undispatched = new ConcurrentLinkedQueue<>();
+  private long staleNanos;
+  private volatile int waiting;
+  private volatile int deferred;
+  private volatile long oldestWallMillis;
+
+  OutboxListing(MailBackoff backoff, BackgroundBudget.Share budget, TimeSource time) {
+    this.backoff = backoff;
+    this.budget = budget;
+    this.time = time;
+  }
+
+  private static int rank(String kind) {
+    if (kind.equals(NotificationService.REMINDER) || EventMessages.isMessage(kind)) {
+      return 2;
+    }
+    return REQUESTED.contains(kind) || kind.endsWith(ContactMails.REQUESTED) ? 1 : 0;
+  }
+
+  boolean isStale() {
+    return undispatched.isEmpty() || time.nanos() - staleNanos >= 0;
+  }
+
+  /** Replaces the listing. During a rush, reading a long outbox takes several pauses. */
+  void refresh(Stream<Waiting> outbox) {
+    List<Waiting> mails = new ArrayList<>();
+    List<Waiting> accepted = new ArrayList<>();
+    try (SlicedWork work = budget.beginSliced(BackgroundBudget.MAX_PAUSE, () -> false)) {
+      outbox.forEachOrdered(
+          mail -> {
+            work.checkpoint();
+            mails.add(mail);
+            if (!backoff.isDeferred(mail)) {
+              accepted.add(mail);
+            }
+          });
+      mails.sort(SENDING_ORDER);
+      backoff.retain(mails);
+    }
+    undispatched.clear();
+    undispatched.addAll(mails);
+    waiting = mails.size();
+    deferred = mails.size() - accepted.size();
+    oldestWallMillis = accepted.stream().mapToLong(mail -> mail.mail().since()).min().orElse(0);
+    staleNanos = time.nanos() + mails.size() * NANOS_PER_MAIL;
+  }
+
+  void clear() {
+    undispatched.clear();
+    waiting = 0;
+    deferred = 0;
+    oldestWallMillis = 0;
+  }
+
+  /** The listed emails that the sender has not taken out yet. */
+  Queue<Waiting> undispatched() {
+    return undispatched;
+  }
+
+  int waiting() {
+    return waiting;
+  }
+
+  /** The emails that the server temporarily rejected while it accepts others. */
+  int deferred() {
+    return deferred;
+  }
+
+  /** The age of the oldest email that is not deferred. */
+  long waitingSeconds() {
+    long oldest = oldestWallMillis;
+    return oldest == 0 ? 0 : Math.max(0, (time.millis() - oldest) / 1000);
+  }
+}

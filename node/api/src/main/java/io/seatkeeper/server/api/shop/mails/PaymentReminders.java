@@ -1,0 +1,81 @@
+package io.seatkeeper.server.api.shop.mails;
+
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.ShardView.OrderKey;
+import io.seatkeeper.core.workspace.WorkspaceView;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
+import io.seatkeeper.server.api.shop.orders.UnpaidOrderSearch;
+import io.seatkeeper.server.scheduling.PeriodicTask;
+import io.seatkeeper.server.ticketing.personaldata.Buyer;
+import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.Kept;
+import java.time.Duration;
+import java.time.Instant;
+
+/** Reminds buyers a day before their reservation expires, and again if it was extended. */
+final class PaymentReminders {
+  private static final long EVERY_MILLIS = Duration.ofMinutes(15).toMillis();
+  private static final long DAY_MILLIS = Duration.ofDays(1).toMillis();
+
+  private final Shard catalogue;
+  private final PersonalDataStore personalData;
+  private final EventDirectory events;
+  private final TimeSource time;
+  private final UnpaidOrderSearch unpaidSearch;
+  private final NotificationService service;
+
+  PaymentReminders(
+      Shard catalogue,
+      PersonalDataStore personalData,
+      EventDirectory events,
+      TimeSource time,
+      UnpaidOrderSearch unpaidSearch,
+      NotificationService service) {
+    this.unpaidSearch = unpaidSearch;
+    this.catalogue = catalogue;
+    this.personalData = personalData;
+    this.events = events;
+    this.time = time;
+    this.service = service;
+  }
+
+  ScheduledTask start(Scheduler scheduler) {
+    return PeriodicTask.every(scheduler, EVERY_MILLIS, "payment-reminders", this::round);
+  }
+
+  private void round() throws InterruptedException {
+    if (!personalData.isLeader() || !service.sends()) {
+      return;
+    }
+    long now = time.millis();
+    for (WorkspaceView each : catalogue.read(ShardView::workspaces)) {
+      for (OrderKey order : unpaidSearch.dueBetween(each.workspace(), now, now + DAY_MILLIS)) {
+        Kept kept = personalData.buyer(each.workspace(), order.group(), order.reference());
+        EventMetadata event =
+            kept == null
+                ? null
+                : events.findOrNull(WorkspaceScope.of(each.workspace()), kept.buyer().event());
+        if (kept != null && event != null && needsReminder(kept.buyer(), now)) {
+          service.queueNext(event.workspace(), kept, NotificationService.PAYMENT_REMINDER);
+        }
+      }
+    }
+  }
+
+  /** Whoever got the payment details within the last day needs none. */
+  private static boolean needsReminder(Buyer buyer, long nowMillis) {
+    BuyerMail details = buyer.mail(NotificationService.RESERVATION);
+    BuyerMail reminder = buyer.mail(NotificationService.PAYMENT_REMINDER);
+    return details != null
+        && details.state().equals(BuyerMail.SENT)
+        && Instant.parse(details.at()).toEpochMilli() < nowMillis - DAY_MILLIS
+        && (reminder == null || Instant.parse(reminder.at()).isBefore(Instant.parse(details.at())));
+  }
+}

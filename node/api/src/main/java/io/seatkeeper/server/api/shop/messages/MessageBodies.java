@@ -1,0 +1,74 @@
+package io.seatkeeper.server.api.shop.messages;
+
+import io.avaje.jsonb.Json;
+import io.seatkeeper.server.json.ApiDoc;
+import io.seatkeeper.server.json.FieldLimits;
+import io.seatkeeper.server.json.ResponseSchema;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The request and response bodies of messages to an event's buyers. */
+public final class MessageBodies {
+  static final int SUBJECT = 200;
+  static final int TEXT = 4000;
+
+  private MessageBodies() {}
+
+  /** A message to send. */
+  @Json
+  @ApiDoc
+  public record NewMessage(
+      @ApiDoc("The email's subject.") @FieldLimits(least = 1, most = SUBJECT) String subject,
+      @ApiDoc("Plain text. A blank line starts a new paragraph.")
+          @FieldLimits(least = 1, most = TEXT)
+          String text,
+      @ApiDoc(
+              "The most emails an hour, so that your mail provider's limit leaves room for tickets;"
+                  + " unlimited if omitted.")
+          @FieldLimits(least = 1, most = 1_000_000)
+          @Nullable Integer perHour) {}
+
+  /** A message to look at before sending it. */
+  @Json
+  @ApiDoc
+  public record MessageDraft(
+      @ApiDoc("The email's subject.") @FieldLimits(least = 1, most = SUBJECT) String subject,
+      @ApiDoc("Plain text. A blank line starts a new paragraph.")
+          @FieldLimits(least = 1, most = TEXT)
+          String text,
+      @ApiDoc("The language of the greeting and the footer; defaults to English.")
+          @FieldLimits(words = {"de", "en", "es", "fr", "it"})
+          @Nullable String language,
+      @ApiDoc("An address that gets the draft now, as a test email.")
+          @FieldLimits(least = 3, most = 254)
+          @Nullable String testTo) {}
+
+  /** A message as buyers would get it. */
+  @Json
+  @ResponseSchema
+  public record MessagePreview(
+      @ApiDoc("The number of addresses that would get it now.") int recipients,
+      @ApiDoc("The email's subject.") String subject,
+      @ApiDoc("The email's text part.") String text,
+      @ApiDoc("The email's HTML part.") String html) {}
+
+  /** A message with its progress. */
+  @Json
+  @ResponseSchema
+  public record SentMessage(
+      @ApiDoc("Identifies the message.") String id,
+      @ApiDoc("The email's subject.") String subject,
+      @ApiDoc("The message's text.") String text,
+      @ApiDoc(value = "When it was created.", format = "date-time") String createdAt,
+      @ApiDoc("`sent` once no email is waiting.") @FieldLimits(words = {"sending", "sent"})
+          String state,
+      @ApiDoc("The number of addresses that it goes to.") int recipients,
+      @ApiDoc("The emails that the mail server has accepted.") int sent,
+      @ApiDoc("The emails that were rejected or dropped. GET /v1/mails/failures lists them.")
+          int failed) {}
+
+  /** The messages of an event. */
+  @Json
+  @ResponseSchema
+  public record SentMessages(@ApiDoc("The messages, newest first.") List<SentMessage> items) {}
+}

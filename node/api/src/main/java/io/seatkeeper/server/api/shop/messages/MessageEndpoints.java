@@ -1,0 +1,209 @@
+package io.seatkeeper.server.api.shop.messages;
+
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+
+import io.seatkeeper.core.command.KeyRole;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.version.VersionedFeature;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.CommandVersionGuard;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.shop.mails.EventMessages;
+import io.seatkeeper.server.api.shop.mails.EventMessages.Delivery;
+import io.seatkeeper.server.api.shop.mails.EventMessages.Message;
+import io.seatkeeper.server.api.shop.mails.EventMessages.Stored;
+import io.seatkeeper.server.api.shop.mails.NotificationService;
+import io.seatkeeper.server.api.shop.messages.MessageBodies.MessageDraft;
+import io.seatkeeper.server.api.shop.messages.MessageBodies.MessagePreview;
+import io.seatkeeper.server.api.shop.messages.MessageBodies.NewMessage;
+import io.seatkeeper.server.api.shop.messages.MessageBodies.SentMessage;
+import io.seatkeeper.server.api.shop.messages.MessageBodies.SentMessages;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.mail.ActiveMailServer;
+import io.seatkeeper.server.mail.DirectMail;
+import io.seatkeeper.server.mail.EmailBody;
+import io.seatkeeper.server.mail.MailSettings;
+import io.seatkeeper.server.mail.SmtpClient;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.text.NormalizedText;
+import io.seatkeeper.server.ticketing.personaldata.MailAddress;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** Endpoints that preview, send and list messages to an event's buyers. */
+final class MessageEndpoints {
+  private static final String PATH = "/v1/events/{event}/messages";
+
+  /** Every buyer's record notes each message. */
+  private static final int MAX_PER_EVENT = 30;
+
+  private final Shard catalogue;
+  private final ActiveMailServer mailServer;
+  private final EventDirectory events;
+  private final TimeSource time;
+  private final EventMessages messages;
+  private final NotificationService service;
+  private final MessageDeliveryTask delivery;
+
+  MessageEndpoints(
+      Shard catalogue,
+      ActiveMailServer mailServer,
+      EventDirectory events,
+      TimeSource time,
+      EventMessages messages,
+      NotificationService service,
+      MessageDeliveryTask delivery) {
+    this.catalogue = catalogue;
+    this.mailServer = mailServer;
+    this.events = events;
+    this.time = time;
+    this.messages = messages;
+    this.service = service;
+    this.delivery = delivery;
+  }
+
+  List<Route> routes() {
+    return List.of(
+        Route.read(PATH, EVENT, SECRET)
+            .allowing(KeyRole.READER, KeyRole.BOX_OFFICE)
+            .returning(200, SentMessages.class)
+            .handle(this::list),
+        Route.post(PATH, EVENT, SECRET)
+            .accepting(NewMessage.class)
+            .returning(201, SentMessage.class)
+            .handle(this::send),
+        Route.postUnkeyed(PATH + "/previews", EVENT, SECRET)
+            .accepting(MessageDraft.class)
+            .returning(200, MessagePreview.class)
+            .handle(this::preview));
+  }
+
+  private ApiResponse list(Exchange exchange) {
+    EventMetadata event = events.find(exchange);
+    List<SentMessage> items =
+        messages.store().of(event.workspace(), event.key()).record().messages().reversed().stream()
+            .map(message -> describe(event, message))
+            .toList();
+    return ApiResponse.json(200, new SentMessages(items));
+  }
+
+  private SentMessage describe(EventMetadata event, Message message) {
+    Delivery progress = delivery.progress(event, message);
+    return new SentMessage(
+        message.id(),
+        message.subject(),
+        message.text(),
+        Instant.ofEpochMilli(message.createdMillis()).toString(),
+        message.result() == null ? "sending" : "sent",
+        progress.recipients(),
+        progress.sent(),
+        progress.failed());
+  }
+
+  private ApiResponse send(Exchange exchange) throws InterruptedException {
+    NewMessage body = exchange.body(NewMessage.class);
+    String subject = checkedSubject(body.subject(), body.text());
+    EventMetadata event = events.find(exchange);
+    CommandVersionGuard.require(catalogue, VersionedFeature.CHECKOUT_AND_STAFF);
+    var _ = server(event);
+    // A retry has the same id. Orders are stamped by the log's clock, which may be ahead.
+    String id = HexFormat.of().toHexDigits(exchange.keys().commandKey("message").identityHigh());
+    long now = Math.max(time.millis(), event.shard().read(ShardView::wallMillis));
+    Message message =
+        new Message(
+            id,
+            subject,
+            body.text().strip(),
+            now,
+            Objects.requireNonNullElse(body.perHour(), 0),
+            null);
+    Reply reply =
+        messages
+            .store()
+            .change(event.workspace(), event.key(), before -> with(before, message))
+            .reply();
+    Message stored =
+        messages.store().of(event.workspace(), event.key()).record().messages().stream()
+            .filter(each -> each.id().equals(id))
+            .findFirst()
+            .orElse(message);
+    return CommandDispatcher.stamped(ApiResponse.json(201, describe(event, stored)), reply);
+  }
+
+  private static Stored with(Stored before, Message message) {
+    if (before.messages().stream().anyMatch(each -> each.id().equals(message.id()))) {
+      return before;
+    }
+    if (before.messages().size() >= MAX_PER_EVENT) {
+      throw Problem.of(
+              ProblemCode.MESSAGE_LIMIT_REACHED,
+              "An event can have at most "
+                  + MAX_PER_EVENT
+                  + " messages. Export the attendees to write to them again.")
+          .thrown();
+    }
+    return new Stored(Stream.concat(before.messages().stream(), Stream.of(message)).toList());
+  }
+
+  private ApiResponse preview(Exchange exchange) throws InterruptedException {
+    MessageDraft draft = exchange.body(MessageDraft.class);
+    String subject = checkedSubject(draft.subject(), draft.text());
+    EventMetadata event = events.find(exchange);
+    String language = Objects.requireNonNullElse(draft.language(), "en");
+    EmailBody body = messages.preview(event, draft.text(), language, exchange.buyersOrigin());
+    if (draft.testTo() != null) {
+      SmtpClient.Answer answer =
+          DirectMail.send(
+              server(event),
+              MailAddress.checked(draft.testTo(), "/testTo"),
+              subject,
+              body,
+              language);
+      if (answer.delivery() != SmtpClient.Delivery.SENT) {
+        throw Problem.of(
+                ProblemCode.MAIL_NOT_POSSIBLE,
+                "The mail server did not accept the test email: " + answer.reason())
+            .thrown();
+      }
+    }
+    int recipients = delivery.audience(event, "", Long.MAX_VALUE).size();
+    return ApiResponse.json(
+        200, new MessagePreview(recipients, subject, body.plain(), body.html(language)));
+  }
+
+  private MailSettings server(EventMetadata event) {
+    service.requireServer();
+    MailSettings settings = mailServer.settings();
+    if (settings == null || !mailServer.serves(event.workspace())) {
+      throw Problem.of(
+              ProblemCode.MAIL_NOT_POSSIBLE,
+              "The test workspace sends no email after going live. Use a key of the live"
+                  + " workspace.")
+          .thrown();
+    }
+    return settings;
+  }
+
+  private static String checkedSubject(String typed, String text) {
+    String subject = NormalizedText.clean(typed);
+    if (subject.isBlank() || NormalizedText.hasControls(subject)) {
+      throw Problems.invalidValue("/subject", "Enter a subject of one line.");
+    }
+    if (text.isBlank()) {
+      throw Problems.invalidValue("/text", "Enter the message.");
+    }
+    return subject;
+  }
+}

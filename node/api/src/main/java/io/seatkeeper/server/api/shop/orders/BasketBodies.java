@@ -1,0 +1,85 @@
+package io.seatkeeper.server.api.shop.orders;
+
+import io.avaje.jsonb.Json;
+import io.seatkeeper.core.engine.Limits;
+import io.seatkeeper.server.api.inventory.context.CommonRequests;
+import io.seatkeeper.server.api.shop.orders.OrderBodies.Order;
+import io.seatkeeper.server.json.ApiDoc;
+import io.seatkeeper.server.json.FieldLimits;
+import io.seatkeeper.server.json.ResponseSchema;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The request and response bodies of baskets. */
+public final class BasketBodies {
+  private BasketBodies() {}
+
+  /** Orders over several shows, to be opened as one. */
+  @Json
+  @ApiDoc
+  public record NewBasket(
+      @ApiDoc("The hold token that holds the places to order.")
+          @FieldLimits(least = 1, most = CommonRequests.TOKEN)
+          String holdToken,
+      @ApiDoc(
+              "The tickets to order; defaults to everything that the token holds, with the first"
+                  + " ticket type.")
+          @FieldLimits(least = 1, most = 100)
+          @Nullable List<BasketTicket> items,
+      @ApiDoc(OrderBodies.PAY_MILLIS) @FieldLimits(least = 1000, most = Limits.LONGEST_HOLD_MILLIS)
+          @Nullable Long payMillis,
+      @ApiDoc(OrderBodies.REFERENCE)
+          @FieldLimits(least = 1, most = Limits.SHOP_REFERENCE_CHARACTERS)
+          @Nullable String reference,
+      @ApiDoc(OrderBodies.METADATA) @FieldLimits(most = 20, each = 500)
+          @Nullable Map<String, String> metadata) {}
+
+  /** Tickets of one type for one object of an event. */
+  @Json
+  @ApiDoc
+  public record BasketTicket(
+      @ApiDoc("The event's key.") @FieldLimits(least = 1, most = 129) String event,
+      @ApiDoc("The object's label.") @FieldLimits(least = 1, most = CommonRequests.LABEL)
+          String label,
+      @ApiDoc("For areas, the number of places; defaults to 1.") @FieldLimits(least = 1)
+          @Nullable Integer quantity,
+      @ApiDoc("The ticket type's key; defaults to the event's first type.")
+          @FieldLimits(least = 1, most = 64)
+          @Nullable String ticketType) {}
+
+  /** A step about which there is nothing to say. */
+  @Json
+  @ApiDoc
+  public record BasketStep() {}
+
+  /** One payment for all orders of a basket. */
+  @Json
+  @ApiDoc
+  public record BasketPayment(
+      @ApiDoc("Your own reference for the payment.")
+          @FieldLimits(least = 1, most = OrderBodies.PAYMENT)
+          String payment) {}
+
+  /** One refund of all that is due of a basket. */
+  @Json
+  @ApiDoc
+  public record BasketRefund(
+      @ApiDoc("Your own reference for the refund.")
+          @FieldLimits(least = 1, most = OrderBodies.PAYMENT)
+          String refund) {}
+
+  /** Orders that are bought together. */
+  @Json
+  @ResponseSchema
+  public record Basket(
+      @ApiDoc("The basket's name.") String basket,
+      @ApiDoc("The state of its orders that are not free, or mixed if they differ.") String state,
+      @ApiDoc("The total of all its orders, in minor units.") long total,
+      @ApiDoc("ISO 4217; empty if all tickets are free.") String currency,
+      @ApiDoc("The currency's number of decimal places.") int currencyDigits,
+      @ApiDoc("Time until its first order expires if unpaid; 0 once any order is no longer open.")
+          long remainingMillis,
+      @ApiDoc("The refund currently due, in minor units.") long refundDue,
+      @ApiDoc("One order per placement group.") List<Order> orders) {}
+}

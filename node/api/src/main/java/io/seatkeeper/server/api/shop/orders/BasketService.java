@@ -1,0 +1,94 @@
+package io.seatkeeper.server.api.shop.orders;
+
+import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
+import io.seatkeeper.server.api.shop.orders.OrderService.Found;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Manages baskets: orders in several logs that are booked together or not at all. A basket is
+ * stored only as a name in its orders, and each step follows from their states, so a retry on any
+ * node completes what a failed node started.
+ */
+final class BasketService {
+  private static final Pattern NAME = Pattern.compile("bsk_[0-9a-f]{32}");
+  private static final Duration CATCH_UP = Duration.ofSeconds(2);
+
+  private final ShardRouter shards;
+  private final OrderService orderService;
+
+  BasketService(ShardRouter shards, OrderService orderService) {
+    this.shards = shards;
+    this.orderService = orderService;
+  }
+
+  /** An order, and the key of an event through which it is found. */
+  private record Member(String group, String event, String reference) {}
+
+  /** The name of the basket that a request opens. */
+  static String name(RequestKey asked) {
+    HexFormat hex = HexFormat.of();
+    return "bsk_" + hex.toHexDigits(asked.identityHigh()) + hex.toHexDigits(asked.identityLow());
+  }
+
+  /** What the references of a basket's orders follow from. */
+  static RequestKey naming(String basket) {
+    return new RequestKey(
+        HexFormat.fromHexDigitsToLong(basket, 4, 20),
+        HexFormat.fromHexDigitsToLong(basket, 20, 36),
+        0,
+        0);
+  }
+
+  /**
+   * Half a basket must not pass for the whole: this node hears all that any node has said first.
+   */
+  void catchUp() {
+    CommandDispatcher.catchUp(shards.ofEvents(), CATCH_UP);
+  }
+
+  /** The orders of a basket as this node has them; those that cost something first. */
+  List<Found> orders(String workspace, String basket) {
+    if (!NAME.matcher(basket).matches()) {
+      return List.of();
+    }
+    Map<String, Found> byGroup = new TreeMap<>();
+    for (Shard shard : shards.ofEvents()) {
+      for (Member member : shard.read(view -> members(view, workspace, basket))) {
+        byGroup.computeIfAbsent(
+            member.group,
+            _ -> orderService.find(WorkspaceScope.of(workspace), member.event, member.reference));
+      }
+    }
+    return byGroup.values().stream()
+        .sorted(Comparator.comparing(found -> found.order().isFree()))
+        .toList();
+  }
+
+  private static List<Member> members(ShardView view, String workspace, String basket) {
+    List<Member> members = new ArrayList<>();
+    for (OrderView order : view.indexes().ordersOfBasket(basket)) {
+      order.events().stream()
+          .flatMap(number -> Stream.ofNullable(view.event(number)))
+          .filter(event -> event.workspace().equals(workspace))
+          .min(Comparator.comparing(EventView::deleted).thenComparingInt(EventView::event))
+          .ifPresent(
+              event -> members.add(new Member(order.group(), event.key(), order.reference())));
+    }
+    return members;
+  }
+}

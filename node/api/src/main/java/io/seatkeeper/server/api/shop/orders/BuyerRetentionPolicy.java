@@ -1,0 +1,104 @@
+package io.seatkeeper.server.api.shop.orders;
+
+import io.seatkeeper.replication.personaldata.PersonalDataChange;
+import io.seatkeeper.replication.personaldata.PersonalDataRecord;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.shop.orders.OrderService.Found;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
+import io.seatkeeper.server.ticketing.personaldata.Buyer;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.KeepingRule;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.Kept;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The retention period of buyers' personal data: a number of days after their event, chosen by the
+ * organiser.
+ */
+public final class BuyerRetentionPolicy {
+  /** Who has not bought is forgotten soon. */
+  static final Duration UNPAID = Duration.ofDays(2);
+
+  /** For shows that do not say when they are. */
+  private static final Duration WITHOUT_DATE = Duration.ofDays(180);
+
+  private static final KeepingRule USUAL = new KeepingRule(30);
+  private static final String KEY = "keep";
+
+  private final TimeSource time;
+  private final PersonalDataStore people;
+  private final EventDetailsStore shows;
+
+  public BuyerRetentionPolicy(PersonalDataStore people, EventDetailsStore shows, TimeSource time) {
+    this.time = time;
+    this.people = people;
+    this.shows = shows;
+  }
+
+  public KeepingRule rule(String workspace) {
+    PersonalDataRecord record = people.record(workspace, PersonalDataStore.RULES, KEY);
+    return record == null ? USUAL : PersonalDataStore.RULES.parse(record);
+  }
+
+  public void setRule(String workspace, KeepingRule rule) throws InterruptedException {
+    people.store(
+        workspace,
+        PersonalDataStore.RULES,
+        KEY,
+        PersonalDataChange.ANY_REVISION,
+        Long.MAX_VALUE,
+        rule);
+  }
+
+  /** Until when the buyers of an event are kept; null when the show does not say when it is. */
+  public @Nullable Instant end(String workspace, String event) {
+    Show show = shows.of(workspace, event).record();
+    String over = show.endsAt() == null ? show.startsAt() : show.endsAt();
+    return over == null ? null : Instant.parse(over).plus(Duration.ofDays(rule(workspace).days()));
+  }
+
+  /** Adjusts the buyer's event and retention period after an exchange. */
+  void follow(Found found) throws InterruptedException {
+    EventMetadata event = found.event();
+    Kept kept = people.buyer(event.workspace(), event.group(), found.order().reference());
+    List<String> its = found.eventKeys();
+    if (kept == null || its.isEmpty() || its.equals(List.of(kept.buyer().event()))) {
+      return;
+    }
+    Buyer moved =
+        its.contains(kept.buyer().event()) ? kept.buyer() : kept.buyer().movedTo(its.getFirst());
+    people.keep(
+        event.workspace(),
+        event.group(),
+        kept.revision(),
+        endWallMillis(found, moved.bought()),
+        moved);
+  }
+
+  /** The end of the retention period of an order's buyer, by the last of its events. */
+  public long endWallMillis(Found order, boolean bought) {
+    String workspace = order.event().workspace();
+    return order.eventKeys().stream()
+        .mapToLong(event -> endWallMillis(workspace, event, bought))
+        .max()
+        .orElseGet(() -> endWallMillis(workspace, order.event().key(), bought));
+  }
+
+  /** The same of a buyer who is kept from now on. */
+  public long endWallMillis(String workspace, String event, boolean bought) {
+    Instant now = time.instant();
+    if (!bought) {
+      return now.plus(UNPAID).toEpochMilli();
+    }
+    Instant end = end(workspace, event);
+    // Who corrects an address after that time still gets a day to use it.
+    Instant least = now.plus(Duration.ofDays(1));
+    return (end == null ? now.plus(WITHOUT_DATE) : end.isBefore(least) ? least : end)
+        .toEpochMilli();
+  }
+}

@@ -1,0 +1,152 @@
+package io.seatkeeper.server.api.shop.orders;
+
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.ORDER;
+import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
+
+import io.seatkeeper.core.command.OrderCommand.NewPlace;
+import io.seatkeeper.core.command.OrderItem;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
+import io.seatkeeper.server.api.shop.orders.CorrectionBodies.Correction;
+import io.seatkeeper.server.api.shop.orders.CorrectionBodies.ReturnedPlace;
+import io.seatkeeper.server.api.shop.orders.CorrectionBodies.TakenPlace;
+import io.seatkeeper.server.api.shop.orders.OrderBodies.Order;
+import io.seatkeeper.server.api.shop.orders.OrderService.Found;
+import io.seatkeeper.server.auth.Credential;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.problem.Problems;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Endpoints that let the organiser change part of an order that is paid or is to be paid later. */
+public final class CorrectionEndpoints {
+
+  private static final Logger LOG = LoggerFactory.getLogger(CorrectionEndpoints.class);
+
+  private final OrderService orderService;
+  private final OrderOperations operations;
+  private final BuyerRetentionPolicy buyers;
+
+  CorrectionEndpoints(
+      OrderService orderService, OrderOperations operations, BuyerRetentionPolicy buyers) {
+    this.operations = operations;
+    this.orderService = orderService;
+    this.buyers = buyers;
+  }
+
+  public Route route() {
+    return Route.post("/v1/events/{event}/orders/{order}/corrections", ORDER, SECRET)
+        .allowing(BOX_OFFICE)
+        .with(RETURNS_TOKEN)
+        .accepting(Correction.class)
+        .returning(200, Order.class)
+        .handle(this::correct);
+  }
+
+  private ApiResponse correct(Exchange exchange) throws InterruptedException {
+    Correction body = exchange.body(Correction.class);
+    String reference = OrderEndpoints.reference(exchange);
+    EventMetadata metadata = orderService.event(exchange, reference);
+    orderService.permit(metadata, reference, exchange.credential(), null);
+    Labels labels = new Labels(metadata, exchange.credential());
+    List<OrderItem> returned = new ArrayList<>();
+    for (ReturnedPlace place : orNone(body.returned())) {
+      returned.add(labels.item(place.event(), place.label(), place.quantity(), place.ticketType()));
+    }
+    List<NewPlace> taken = new ArrayList<>();
+    for (TakenPlace place : orNone(body.taken())) {
+      taken.add(
+          new NewPlace(
+              labels.item(place.event(), place.label(), place.quantity(), place.ticketType()),
+              Objects.requireNonNullElse(place.price(), NewPlace.CURRENT)));
+    }
+    labels.check();
+    Found before = orderService.findLatest(metadata, reference);
+    OrderOperations.Change change =
+        new OrderOperations.Change(
+            Objects.requireNonNullElse(body.corrections(), before.order().corrections().count()),
+            returned,
+            taken,
+            Objects.requireNonNullElse(body.kept(), 0L),
+            Objects.requireNonNullElse(body.allowance(), 0L));
+    Reply reply =
+        operations.correct(before, change, exchange.keys().requestKey(metadata.group(), null));
+    Found found = orderService.find(metadata, reference);
+    if (!taken.isEmpty()) {
+      follow(found);
+    }
+    Order order = found.document(exchange, true);
+    return CommandDispatcher.stamped(ApiResponse.json(200, order), reply);
+  }
+
+  /** The order is changed, whatever becomes of this. */
+  private void follow(Found found) throws InterruptedException {
+    try {
+      orderService.hooks().afterExchange(found.event(), found.order().reference());
+      buyers.follow(found);
+    } catch (ProblemException e) {
+      LOG.debug(
+          "Could not update the buyer of {}; leaving it unchanged: {}",
+          found.order().reference(),
+          e.getMessage());
+    }
+  }
+
+  private static <T> List<T> orNone(@Nullable List<T> places) {
+    return places == null ? List.of() : places;
+  }
+
+  /** Turns labels into numbers, and remembers those that there are not. */
+  private final class Labels {
+    private final EventMetadata named;
+    private final Credential credential;
+    private final List<String> unknown = new ArrayList<>();
+
+    Labels(EventMetadata named, Credential credential) {
+      this.named = named;
+      this.credential = credential;
+    }
+
+    OrderItem item(
+        @Nullable String eventKey,
+        String label,
+        @Nullable Integer quantity,
+        @Nullable String ticketType) {
+      EventMetadata metadata =
+          eventKey == null
+              ? named
+              : orderService.events().find(WorkspaceScope.of(credential), eventKey);
+      if (!metadata.group().equals(named.group())) {
+        throw Problem.of(Rejection.EVENTS_IN_DIFFERENT_GROUPS, metadata.key()).thrown();
+      }
+      int object = metadata.labels().indexOf(label);
+      if (object < 0) {
+        unknown.add(label);
+      }
+      return new OrderItem(
+          metadata.number(),
+          object,
+          Objects.requireNonNullElse(quantity, 1),
+          Objects.requireNonNullElse(ticketType, ""));
+    }
+
+    void check() {
+      if (!unknown.isEmpty()) {
+        throw Problems.objectsUnknown(unknown).thrown();
+      }
+    }
+  }
+}

@@ -1,0 +1,80 @@
+package io.seatkeeper.server.api.shop.orders;
+
+import io.seatkeeper.core.outcome.Change.ObjectChanged;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.EventView.AreaShareView;
+import io.seatkeeper.replication.AuditReader.About.OneOrder;
+import io.seatkeeper.replication.AuditReader.AuditPage;
+import io.seatkeeper.replication.AuditReader.AuditQuery;
+import io.seatkeeper.replication.AuditReader.AuditRecord;
+import io.seatkeeper.replication.AuditReader.Direction;
+import io.seatkeeper.server.api.inventory.context.EventAuditLog;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.ticketing.ticket.TicketPlace;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Places that a shop's server or a clerk booked under their own reference, without an order. The
+ * event records which places they are, and its audit log records when they were booked. Not for
+ * event loops.
+ */
+public record DirectBookings(EventAuditLog trail) {
+  private static final int PAGE = 1000;
+
+  /** An event's places under a text, by their indexes. */
+  public static List<TicketPlace> of(EventMetadata event, String order) {
+    List<TicketPlace> places =
+        event
+            .shard()
+            .read(
+                view -> {
+                  EventView seen = view.event(event.number());
+                  return seen == null ? null : places(seen, order);
+                });
+    return places == null ? List.of() : places;
+  }
+
+  private static List<TicketPlace> places(EventView event, String order) {
+    List<TicketPlace> places = new ArrayList<>();
+    for (int object = 0; object < event.venue().objectCount(); object++) {
+      int people = event.order(object).equals(order) ? 1 : 0;
+      if (event.venue().areaOf(object) >= 0) {
+        for (AreaShareView share : event.areaShares(object)) {
+          people += share.order().equals(order) ? share.quantity() : 0;
+        }
+      }
+      for (int ordinal = 0; ordinal < people; ordinal++) {
+        places.add(new TicketPlace(event.event(), object, ordinal, ""));
+      }
+    }
+    return places;
+  }
+
+  /** When the objects of these places were booked, in Unix milliseconds, as far as is known. */
+  public Map<Integer, Long> times(EventMetadata event, String order, List<TicketPlace> places) {
+    Set<Integer> wanted = new HashSet<>();
+    places.forEach(place -> wanted.add(place.object()));
+    Map<Integer, Long> times = new HashMap<>();
+    AuditQuery query =
+        new AuditQuery(event.number(), Direction.NEWEST_FIRST, 0, 0, new OneOrder(order), PAGE);
+    boolean more = !wanted.isEmpty();
+    while (more) {
+      AuditPage page = trail.read(query);
+      for (AuditRecord entry : page.records()) {
+        if (entry.change() instanceof ObjectChanged change
+            && change.reason() == ObjectChanged.Reason.BOOKED
+            && wanted.remove(change.object())) {
+          times.put(change.object(), entry.wallMillis());
+        }
+      }
+      more = page.next() != 0 && !wanted.isEmpty();
+      query = query.next(page);
+    }
+    return times;
+  }
+}

@@ -1,0 +1,23 @@
+package io.seatkeeper.server.api.shop.orders;
+
+import io.seatkeeper.core.command.OrderCode;
+import io.seatkeeper.core.state.OrderView;
+
+/**
+ * Orders for guests, and for buyers who paid in another system. They are free here, so no revenue
+ * is counted twice and no money is refunded that was never received.
+ */
+public final class ExternallyPaidOrders {
+  public static final OrderCode CODE = OrderCode.COMPLIMENTARY;
+
+  private ExternallyPaidOrders() {}
+
+  /** Whether a buyer has used a code for an order. */
+  public static boolean hasOtherCode(OrderView order) {
+    return !order.code().isEmpty() && !is(order);
+  }
+
+  public static boolean is(OrderView order) {
+    return order.code().equals(CODE.code());
+  }
+}

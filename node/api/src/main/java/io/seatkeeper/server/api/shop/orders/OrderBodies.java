@@ -1,0 +1,385 @@
+package io.seatkeeper.server.api.shop.orders;
+
+import io.avaje.jsonb.Json;
+import io.seatkeeper.core.engine.Limits;
+import io.seatkeeper.server.api.inventory.context.CommonRequests;
+import io.seatkeeper.server.api.inventory.salesrules.SaleRequests;
+import io.seatkeeper.server.json.ApiDoc;
+import io.seatkeeper.server.json.FieldLimits;
+import io.seatkeeper.server.json.ResponseSchema;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The request and response bodies of orders. */
+public final class OrderBodies {
+  static final int KEY = 64;
+  static final int PAYMENT = 128;
+  static final String REFERENCE =
+      "Your own reference, such as your cart number. Do not include personal data: the log keeps it"
+          + " permanently. Secret key only.";
+  static final String METADATA =
+      "Your own key-value strings. Keys are 1 to 40 ASCII letters, digits, dots, _ and -. At most"
+          + " 2,048 characters in total, as JSON. Do not include personal data: the log keeps it"
+          + " permanently. Secret key only.";
+  static final String PAY_MILLIS =
+      "The time allowed for payment, at most the event's maxHoldMillis; defaults to ten minutes."
+          + " Secret key only.";
+
+  private OrderBodies() {}
+
+  /**
+   * An order; what only the shop may see is null to others.
+   *
+   * @param awaited how and until when it must be paid, where its places are booked before;
+   *     otherwise null
+   * @param corrected what became of parts of it; null when it is as it was paid
+   * @param paymentLine the payments that come before its own, while it is open; null when it takes
+   *     no time
+   */
+  @Json
+  @ResponseSchema
+  public record Order(
+      @ApiDoc("The human-readable order reference: XXXX-XXXX.") String order,
+      @ApiDoc("The key of the order's first event.") String event,
+      @ApiDoc("The display name.") String eventName,
+      @ApiDoc("The order's state.")
+          @FieldLimits(
+              words = {
+                "open",
+                "confirmed",
+                "captured",
+                "failed",
+                "expired",
+                "cancelled",
+                "voided",
+                "refund-due",
+                "refunded"
+              })
+          String state,
+      @ApiDoc("The order's tickets.") List<Line> lines,
+      @ApiDoc("Booking fee for the order, in minor units.") long orderFee,
+      @ApiDoc("The order total, in minor units.") long total,
+      @ApiDoc("ISO 4217; empty if all tickets are free.") String currency,
+      @ApiDoc("The currency's number of decimal places.") int currencyDigits,
+      @ApiDoc("Time until the order expires if unpaid; 0 once it is no longer open.")
+          long remainingMillis,
+      @ApiDoc(value = "When the order was opened, for display.", format = "date-time")
+          String openedAt,
+      @ApiDoc(
+              value = "When the order entered its current state, for display.",
+              format = "date-time")
+          String changedAt,
+      @ApiDoc("The refund currently due, in minor units, including any duplicate payment.")
+          long refundDue,
+      @ApiDoc("The amount refunded, in minor units.") long refunded,
+      @ApiDoc("The order key, which grants access to the order; empty for the reader role.")
+          String key,
+      @ApiDoc("The order's page. Includes the key, except for the reader role.") String link,
+      @ApiDoc(
+              "The absolute URL of the order's page: link, resolved against the address of the"
+                  + " buyers' pages (mail.pages in the configuration), or otherwise against the"
+                  + " request's origin.")
+          String url,
+      @ApiDoc("The provider's or the shop's own payment reference. Secret key only.")
+          @Nullable String payment,
+      @ApiDoc("The reference of the refund that settled the order. Secret key only.")
+          @Nullable String refund,
+      @ApiDoc("The payments with a refund due. Secret key only.")
+          @Nullable List<DuePayment> paymentsDue,
+      @ApiDoc("All refunds made. Secret key only.") @Nullable List<Refund> refunds,
+      @ApiDoc("The buyer's pseudonym. Secret key only.") @Nullable String buyer,
+      @ApiDoc("The idempotency id used in requests to the payment provider. Secret key only.")
+          @Nullable String idempotencyId,
+      @Nullable AwaitedPayment awaited,
+      @ApiDoc(
+              "The secret for the provider's script. Only in responses to a payment that the buyer"
+                  + " must approve.")
+          @Nullable String approval,
+      @Nullable Corrected corrected,
+      @ApiDoc(
+              "The references of refunds that the buyer's bank sent back; absent if there are none."
+                  + " Secret key only.")
+          @Nullable List<String> failedRefunds,
+      @ApiDoc(
+              "The promo code used for the order; absent if there is none, and for the reader"
+                  + " role.")
+          @Nullable String code,
+      @ApiDoc("The discount from the promo code, in minor units.") @Nullable Long saved,
+      @ApiDoc("The shop's own reference. Secret key only.") @Nullable String reference,
+      @ApiDoc("The shop's own metadata. Secret key only.") @Nullable Map<String, String> metadata,
+      @ApiDoc("The basket that the order belongs to. Secret key only.") @Nullable String basket,
+      @Nullable PaymentLine paymentLine) {
+    /** The same for who pays it now and has to approve that. */
+    public Order toApprove(@Nullable String secret) {
+      return with(secret, paymentLine);
+    }
+
+    /** The same with the line before its payment. */
+    public Order behind(@Nullable PaymentLine line) {
+      return with(approval, line);
+    }
+
+    private Order with(@Nullable String secret, @Nullable PaymentLine line) {
+      return new Order(
+          order,
+          event,
+          eventName,
+          state,
+          lines,
+          orderFee,
+          total,
+          currency,
+          currencyDigits,
+          remainingMillis,
+          openedAt,
+          changedAt,
+          refundDue,
+          refunded,
+          key,
+          link,
+          url,
+          payment,
+          refund,
+          paymentsDue,
+          refunds,
+          buyer,
+          idempotencyId,
+          awaited,
+          secret,
+          corrected,
+          failedRefunds,
+          code,
+          saved,
+          reference,
+          metadata,
+          basket,
+          line);
+    }
+  }
+
+  /** The payments that come before an order's own, where so many pay at once that they wait. */
+  @Json
+  @ResponseSchema(
+      "The order's position in the payment queue, when so many buyers pay at once that payments"
+          + " must wait. Its places stay reserved in the meantime.")
+  public record PaymentLine(
+      @ApiDoc("The number of payments ahead.") int ahead,
+      @ApiDoc("The estimated wait.") long waitSeconds,
+      @ApiDoc(
+              "Whether the order will still be open by then. If not, a payment is rejected"
+                  + " immediately.")
+          boolean inTime) {}
+
+  /** Money that is to come until a time: by bank transfer, or at the counter. */
+  @Json
+  @ResponseSchema
+  public record AwaitedPayment(
+      @ApiDoc("The payment method.") @FieldLimits(words = {"transfer", "counter"}) String way,
+      @ApiDoc(
+              value = "The payment deadline, after which the places are released for sale.",
+              format = "date-time")
+          String until) {}
+
+  /** A payment of which that much is to be returned. */
+  @Json
+  @ResponseSchema
+  public record DuePayment(
+      @ApiDoc("The reference.") String payment,
+      @ApiDoc("The refund due on this payment, in minor units.") long amount) {}
+
+  /** Money that was returned, and of which payment. */
+  @Json
+  @ResponseSchema(as = "OrderRefund")
+  public record Refund(
+      @ApiDoc("The reference.") String refund,
+      @ApiDoc("The refunded payment.") String payment,
+      @ApiDoc("In minor units.") long amount) {}
+
+  /** Tickets of an order that cost the same; empty names are those of events that are gone. */
+  @Json
+  @ResponseSchema(as = "OrderLine")
+  public record Line(
+      @ApiDoc("The event's key.") String event,
+      @ApiDoc("The object's label.") String label,
+      @ApiDoc(
+              "The display label: the object's own label, unless the drawing defines another for"
+                  + " buyers.")
+          String displayedLabel,
+      @ApiDoc("The kind of object: seat, table, booth or area.") String kind,
+      @ApiDoc("The display name of the object's section; empty if there is none.") String section,
+      @ApiDoc("The display name of the seat's row; empty if there is none.") String row,
+      @ApiDoc("The number of tickets.") int quantity,
+      @ApiDoc("The category's key.") String category,
+      @ApiDoc("The display name.") String categoryName,
+      @ApiDoc("The ticket type's key; empty for a free event.") String ticketType,
+      @ApiDoc("The display name.") String ticketTypeName,
+      @ApiDoc("The price of one ticket, in minor units.") long price,
+      @ApiDoc("Booking fee for one ticket, in minor units.") long fee,
+      @ApiDoc("The line total, in minor units.") long total) {}
+
+  /** A page of orders; {@code next} goes on from here, null at the end. */
+  @Json
+  @ResponseSchema
+  public record OrderPage(
+      @ApiDoc(
+              "The orders. An event's are sorted by reference or newest first; a workspace's by the"
+                  + " time of their last change; those with refunds due by placement group and"
+                  + " reference.")
+          List<Order> items,
+      @ApiDoc("Pass it as after to get the next page; absent on the last page.")
+          @Nullable String next,
+      @ApiDoc("The buyers' names, where stored; absent for the reader role, and if there are none.")
+          @Nullable List<BuyerName> names) {}
+
+  /** Who bought an order. */
+  @Json
+  @ResponseSchema
+  public record BuyerName(
+      @ApiDoc("The order's reference.") String order,
+      @ApiDoc("The name as entered.") String name) {}
+
+  /** An order to open; nothing named stands for all that the token holds. */
+  @Json
+  @ApiDoc
+  public record NewOrder(
+      @ApiDoc("The hold token that holds the places to order.")
+          @FieldLimits(least = 1, most = CommonRequests.TOKEN)
+          String holdToken,
+      @ApiDoc(
+              "The tickets to order; defaults to everything that the token holds, with the first"
+                  + " ticket type.")
+          @FieldLimits(least = 1, most = 100)
+          @Nullable List<Ticket> items,
+      @ApiDoc(CommonRequests.PRESALE_CODE) @FieldLimits(least = 1, most = SaleRequests.CODE)
+          @Nullable String presaleCode,
+      @ApiDoc(
+              "A promo code that unlocks ticket types or gives a discount. Matched after"
+                  + " normalisation.")
+          @FieldLimits(least = 1, most = SaleRequests.CODE)
+          @Nullable String code,
+      @ApiDoc("Whether to waive booking fees, as at a counter. Secret key only.")
+          @Nullable Boolean withoutFees,
+      @ApiDoc(
+              "Whether the tickets are complimentary: free, and outside the price tiers. Secret key"
+                  + " only.")
+          @Nullable Boolean complimentary,
+      @ApiDoc(PAY_MILLIS) @FieldLimits(least = 1000, most = Limits.LONGEST_HOLD_MILLIS)
+          @Nullable Long payMillis,
+      @ApiDoc(REFERENCE) @FieldLimits(least = 1, most = Limits.SHOP_REFERENCE_CHARACTERS)
+          @Nullable String reference,
+      @ApiDoc(METADATA) @FieldLimits(most = 20, each = 500)
+          @Nullable Map<String, String> metadata) {}
+
+  /** Tickets of one type for one object. */
+  @Json
+  @ApiDoc
+  public record Ticket(
+      @ApiDoc("The object's label.") @FieldLimits(least = 1, most = CommonRequests.LABEL)
+          String label,
+      @ApiDoc("For areas, the number of places; defaults to 1.") @FieldLimits(least = 1)
+          @Nullable Integer quantity,
+      @ApiDoc("The ticket type's key; defaults to the event's first type.")
+          @FieldLimits(least = 1, most = 64)
+          @Nullable String ticketType) {}
+
+  /** A step about which there is nothing to say but who asks: a buyer shows the order's key. */
+  @Json
+  @ApiDoc
+  public record Shown(
+      @ApiDoc("The order key; not needed with the shop's secret key.")
+          @FieldLimits(least = 1, most = KEY)
+          @Nullable String key) {}
+
+  /** A payment to make through the provider, or another way; no card for a free order. */
+  @Json
+  @ApiDoc
+  public record NewPayment(
+      @ApiDoc("The order key; not needed with the shop's secret key.")
+          @FieldLimits(least = 1, most = KEY)
+          @Nullable String key,
+      @ApiDoc("The card to pay with; omit it for a free order.") @Nullable PaymentCard card,
+      @ApiDoc("The method for paying later instead. The places are booked immediately.")
+          @FieldLimits(words = {"transfer", "counter"})
+          @Nullable String way,
+      @ApiDoc(
+              "The approval from the earlier response, once the buyer has approved. The payment"
+                  + " resumes immediately.")
+          @FieldLimits(most = 255)
+          @Nullable String approval) {}
+
+  /** What is paid with. */
+  @Json
+  @ApiDoc
+  public record PaymentCard(
+      @ApiDoc("The card's number, with or without spaces, or the provider's token for a card.")
+          @FieldLimits(least = 8, most = 255)
+          String number) {
+    /** Keeps the number out of logs. */
+    @Override
+    public String toString() {
+      return "a card";
+    }
+  }
+
+  /** A payment of the shop's own. */
+  @Json
+  @ApiDoc
+  public record OwnPayment(
+      @ApiDoc("Your own reference for the payment; empty for a free order.")
+          @FieldLimits(most = PAYMENT)
+          String payment) {}
+
+  /** Money that the shop took. */
+  @Json
+  @ApiDoc
+  public record TakenPayment(
+      @ApiDoc("Your own reference for the payment, unique to each payment.")
+          @FieldLimits(least = 1, most = PAYMENT)
+          String payment,
+      @ApiDoc(
+              "The amount captured, in minor units. It counts towards the total of a changed order,"
+                  + " and any excess is due for refund. Defaults to the order's original total.")
+          @FieldLimits(least = 1, most = 1_000_000_000_000L)
+          @Nullable Long amount) {}
+
+  /**
+   * A refund of the shop's own.
+   *
+   * @param payment of which payment; null for the first of which something is due
+   * @param amount in minor units; null for all that is due of the payment
+   */
+  @Json
+  @ApiDoc
+  public record OwnRefund(
+      @ApiDoc("Your own reference for the refund.") @FieldLimits(least = 1, most = PAYMENT)
+          String refund,
+      @ApiDoc("The payment to refund; defaults to the first in paymentsDue.")
+          @FieldLimits(least = 1, most = PAYMENT)
+          @Nullable String payment,
+      @ApiDoc(
+              "The amount refunded, in minor units; defaults to the full amount due on the"
+                  + " payment.")
+          @FieldLimits(least = 1)
+          @Nullable Long amount) {}
+
+  /** A later payment deadline. */
+  @Json
+  @ApiDoc
+  public record ReservationExtension(
+      @ApiDoc("The new payment deadline, in ISO 8601 with an offset.")
+          @FieldLimits(least = 1, most = 64)
+          String until) {}
+
+  /** What became of parts of an order. */
+  @Json
+  @ResponseSchema("The corrections made to the order; absent if it is unchanged since payment.")
+  public record Corrected(
+      @ApiDoc("The number of corrections so far. Send it as corrections with the next one.")
+          int times,
+      @ApiDoc("The returned tickets, with their original prices.") List<Line> returned,
+      @ApiDoc("The amount retained from their price, in minor units.") long kept,
+      @ApiDoc("Goodwill refunds, without returned places, in minor units.") long allowance,
+      @ApiDoc("The total captured for the order, in minor units.") long paid,
+      @ApiDoc("The amount that the buyer still owes, in minor units.") long owed) {}
+}

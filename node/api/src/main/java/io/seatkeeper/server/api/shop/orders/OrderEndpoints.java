@@ -1,0 +1,173 @@
+package io.seatkeeper.server.api.shop.orders;
+
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.OPTIONAL;
+import static io.seatkeeper.server.route.RouteAccess.PUBLIC;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+import static io.seatkeeper.server.route.RouteScope.ORDER;
+import static io.seatkeeper.server.route.RouteTrait.NEEDS_LINK_KEY;
+import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
+
+import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.outcome.Outcome.OrderOpened;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
+import io.seatkeeper.server.api.shop.orders.OrderBodies.NewOrder;
+import io.seatkeeper.server.api.shop.orders.OrderBodies.Order;
+import io.seatkeeper.server.api.shop.orders.OrderBodies.Shown;
+import io.seatkeeper.server.api.inventory.salesrules.SaleRequestSupport;
+import io.seatkeeper.server.auth.HoldToken;
+import io.seatkeeper.server.auth.OrderKeys;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.payment.OfflinePayment;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import java.util.List;
+
+/** The buyer's endpoints for orders: open one with a hold token, read it, or cancel it. */
+public final class OrderEndpoints {
+
+  private final OrderService orderService;
+  private final OrderOpener opener;
+  private final OrderOperations operations;
+  private final PaymentQueueStatus paymentQueueStatus;
+
+  OrderEndpoints(
+      OrderService orderService,
+      OrderOpener opener,
+      OrderOperations operations,
+      PaymentQueueStatus paymentQueueStatus) {
+    this.operations = operations;
+    this.orderService = orderService;
+    this.opener = opener;
+    this.paymentQueueStatus = paymentQueueStatus;
+  }
+
+  public List<Route> routes() {
+    return List.of(
+        Route.post("/v1/events/{event}/orders", EVENT, PUBLIC)
+            .allowing(BOX_OFFICE)
+            .with(RETURNS_TOKEN)
+            .replaying(Route.Replay.BY_ENDPOINT)
+            .accepting(NewOrder.class)
+            .returning(201, Order.class)
+            .handle(this::open),
+        Route.read("/v1/events/{event}/orders/{order}", ORDER, OPTIONAL)
+            .allowing(READER, BOX_OFFICE)
+            .with(NEEDS_LINK_KEY)
+            .query("key")
+            .returning(200, Order.class)
+            .handle(this::read),
+        Route.post("/v1/events/{event}/orders/{order}/cancellation", ORDER, PUBLIC)
+            .allowing(BOX_OFFICE)
+            .with(NEEDS_LINK_KEY, RETURNS_TOKEN)
+            .accepting(Shown.class)
+            .returning(200, Order.class)
+            .handle(this::cancel),
+        Route.post("/v1/events/{event}/orders/{order}/withdrawal", ORDER, PUBLIC)
+            .allowing(BOX_OFFICE)
+            .with(NEEDS_LINK_KEY, RETURNS_TOKEN)
+            .accepting(Shown.class)
+            .returning(200, Order.class)
+            .handle(this::withdraw));
+  }
+
+  private ApiResponse open(Exchange exchange) throws InterruptedException {
+    NewOrder body = exchange.body(NewOrder.class);
+    HoldToken token = exchange.holdToken(body.holdToken());
+    String eventKey = exchange.param("event");
+    RequestKey key = exchange.keys().requestKey(EventDirectory.groupOf(eventKey), token);
+    EventMetadata metadata =
+        orderService.events().findForChange(WorkspaceScope.of(exchange), eventKey, key);
+    boolean withoutFees = Boolean.TRUE.equals(body.withoutFees());
+    requireSecret(exchange, "withoutFees", withoutFees);
+    boolean complimentary = Boolean.TRUE.equals(body.complimentary());
+    requireSecret(exchange, "complimentary", complimentary);
+    if (complimentary && body.code() != null) {
+      throw SaleRequestSupport.conflict("code", "complimentary");
+    }
+    requireSecret(exchange, "payMillis", body.payMillis() != null);
+    requireSecret(exchange, "reference", body.reference() != null);
+    requireSecret(exchange, "metadata", body.metadata() != null);
+    OrderOpener.Wish wish =
+        new OrderOpener.Wish(
+            token,
+            OrderOpener.items(metadata, body.items()),
+            body.presaleCode(),
+            body.code(),
+            complimentary,
+            withoutFees,
+            body.payMillis(),
+            OrderMetadataMapper.of(body.reference(), body.metadata(), ""));
+    CommandDispatcher.noteShard(exchange, metadata.shard());
+    Reply reply = opener.open(exchange, metadata, wish, key);
+    return shown(exchange, 201, metadata, ((OrderOpened) reply.outcome()).order(), reply);
+  }
+
+  private static void requireSecret(Exchange exchange, String field, boolean given) {
+    if (given && !exchange.credential().secret()) {
+      throw Problem.of(
+              ProblemCode.SECRET_KEY_NEEDED,
+              "Only the organiser can set " + field + ". Use a secret key, or omit it.")
+          .at("/" + field)
+          .thrown();
+    }
+  }
+
+  private ApiResponse read(Exchange exchange) {
+    String reference = reference(exchange);
+    Order order = orderService.read(exchange, reference);
+    return ApiResponse.json(200, paymentQueueStatus.shown(exchange.param("event"), order));
+  }
+
+  private ApiResponse cancel(Exchange exchange) throws InterruptedException {
+    Shown body = exchange.body(Shown.class);
+    String reference = reference(exchange);
+    EventMetadata metadata = orderService.event(exchange, reference);
+    boolean secret = orderService.permit(metadata, reference, exchange.credential(), body.key());
+    if (!secret) {
+      OrderState state = orderService.findLatest(metadata, reference).order().state();
+      if (state != OrderState.OPEN && state != OrderState.CANCELLED) {
+        throw Problem.of(Rejection.ORDER_STEP_NOT_POSSIBLE, state.name()).thrown();
+      }
+    }
+    // Browsers share a public key, and the step repeats harmlessly without one of its own.
+    RequestKey key = secret ? exchange.keys().requestKey(metadata.group(), null) : null;
+    Reply reply = operations.cancel(orderService.find(metadata, reference), key);
+    return shown(exchange, 200, metadata, reference, reply);
+  }
+
+  /** The engine voids only a confirmed order, so a payment that arrives first is kept. */
+  private ApiResponse withdraw(Exchange exchange) throws InterruptedException {
+    Shown body = exchange.body(Shown.class);
+    String reference = reference(exchange);
+    EventMetadata metadata = orderService.event(exchange, reference);
+    orderService.permit(metadata, reference, exchange.credential(), body.key());
+    OrderService.Found found = orderService.findLatest(metadata, reference);
+    if (OfflinePayment.later(found.order()) == null) {
+      throw Problem.of(Rejection.ORDER_STEP_NOT_POSSIBLE, found.order().state().name()).thrown();
+    }
+    return shown(exchange, 200, metadata, reference, operations.voidPayment(found, null));
+  }
+
+  /** The order that a path names. */
+  public static String reference(Exchange exchange) {
+    return OrderKeys.reference(exchange.param("order"));
+  }
+
+  private ApiResponse shown(
+      Exchange exchange, int status, EventMetadata metadata, String reference, Reply reply) {
+    Order order =
+        orderService.find(metadata, reference).document(exchange, exchange.credential().secret());
+    return CommandDispatcher.stamped(
+        ApiResponse.json(status, paymentQueueStatus.shown(metadata.key(), order)), reply);
+  }
+}

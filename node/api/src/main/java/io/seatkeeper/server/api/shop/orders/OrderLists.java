@@ -1,0 +1,255 @@
+package io.seatkeeper.server.api.shop.orders;
+
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.server.api.inventory.context.EventArchive;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
+import io.seatkeeper.server.api.inventory.export.CsvTable;
+import io.seatkeeper.server.api.inventory.export.DownloadSlots;
+import io.seatkeeper.server.api.inventory.export.TableExport;
+import io.seatkeeper.server.api.inventory.export.XlsxTable;
+import io.seatkeeper.server.api.shop.orders.OrderBodies.Order;
+import io.seatkeeper.server.api.shop.orders.OrderBodies.OrderPage;
+import io.seatkeeper.server.api.inventory.salesrules.SaleBodies;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
+import io.seatkeeper.server.auth.OrderKeys;
+import io.seatkeeper.server.auth.Secret;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.route.Content;
+import io.seatkeeper.server.ticketing.personaldata.Buyer;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+import java.time.ZoneId;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Lists an event's orders, paginated or as a table, and a workspace's refunds due. */
+public final class OrderLists {
+  private static final int PAGE = 100;
+  private static final int LARGEST_PAGE = 1000;
+
+  private static final Comparator<OrderView> NEWEST_FIRST =
+      Comparator.comparingLong(OrderView::openedWallMillis)
+          .reversed()
+          .thenComparing(OrderView::reference);
+
+  private final OrderService orderService;
+  private final EventArchive archive;
+  private final ShardRouter shards;
+  private final PersonalDataStore people;
+  private final EventDetailsStore shows;
+  private final DownloadSlots downloads = new DownloadSlots();
+
+  public OrderLists(
+      OrderService orderService,
+      ShardRouter shards,
+      PersonalDataStore people,
+      EventArchive archive,
+      EventDetailsStore shows) {
+    this.orderService = orderService;
+    this.archive = archive;
+    this.shards = shards;
+    this.people = people;
+    this.shows = shows;
+  }
+
+  public List<Route> routes() {
+    return List.of(
+        Route.read("/v1/events/{event}/orders", EVENT, SECRET)
+            .allowing(READER, BOX_OFFICE)
+            .query("state", "direction", "after")
+            .integerQuery("limit")
+            .returning(200, OrderPage.class)
+            .handle(this::list),
+        Route.read("/v1/refunds-due", WORKSPACE, SECRET)
+            .allowing(READER, BOX_OFFICE)
+            .query("after")
+            .integerQuery("limit")
+            .returning(200, OrderPage.class)
+            .handle(this::refundsDue),
+        Route.read("/v1/events/{event}/orders.csv", EVENT, SECRET)
+            .allowing(READER, BOX_OFFICE)
+            .returning(200, Content.CSV)
+            .handleOnLoop(exchange -> table(exchange, _ -> new CsvTable())),
+        Route.read("/v1/events/{event}/orders.xlsx", EVENT, SECRET)
+            .allowing(READER, BOX_OFFICE)
+            .returning(200, Content.XLSX)
+            .handleOnLoop(exchange -> table(exchange, zone -> new XlsxTable("Orders", zone))));
+  }
+
+  private ApiResponse list(Exchange exchange) {
+    int limit = limit(exchange);
+    String after = exchange.query(Route.AFTER);
+    OrderState state = state(exchange.query("state"));
+    boolean newest = isNewestFirst(exchange.query("direction"));
+    Function<OrderView, String> place = newest ? OrderLists::placeByAge : OrderView::reference;
+    Predicate<OrderView> wanted =
+        order ->
+            (state == null || order.state() == state)
+                && (after == null || place.apply(order).compareTo(after) > 0);
+    Stream<OrderView> all =
+        archive.read(exchange.param("event"), exchange.credential(), (_, orders) -> orders.get());
+    Stream<OrderView> left = all.filter(wanted);
+    List<OrderView> found = (newest ? left.sorted(NEWEST_FIRST) : left).limit(limit + 1L).toList();
+    OrderKeys keys = orderService.keysOf(shards.catalogue(), exchange.credential().workspace());
+    // A deleted event has no order whose time goes on.
+    Shard home = home(exchange);
+    OrderMapper mapper = new OrderMapper(archive, home);
+    long now = home == null ? 0 : home.logMillis();
+    List<Order> items =
+        found.stream()
+            .limit(limit)
+            .map(order -> mapper.document(order, keys, now, true, exchange.buyersOrigin()))
+            .toList();
+    String next = found.size() > limit ? place.apply(found.get(limit - 1)) : null;
+    return ApiResponse.json(
+        200, new OrderPage(items, next, OrderPages.names(people, found.subList(0, items.size()))));
+  }
+
+  /** Orders are exported without their buyers while personal data is unavailable. */
+  private @Nullable Buyer buyerOf(OrderView order) {
+    PersonalDataStore.Kept kept =
+        people.isOpen() ? people.buyer(order.workspace(), order.group(), order.reference()) : null;
+    return kept == null ? null : kept.buyer();
+  }
+
+  private static boolean isNewestFirst(@Nullable String direction) {
+    if (direction != null && !direction.equals("newest")) {
+      throw Problems.invalidQuery(
+          "direction", "The parameter direction must be newest, or omitted.");
+    }
+    return direction != null;
+  }
+
+  /** Sorts as {@link #NEWEST_FIRST} does. */
+  private static String placeByAge(OrderView order) {
+    return (Long.MAX_VALUE - order.openedWallMillis()) + "/" + order.reference();
+  }
+
+  private ApiResponse refundsDue(Exchange exchange) {
+    int limit = limit(exchange);
+    String after = exchange.query(Route.AFTER);
+    String workspace = exchange.credential().workspace();
+    OrderKeys keys = orderService.keysOf(shards.catalogue(), workspace);
+    // An order that moves is on two shards for a moment.
+    SortedMap<String, Order> found = new TreeMap<>();
+    Map<String, OrderView> views = new HashMap<>();
+    for (Shard shard : shards.ofEvents()) {
+      Set<String> left = shards.groupsThatLeft(shard);
+      List<OrderView> due =
+          shard.read(
+              view ->
+                  view.refundsDue(workspace).stream()
+                      .filter(order -> after == null || place(order).compareTo(after) > 0)
+                      .filter(order -> !left.contains(order.group()))
+                      .sorted((one, other) -> place(one).compareTo(place(other)))
+                      .limit(limit + 1L)
+                      .toList());
+      OrderMapper mapper = new OrderMapper(archive, shard);
+      long now = shard.logMillis();
+      for (OrderView order : due) {
+        views.put(place(order), order);
+        found.put(place(order), mapper.document(order, keys, now, true, exchange.buyersOrigin()));
+      }
+    }
+    List<String> places = found.keySet().stream().limit(limit).toList();
+    List<Order> items = found.values().stream().limit(limit).toList();
+    String next = found.size() > limit ? places.getLast() : null;
+    return ApiResponse.json(
+        200,
+        new OrderPage(
+            items, next, OrderPages.names(people, places.stream().map(views::get).toList())));
+  }
+
+  /** Where the event that is asked about is; null where it was deleted. */
+  private @Nullable Shard home(Exchange exchange) {
+    EventMetadata metadata =
+        orderService.events().findOrNull(WorkspaceScope.of(exchange), exchange.param("event"));
+    return metadata == null ? null : metadata.shard();
+  }
+
+  /** Where an order is in the workspace's list. */
+  private static String place(OrderView order) {
+    return order.group() + "/" + order.reference();
+  }
+
+  static int limit(Exchange exchange) {
+    return (int) exchange.query("limit", 1, LARGEST_PAGE, PAGE);
+  }
+
+  static @Nullable OrderState state(@Nullable String word) {
+    if (word == null) {
+      return null;
+    }
+    for (OrderState state : OrderState.values()) {
+      if (OrderMapper.state(state).equals(word)) {
+        return state;
+      }
+    }
+    throw Problems.invalidQuery(
+        "state",
+        "The parameter state must be one of "
+            + Stream.of(OrderState.values())
+                .map(OrderMapper::state)
+                .collect(Collectors.joining(", "))
+            + ".");
+  }
+
+  /**
+   * Sends an event's orders as a table.
+   *
+   * @param format makes an empty one that tells times of a zone
+   */
+  private void table(Exchange exchange, Function<ZoneId, TableExport> format) {
+    Shard home = home(exchange);
+    downloads.send(
+        exchange,
+        "orders-" + exchange.param("event"),
+        () -> {
+          Listed listed =
+              archive.read(
+                  exchange.param("event"),
+                  exchange.credential(),
+                  (metadata, orders) ->
+                      new Listed(
+                          metadata.key(),
+                          SaleBodies.timeZone(metadata.sale().schedule()),
+                          orders.get()));
+          String told = shows.of(exchange.credential().workspace(), listed.key).record().timeZone();
+          boolean named = Secret.BUYER.isShown();
+          return new OrderRows(
+                  new OrderMapper(archive, home),
+                  order -> named ? buyerOf(order) : null,
+                  format.apply(
+                      ZoneId.of(
+                          told == null || told.isEmpty() || home == null
+                              ? listed.zoneOfSale
+                              : told)))
+              .of(listed.orders.iterator());
+        });
+  }
+
+  /** What is read of an event for its table. */
+  private record Listed(String key, String zoneOfSale, Stream<OrderView> orders) {}
+}

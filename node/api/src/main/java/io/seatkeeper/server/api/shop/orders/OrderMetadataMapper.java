@@ -1,0 +1,47 @@
+package io.seatkeeper.server.api.shop.orders;
+
+import io.seatkeeper.core.command.OrderCommand.ShopNote;
+import io.seatkeeper.core.engine.Limits;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.vertx.core.json.JsonObject;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Converts an order's shop reference and metadata between the API's form and the engine's. */
+final class OrderMetadataMapper {
+  private OrderMetadataMapper() {}
+
+  /**
+   * The note of a request.
+   *
+   * @throws io.seatkeeper.server.problem.ProblemException when the metadata is too long
+   */
+  static ShopNote of(
+      @Nullable String reference, @Nullable Map<String, String> metadata, String basket) {
+    String json =
+        metadata == null || metadata.isEmpty()
+            ? ""
+            : new JsonObject(new LinkedHashMap<>(metadata)).encode();
+    if (json.length() > Limits.METADATA_CHARACTERS) {
+      throw Problem.of(
+              ProblemCode.OUT_OF_RANGE,
+              "The metadata has %d characters as JSON; the maximum is %d. Store the rest in your own database."
+                  .formatted(json.length(), Limits.METADATA_CHARACTERS))
+          .at("/metadata")
+          .thrown();
+    }
+    return new ShopNote(Objects.requireNonNullElse(reference, ""), json, basket);
+  }
+
+  static Map<String, String> metadata(ShopNote note) {
+    Map<String, String> metadata = new LinkedHashMap<>();
+    if (!note.metadata().isEmpty()) {
+      new JsonObject(note.metadata())
+          .forEach(pair -> metadata.put(pair.getKey(), String.valueOf(pair.getValue())));
+    }
+    return metadata;
+  }
+}

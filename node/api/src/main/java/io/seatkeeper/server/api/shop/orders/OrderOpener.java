@@ -1,0 +1,190 @@
+package io.seatkeeper.server.api.shop.orders;
+
+import io.seatkeeper.core.command.Caller;
+import io.seatkeeper.core.command.OrderCode;
+import io.seatkeeper.core.command.OrderCommand.OpenOrder;
+import io.seatkeeper.core.command.OrderCommand.ShopNote;
+import io.seatkeeper.core.command.OrderItem;
+import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.core.command.SaleState;
+import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.shop.orders.OrderBodies.Ticket;
+import io.seatkeeper.server.api.inventory.salesrules.PromoCodeValidator;
+import io.seatkeeper.server.auth.HoldToken;
+import io.seatkeeper.server.auth.OrderKeys;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Opens an order on a hold token, with a reference that stays the same across retries. */
+final class OrderOpener {
+  /** How long an order may be paid, where its event allows holds of that length. */
+  private static final long PAY_MILLIS = 600_000;
+
+  static final int MAX_ATTEMPTS = 8;
+
+  private final OrderService orderService;
+  private final PromoCodeValidator codes;
+
+  OrderOpener(OrderService orderService, PromoCodeValidator codes) {
+    this.orderService = orderService;
+    this.codes = codes;
+  }
+
+  /**
+   * What somebody orders.
+   *
+   * @param items none for all that the token holds in the event's placement group
+   * @param payMillis null for the usual time
+   */
+  record Wish(
+      HoldToken token,
+      List<OrderItem> items,
+      @Nullable String presaleCode,
+      @Nullable String code,
+      boolean complimentary,
+      boolean withoutFees,
+      @Nullable Long payMillis,
+      ShopNote note) {}
+
+  /**
+   * Opens an order.
+   *
+   * @param named what its reference follows from
+   * @return a reply that it is open
+   * @throws io.seatkeeper.server.problem.ProblemException when it is refused
+   */
+  Reply open(Exchange exchange, EventMetadata event, Wish wish, RequestKey named)
+      throws InterruptedException {
+    HoldToken token = wish.token;
+    RequestKey key = exchange.keys().requestKey(event.group(), token);
+    OrderKeys keys = orderService.keysOf(event);
+    Caller asked = codes.caller(exchange, List.of(event), wish.presaleCode);
+    Rules rules = rules(event, asked);
+    // What was held in a presale may be ordered after its end, which the engine leaves to the
+    // organiser. Without items an order may be of other events too, whose sales stand elsewhere.
+    Caller caller = rules.presaleOver() && !wish.items.isEmpty() ? Caller.ORGANISER : asked;
+    long payMillis = payMillis(event, wish.payMillis, rules.maxHoldMillis());
+    OrderCode known =
+        wish.complimentary
+            ? OrderCode.COMPLIMENTARY
+            : codeOfOpened(event, token, keys.naming(event.group(), named, 0));
+    OrderCode code =
+        known == null ? codes.codeOf(exchange, event, token, wish.items, wish.code) : known;
+    for (int attempt = 0; ; attempt++) {
+      OrderKeys.Naming naming = keys.naming(event.group(), named, attempt);
+      Reply reply =
+          orderService.ask(
+              event,
+              naming.reference(),
+              key,
+              where ->
+                  new OpenOrder(
+                      where.number(),
+                      naming.reference(),
+                      token.lease().token(),
+                      wish.items,
+                      where.shard().leastLogMillis() + payMillis,
+                      naming.idempotencyId(),
+                      caller,
+                      code,
+                      wish.withoutFees,
+                      wish.note));
+      if (!(reply.outcome() instanceof Refused refused)) {
+        return reply;
+      }
+      if (refused.rejection() != Rejection.ORDER_EXISTS || attempt + 1 == MAX_ATTEMPTS) {
+        throw Problem.of(refused).thrown();
+      }
+    }
+  }
+
+  private static long payMillis(EventMetadata event, @Nullable Long wanted, long most) {
+    if (wanted != null && wanted > most) {
+      throw Problem.of(
+              ProblemCode.OUT_OF_RANGE,
+              "Event %s holds places for at most %d milliseconds. Request less, or raise its maxHoldMillis."
+                  .formatted(event.key(), most))
+          .at("/payMillis")
+          .thrown();
+    }
+    return wanted == null ? Math.min(PAY_MILLIS, most) : wanted;
+  }
+
+  /**
+   * The code of an order that is there already, null when there is none: who asks for it again gets
+   * it, though its code may have ended meanwhile.
+   */
+  private static @Nullable OrderCode codeOfOpened(
+      EventMetadata event, HoldToken token, OrderKeys.Naming naming) {
+    OrderView known = event.shard().read(view -> view.order(event.number(), naming.reference()));
+    if (known == null
+        || known.token() != token.lease().token()
+        || !known.idempotencyId().equals(naming.idempotencyId())) {
+      return null;
+    }
+    return known.code().isEmpty()
+        ? OrderCode.NONE
+        : new OrderCode(known.code(), 0, 0, 0, List.of());
+  }
+
+  /**
+   * What an event has to say about a buyer's new order.
+   *
+   * @param presaleOver whether the presale of the buyer's code is over, and the doors are closed
+   */
+  private record Rules(long maxHoldMillis, boolean presaleOver) {
+    static @Nullable Rules of(@Nullable EventView event, long wallMillis, Caller caller) {
+      if (event == null) {
+        return null;
+      }
+      boolean over =
+          event.sale().state() == SaleState.SCHEDULED
+              && event.sale().schedule().presales().stream()
+                  .filter(window -> caller.equals(new Caller.Buyer(window.codeHash())))
+                  .anyMatch(window -> window.untilWallMillis() <= wallMillis);
+      return new Rules(event.settings().maxHoldMillis(), over);
+    }
+  }
+
+  private static Rules rules(EventMetadata event, Caller caller) {
+    Rules rules =
+        event.shard().read(view -> Rules.of(view.event(event.number()), view.wallMillis(), caller));
+    if (rules == null) {
+      throw Problems.eventUnknown(event.key()).thrown();
+    }
+    return rules;
+  }
+
+  /** What tickets are to the engine; none for none. */
+  static List<OrderItem> items(EventMetadata event, @Nullable List<Ticket> tickets) {
+    List<OrderItem> items = new ArrayList<>();
+    List<String> unknown = new ArrayList<>();
+    for (Ticket ticket : tickets == null ? List.<Ticket>of() : tickets) {
+      int object = event.labels().indexOf(ticket.label());
+      if (object < 0) {
+        unknown.add(ticket.label());
+        continue;
+      }
+      items.add(
+          new OrderItem(
+              event.number(),
+              object,
+              ticket.quantity() == null ? 1 : ticket.quantity(),
+              ticket.ticketType() == null ? "" : ticket.ticketType()));
+    }
+    if (!unknown.isEmpty()) {
+      throw Problems.objectsUnknown(unknown).thrown();
+    }
+    return items;
+  }
+}

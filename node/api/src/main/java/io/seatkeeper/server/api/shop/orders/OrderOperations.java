@@ -1,0 +1,337 @@
+package io.seatkeeper.server.api.shop.orders;
+
+import io.seatkeeper.core.command.OrderCommand;
+import io.seatkeeper.core.command.OrderCommand.CancelOrder;
+import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
+import io.seatkeeper.core.command.OrderCommand.CorrectOrder;
+import io.seatkeeper.core.command.OrderCommand.ExtendReservation;
+import io.seatkeeper.core.command.OrderCommand.FailOrder;
+import io.seatkeeper.core.command.OrderCommand.NewPlace;
+import io.seatkeeper.core.command.OrderCommand.RecordPayment;
+import io.seatkeeper.core.command.OrderCommand.RecordRefund;
+import io.seatkeeper.core.command.OrderCommand.TicketAction;
+import io.seatkeeper.core.command.OrderCommand.VoidOrder;
+import io.seatkeeper.core.command.OrderItem;
+import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.core.engine.Limits;
+import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.outcome.Outcome.PaymentRecorded;
+import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.shop.orders.OrderService.Found;
+import io.seatkeeper.server.payment.MadeRefund;
+import io.seatkeeper.server.payment.OfflinePayment;
+import io.seatkeeper.server.payment.OrderName;
+import io.seatkeeper.server.payment.PaymentOrderAccess;
+import io.seatkeeper.server.payment.PaymentProcessor;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.ticketing.ticket.TicketPlace;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The operations on an order, for every entry point: its own routes, a basket, a till, a guest
+ * list, a cancelled event. Not for event loops.
+ *
+ * <p>Each operation throws a {@link ProblemException} when it is rejected. Its {@code key} lets the
+ * engine deduplicate a retry; pass null for idempotent steps.
+ */
+public final class OrderOperations {
+  private static final Duration MAX_RESERVATION = Duration.ofDays(731);
+
+  private final OrderService orderService;
+  private final PaymentProcessor payments;
+
+  OrderOperations(OrderService orderService, PaymentProcessor payments) {
+    this.orderService = orderService;
+    this.payments = payments;
+  }
+
+  /**
+   * Books an open order.
+   *
+   * @param payment the reference of its authorisation; empty for a free order
+   */
+  public Reply confirm(Found order, String payment, @Nullable RequestKey key)
+      throws InterruptedException {
+    return take(order, key, (event, reference) -> new ConfirmOrder(event, reference, payment));
+  }
+
+  /**
+   * Records money that was taken, whatever the order's state, and books an open order. What came
+   * too late or twice is due for a refund.
+   *
+   * @param amount in minor units; 0 for the order's price
+   */
+  public Reply capture(Found order, String payment, long amount, @Nullable RequestKey key)
+      throws InterruptedException {
+    OrderView seen = order.order();
+    if (seen.state() == OrderState.OPEN
+        && !seen.isFree()
+        && (amount == 0 || amount == seen.total())) {
+      // If it has ended or was confirmed meanwhile, the payment is recorded for that state.
+      tolerating(
+          () -> confirm(order, payment, null), Rejection.ORDER_ENDED, Rejection.PAYMENT_DIFFERS);
+    }
+    Reply reply =
+        take(
+            order,
+            key,
+            (event, reference) -> new RecordPayment(event, reference, payment, true, amount));
+    if (reply.outcome() instanceof PaymentRecorded recorded
+        && recorded.state() == OrderState.CAPTURED) {
+      // The buyer may have begun a card payment too, and nobody polls captured orders.
+      payments.lookAfter(new OrderName(order.event().key(), seen.reference()));
+    }
+    return reply;
+  }
+
+  /** Ends an open order; its hold token keeps the places. */
+  public Reply fail(Found order, @Nullable RequestKey key) throws InterruptedException {
+    return take(order, key, FailOrder::new);
+  }
+
+  /** Ends a confirmed order whose authorisation was given up. */
+  public Reply voidPayment(Found order, @Nullable RequestKey key) throws InterruptedException {
+    return take(order, key, VoidOrder::new);
+  }
+
+  /** Postpones the payment deadline of an order that is paid by bank transfer or at the counter. */
+  Reply extend(Found order, long untilMillis, RequestKey key) throws InterruptedException {
+    OfflinePayment payment = OfflinePayment.later(order.order());
+    if (payment == null) {
+      throw Problem.of(Rejection.ORDER_STEP_NOT_POSSIBLE, order.order().state().name()).thrown();
+    }
+    long deadline = payment.deadlineMillis(order.order());
+    if (untilMillis < deadline
+        || untilMillis > order.order().openedWallMillis() + MAX_RESERVATION.toMillis()) {
+      throw Problems.invalidValue(
+          "/until",
+          "Enter a time after the current deadline, "
+              + OrderMapper.time(deadline)
+              + ", and at most two years after the order.");
+    }
+    return take(
+        order,
+        key,
+        (event, reference) ->
+            new ExtendReservation(event, reference, payment.originalDeadlineMillis(), untilMillis));
+  }
+
+  /** Ends an order; money that was taken becomes due. */
+  public Reply cancel(Found order, @Nullable RequestKey key) throws InterruptedException {
+    return take(order, key, CancelOrder::new);
+  }
+
+  /**
+   * Records a refund.
+   *
+   * @param payment empty for the first payment of which something is due
+   * @param amount in minor units; 0 for all that is due of the payment
+   */
+  public Reply refund(
+      Found order, String refund, String payment, long amount, @Nullable RequestKey key)
+      throws InterruptedException {
+    return take(
+        order,
+        key,
+        (event, reference) -> new RecordRefund(event, reference, refund, payment, amount));
+  }
+
+  /**
+   * Records the refund of all that is due, of each of the order's payments.
+   *
+   * @param refunds gives the refund's reference for a payment
+   * @param keys gives the key for a payment
+   */
+  public void refundAll(
+      Found order, UnaryOperator<String> refunds, Function<String, @Nullable RequestKey> keys)
+      throws InterruptedException {
+    for (String payment : order.order().paymentsDue()) {
+      refund(order, refunds.apply(payment), payment, 0, keys.apply(payment));
+    }
+  }
+
+  /**
+   * Offers a ticket for return, withdraws that offer, or transfers the ticket.
+   *
+   * @param transfer identifies a transfer; otherwise 0
+   */
+  public Reply changeTicket(Found order, TicketAction action, TicketPlace ticket, long transfer)
+      throws InterruptedException {
+    int corrections = order.order().corrections().count();
+    return take(
+        order,
+        null,
+        (_, reference) ->
+            new OrderCommand.ChangeTicket(
+                ticket.event(),
+                reference,
+                action,
+                ticket.object(),
+                ticket.ordinal(),
+                ticket.ticketType(),
+                corrections,
+                transfer));
+  }
+
+  /**
+   * Records refunds that were made at the provider, beyond what is due, as goodwill. They then do
+   * not count towards a later refund.
+   */
+  public void recordGoodwill(Found order) throws InterruptedException {
+    for (MadeRefund made :
+        payments.refundsMade(new OrderName(order.event().key(), order.order().reference()))) {
+      OrderView seen = orderService.findLatest(order.event(), order.order().reference()).order();
+      long goodwill = made.amount() - seen.dueOf(seen.payment());
+      if (made.state() == MadeRefund.State.RETURNED
+          && seen.refunds().stream().noneMatch(known -> known.refund().equals(made.refund()))) {
+        if (goodwill > 0) {
+          correct(
+              order,
+              new Change(seen.corrections().count(), List.of(), List.of(), 0, goodwill),
+              null);
+        }
+        refund(order, made.refund(), seen.payment(), made.amount(), null);
+      }
+    }
+  }
+
+  /** Whether the engine has applied a command with this key. */
+  public static boolean wasApplied(Found order, RequestKey key) {
+    return order.event().shard().read(view -> view.outcomeOf(key) != null);
+  }
+
+  /**
+   * What a correction asks for.
+   *
+   * @param seen how many corrections the caller knows of
+   */
+  record Change(
+      int seen, List<OrderItem> returned, List<NewPlace> taken, long kept, long allowance) {}
+
+  /** Removes places without a refund fee; an order that keeps none is cancelled. */
+  public Reply giveBack(Found order, List<OrderItem> places) throws InterruptedException {
+    OrderView seen = order.order();
+    return places.stream().mapToInt(OrderItem::quantity).sum()
+            == seen.lines().stream().mapToInt(OrderLine::quantity).sum()
+        ? cancel(order, null)
+        : correct(order, new Change(seen.corrections().count(), places, List.of(), 0, 0), null);
+  }
+
+  /** Removes or exchanges places, or lowers the price. */
+  Reply correct(Found order, Change change, @Nullable RequestKey key) throws InterruptedException {
+    OrderView seen = order.order();
+    if (hasFixedAmount(seen)) {
+      throw (seen.state() == OrderState.OPEN
+              ? Problem.of(Rejection.ORDER_NOT_CONFIRMED, seen.reference())
+              : Problem.of(Rejection.ORDER_STEP_NOT_POSSIBLE, seen.state().name()))
+          .thrown();
+    }
+    return take(order, key, (event, reference) -> command(event, reference, change));
+  }
+
+  private static CorrectOrder command(int event, String reference, Change change) {
+    return new CorrectOrder(
+        event,
+        reference,
+        change.seen,
+        change.returned,
+        change.taken,
+        change.kept,
+        change.allowance);
+  }
+
+  /** A provider or a shop is about to take the total that it knows. */
+  private static boolean hasFixedAmount(OrderView order) {
+    return order.state() == OrderState.OPEN
+        || (order.awaitsPayment() && OfflinePayment.later(order) == null);
+  }
+
+  /** Whether an order still has places of an event. */
+  public static boolean hasPlaces(OrderView order, int event) {
+    return (order.state() == OrderState.OPEN || order.state().isBooked())
+        && order.lines().stream().anyMatch(line -> line.event() == event);
+  }
+
+  /**
+   * The command that removes an event's places from an order, which keeps those of other events.
+   * Null when it has none, or an authorised payment must be captured first.
+   */
+  public static @Nullable OrderCommand removal(OrderView order, int event) {
+    if (!hasPlaces(order, event)) {
+      return null;
+    }
+    List<OrderItem> items =
+        order.lines().stream()
+            .filter(line -> line.event() == event)
+            .limit(Limits.OBJECTS_PER_COMMAND)
+            .map(line -> new OrderItem(event, line.object(), line.quantity(), line.ticketType()))
+            .toList();
+    if (order.state() == OrderState.OPEN || items.size() == order.lines().size()) {
+      return new CancelOrder(event, order.reference());
+    }
+    return hasFixedAmount(order)
+        ? null
+        : command(
+            event,
+            order.reference(),
+            new Change(order.corrections().count(), items, List.of(), 0, 0));
+  }
+
+  /**
+   * The command that confirms or ends an open order as a later state of it shows.
+   *
+   * @param payment the reference to confirm it with, unless it is free
+   */
+  public static OrderCommand closing(int event, OrderView open, OrderView later, String payment) {
+    if (later.state() == OrderState.FAILED) {
+      return new FailOrder(event, open.reference());
+    }
+    if (later.payment().isEmpty() && !later.state().isBooked()) {
+      return new CancelOrder(event, open.reference());
+    }
+    return new ConfirmOrder(event, open.reference(), open.isFree() ? "" : payment);
+  }
+
+  /** Whether a command confirms an order or records its payment. */
+  static boolean isPayment(OrderCommand command) {
+    return command instanceof ConfirmOrder || command instanceof RecordPayment;
+  }
+
+  /** Runs an operation; false when it is refused for one of some reasons. */
+  public static boolean tolerating(CommandDispatcher.Attempt<?> operation, Rejection... tolerated)
+      throws InterruptedException {
+    try {
+      operation.make();
+      return true;
+    } catch (ProblemException refused) {
+      if (Stream.of(tolerated).noneMatch(refused.problem()::is)) {
+        throw refused;
+      }
+      return false;
+    }
+  }
+
+  private Reply take(Found order, @Nullable RequestKey key, PaymentOrderAccess.Step step)
+      throws InterruptedException {
+    String reference = order.order().reference();
+    Reply reply =
+        orderService.ask(
+            order.event(), reference, key, where -> step.of(where.number(), reference));
+    if (reply.outcome() instanceof Refused refused) {
+      throw Problem.of(refused).thrown();
+    }
+    return reply;
+  }
+}

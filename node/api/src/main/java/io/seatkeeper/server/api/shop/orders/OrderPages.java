@@ -1,0 +1,114 @@
+package io.seatkeeper.server.api.shop.orders;
+
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardView.OrderKey;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.api.inventory.context.EventArchive;
+import io.seatkeeper.server.api.inventory.index.OrderIndex;
+import io.seatkeeper.server.api.inventory.index.OrderIndex.Located;
+import io.seatkeeper.server.api.shop.orders.OrderBodies.BuyerName;
+import io.seatkeeper.server.api.shop.orders.OrderBodies.Order;
+import io.seatkeeper.server.api.shop.orders.OrderBodies.OrderPage;
+import io.seatkeeper.server.auth.OrderKeys;
+import io.seatkeeper.server.auth.Secret;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Answers with a page of the orders that a query of the read model selects. */
+final class OrderPages {
+  private final Shard catalogue;
+  private final OrderIndex orderIndex;
+  private final PersonalDataStore personalData;
+  private final EventArchive archive;
+  private final OrderService orderService;
+
+  /**
+   * A selected order.
+   *
+   * @param position where it is in the list, and the cursor for what follows it
+   */
+  record Row(OrderKey key, String position) {
+    static Row of(ResultSet row) throws SQLException {
+      return new Row(OrderIndex.key(row), row.getString("position"));
+    }
+  }
+
+  OrderPages(
+      Shard catalogue,
+      OrderIndex orderIndex,
+      PersonalDataStore personalData,
+      EventArchive archive,
+      OrderService orderService) {
+    this.catalogue = catalogue;
+    this.orderIndex = orderIndex;
+    this.personalData = personalData;
+    this.archive = archive;
+    this.orderService = orderService;
+  }
+
+  /**
+   * The page. An order may have changed since the query, so it is filtered and sorted again.
+   *
+   * @param rows sorted by position; one more than the limit if there is a next page
+   * @param position of an order; null if it does not belong in the list
+   */
+  ApiResponse answer(
+      Exchange exchange,
+      List<Row> rows,
+      int limit,
+      Function<OrderView, @Nullable String> position) {
+    String next = rows.size() > limit ? rows.get(limit - 1).position : null;
+    SortedMap<String, Located> page = new TreeMap<>();
+    for (Located each : orderIndex.read(rows.stream().limit(limit).map(Row::key).toList())) {
+      String its = position.apply(each.order());
+      if (its != null && (next == null || its.compareTo(next) <= 0)) {
+        page.put(its, each);
+      }
+    }
+    OrderKeys keys = orderService.keysOf(catalogue, exchange.credential().workspace());
+    OrderMapper mapper = new OrderMapper(archive, null);
+    List<Order> items =
+        page.values().stream()
+            .map(
+                each ->
+                    mapper.document(
+                        each.order(),
+                        keys,
+                        each.shard().logMillis(),
+                        true,
+                        exchange.buyersOrigin()))
+            .toList();
+    return ApiResponse.json(
+        200,
+        new OrderPage(
+            items, next, names(personalData, page.values().stream().map(Located::order).toList())));
+  }
+
+  /**
+   * The names of the buyers of some orders; null if there are none, or the caller may not see them.
+   */
+  static @Nullable List<BuyerName> names(PersonalDataStore people, List<OrderView> orders) {
+    if (!Secret.BUYER.isShown() || !people.isOpen()) {
+      return null;
+    }
+    List<BuyerName> names =
+        orders.stream()
+            .flatMap(
+                order ->
+                    Stream.ofNullable(
+                        people.buyer(order.workspace(), order.group(), order.reference())))
+            .map(kept -> new BuyerName(kept.buyer().order(), kept.buyer().name()))
+            .filter(buyer -> !buyer.name().isEmpty())
+            .toList();
+    return names.isEmpty() ? null : names;
+  }
+}

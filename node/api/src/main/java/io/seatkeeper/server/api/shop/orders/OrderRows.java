@@ -1,0 +1,142 @@
+package io.seatkeeper.server.api.shop.orders;
+
+import io.seatkeeper.core.order.OrderLedger;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.server.api.inventory.export.StreamedRows;
+import io.seatkeeper.server.api.inventory.export.TableExport;
+import io.seatkeeper.server.api.inventory.export.TableRows;
+import io.seatkeeper.server.api.shop.orders.OrderBodies.Line;
+import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
+import io.seatkeeper.server.auth.Secret;
+import io.seatkeeper.server.ticketing.personaldata.Buyer;
+import java.util.Iterator;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Orders as a table with one row per order line. Order-level values appear only in an order's first
+ * row, so columns can be summed.
+ */
+final class OrderRows {
+
+  private final OrderMapper mapper;
+  private final Function<OrderView, @Nullable Buyer> buyers;
+  private final TableExport table;
+
+  /** Asked once, for who asks for the table: its rows are made later. */
+  private final boolean codesShown = Secret.PRICE_CODE.isShown();
+
+  /**
+   * A table to be filled.
+   *
+   * @param buyers finds who bought an order
+   */
+  OrderRows(OrderMapper mapper, Function<OrderView, @Nullable Buyer> buyers, TableExport table) {
+    this.buyers = buyers;
+
+    this.mapper = mapper;
+    this.table =
+        table.head(
+            "order",
+            "state",
+            "event",
+            "place",
+            "quantity",
+            "category",
+            "category name",
+            "ticket type",
+            "ticket type name",
+            "price",
+            "fee",
+            "line total",
+            "order fee",
+            "order total",
+            "currency",
+            "opened" + table.timesIn(),
+            "changed" + table.timesIn(),
+            "buyer",
+            "payment",
+            "refund",
+            "refund due",
+            "refunded",
+            "second payments",
+            "paid",
+            "kept",
+            "allowance",
+            "still to pay",
+            "code",
+            "saved",
+            "name",
+            "paid by",
+            "reference",
+            "metadata",
+            "email",
+            "refunds");
+  }
+
+  TableRows of(Iterator<OrderView> orders) {
+    return new StreamedRows<>(table, orders, this::add);
+  }
+
+  private void add(OrderView order) {
+    Buyer buyer = buyers.apply(order);
+    int digits = PriceBodies.digits(order.currency());
+    boolean first = true;
+    for (Line line : mapper.lines(order)) {
+      table
+          .cell(order.reference())
+          .cell(OrderMapper.state(order.state()))
+          .cell(line.event())
+          .cell(line.label())
+          .cell(line.quantity())
+          .cell(line.category())
+          .cell(line.categoryName())
+          .cell(line.ticketType())
+          .cell(line.ticketTypeName())
+          .amount(line.price(), digits)
+          .amount(line.fee(), digits)
+          .amount(line.total(), digits);
+      if (first) {
+        table.amount(order.orderFee(), digits).amount(order.total(), digits);
+      } else {
+        table.cell("").cell("");
+      }
+      table
+          .cell(order.currency())
+          .time(order.openedWallMillis())
+          .time(order.changedWallMillis())
+          .cell(order.buyer())
+          .cell(order.payment())
+          .cell(order.refund());
+      if (first) {
+        table
+            .amount(order.refundDue(), digits)
+            .amount(order.refunded(), digits)
+            .cell(String.join("; ", order.ledger().secondPayments()))
+            .amount(order.paid(), digits)
+            .amount(order.kept(), digits)
+            .amount(order.corrections().allowance(), digits)
+            .amount(order.owed(), digits)
+            .cell(codesShown && ExternallyPaidOrders.hasOtherCode(order) ? order.code() : "")
+            .amount(ExternallyPaidOrders.is(order) ? 0 : order.saved(), digits);
+      } else {
+        table.cell("").cell("").cell("").cell("").cell("").cell("").cell("").cell("").cell("");
+      }
+      table
+          .cell(buyer == null ? "" : buyer.name())
+          .cell(order.payment().isEmpty() ? "" : PaymentMethodName.of(order));
+      table.cell(order.marks().note().reference()).cell(order.marks().note().metadata());
+      table
+          .cell(buyer == null ? "" : buyer.mail())
+          .cell(
+              first
+                  ? order.refunds().stream()
+                      .map(OrderLedger.Refund::refund)
+                      .collect(Collectors.joining("; "))
+                  : "")
+          .end();
+      first = false;
+    }
+  }
+}

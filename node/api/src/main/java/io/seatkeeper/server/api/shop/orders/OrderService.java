@@ -1,0 +1,447 @@
+package io.seatkeeper.server.api.shop.orders;
+
+import static io.seatkeeper.server.api.inventory.context.CommandDispatcher.allowRejection;
+
+import io.seatkeeper.core.command.GroupState;
+import io.seatkeeper.core.command.OrderCommand;
+import io.seatkeeper.core.command.OrderCommand.TicketAction;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.core.order.TicketHistory;
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.outcome.Outcome;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.workspace.WorkspaceView;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.EventArchive;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
+import io.seatkeeper.server.api.shop.orders.OrderBodies.Order;
+import io.seatkeeper.server.api.inventory.quarantine.Restores;
+import io.seatkeeper.server.api.inventory.salesrules.OrderHooks;
+import io.seatkeeper.server.auth.Credential;
+import io.seatkeeper.server.auth.CurrentApiKey;
+import io.seatkeeper.server.auth.OrderKeys;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.payment.OrderName;
+import io.seatkeeper.server.payment.PaymentOrderAccess;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.ProblemException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds orders by event and reference, and sends their commands to the shard that has the event.
+ */
+public final class OrderService implements PaymentOrderAccess {
+  /** How long an order that is not known here may take to come. */
+  private static final Duration CATCH_UP = Duration.ofSeconds(2);
+
+  private final ShardRouter shards;
+  private final EventDirectory events;
+  private final EventArchive archive;
+  private final CommandDispatcher dispatcher;
+  private final Restores restores;
+  private final OrderHooks hooks = new OrderHooks();
+  private final Map<String, OrderKeys> keys = new ConcurrentHashMap<>();
+
+  public OrderService(
+      ShardRouter shards,
+      EventDirectory events,
+      EventArchive archive,
+      CommandDispatcher dispatcher,
+      Restores restores) {
+    this.restores = restores;
+    this.shards = shards;
+    this.events = events;
+    this.archive = archive;
+    this.dispatcher = dispatcher;
+  }
+
+  /**
+   * An order as it stood.
+   *
+   * @param logMillis the shard's time then
+   */
+  public record Found(
+      EventMetadata event, OrderView order, OrderKeys keys, OrderMapper words, long logMillis) {
+    /** Money that is to be returned, or was, is a reason to write to the buyer. */
+    public boolean isBought() {
+      return switch (order.state()) {
+        case CONFIRMED, CAPTURED, REFUND_DUE, REFUNDED -> true;
+        case OPEN, FAILED, EXPIRED, CANCELLED, VOIDED -> false;
+      };
+    }
+
+    /** The keys of the events in which it has places, or had when it ended. */
+    public List<String> eventKeys() {
+      if (order.lines().stream().allMatch(line -> line.event() == event.number())) {
+        return List.of(event.key());
+      }
+      return event
+          .shard()
+          .read(
+              view ->
+                  order.lines().stream()
+                      .flatMap(line -> Stream.ofNullable(view.event(line.event())))
+                      .map(EventView::key)
+                      .distinct()
+                      .toList());
+    }
+
+    /** The order's document, for the shop or for a buyer. */
+    public Order document(Exchange exchange, boolean secret) {
+      return words.document(order, keys, logMillis, secret, exchange.buyersOrigin());
+    }
+
+    /** The same for its buyer, who reaches the pages at an origin. */
+    public Order document(String origin) {
+      return words.document(order, keys, logMillis, false, origin);
+    }
+  }
+
+  /** What a shard knows of an order. */
+  private record Seen(GroupState group, @Nullable OrderView order) {
+    static Seen of(ShardView view, EventMetadata event, String reference) {
+      return new Seen(view.group(event.group()).state(), view.order(event.number(), reference));
+    }
+  }
+
+  public OrderHooks hooks() {
+    return hooks;
+  }
+
+  public EventDirectory events() {
+    return events;
+  }
+
+  /**
+   * The event through which an order was bought: the one with the key or, when it has no such
+   * order, a deleted one that has. Not for event loops.
+   *
+   * @throws io.seatkeeper.server.problem.ProblemException when there is no such event
+   */
+  public EventMetadata event(WorkspaceScope scope, String key, String reference) {
+    EventMetadata living = events.findOrNull(scope, key);
+    if (living != null && see(living, reference).order != null) {
+      return living;
+    }
+    for (EventMetadata deleted : events.deleted(scope, key)) {
+      if (see(deleted, reference).order != null) {
+        return deleted;
+      }
+    }
+    return events.find(scope, key);
+  }
+
+  /** The same for the event that a request's path names. */
+  public EventMetadata event(Exchange exchange, String reference) {
+    return event(WorkspaceScope.of(exchange), exchange.param("event"), reference);
+  }
+
+  /** The references and keys of an event's workspace. */
+  public OrderKeys keysOf(EventMetadata event) {
+    return keysOf(event.shard(), event.workspace());
+  }
+
+  /** The references and keys of a workspace that a shard knows. */
+  public OrderKeys keysOf(Shard shard, String workspace) {
+    return keys.computeIfAbsent(workspace, name -> shard.read(view -> keys(view, name)));
+  }
+
+  private static OrderKeys keys(ShardView view, String workspace) {
+    for (WorkspaceView each : view.workspaces()) {
+      if (each.workspace().equals(workspace)) {
+        return new OrderKeys(each.tokenSecret().toArray());
+      }
+    }
+    throw new IllegalStateException("event belongs to an unknown workspace: " + workspace);
+  }
+
+  /** The same on a route that needs no key. */
+  public boolean permit(
+      EventMetadata event, String reference, Exchange exchange, @Nullable String shown) {
+    return permit(event, reference, exchange.credentialAt(event.workspace()), shown);
+  }
+
+  /**
+   * Refuses whoever has neither the workspace's secret key nor the order's own.
+   *
+   * @param shown the order's key as it was shown; null for none
+   * @return whether it is the shop that asks
+   */
+  public boolean permit(
+      EventMetadata event,
+      String reference,
+      @Nullable Credential credential,
+      @Nullable String shown) {
+    if (credential != null) {
+      event.permit(credential);
+    }
+    boolean secret = credential != null && credential.secret();
+    boolean open = shown != null && keysOf(event).isKey(event.group(), reference, shown);
+    if (open) {
+      CurrentApiKey.showedOrderKey();
+    }
+    if (open || (secret && shown == null)) {
+      return secret;
+    }
+    throw Problem.of(
+            ProblemCode.ORDER_KEY_NEEDED,
+            "The order key is required. Take it from the order's link or from the response that"
+                + " opened the order, and send it as key. A shop needs only its secret key.")
+        .about("key")
+        .thrown();
+  }
+
+  /**
+   * An order for who may see it.
+   *
+   * @param home where its event is; null where that was deleted
+   * @param logMillis the shard's time
+   * @param secret whether it is the shop that asks
+   */
+  public record Shown(
+      String workspace,
+      @Nullable Shard home,
+      OrderView order,
+      OrderKeys keys,
+      OrderMapper words,
+      long logMillis,
+      boolean secret) {}
+
+  /**
+   * The document of an order of the event that a request names, for who may see it, also when the
+   * event was deleted. Not for event loops.
+   */
+  Order read(Exchange exchange, String reference) {
+    Shown shown = show(exchange, reference);
+    return shown.words.document(
+        shown.order, shown.keys, shown.logMillis, shown.secret, exchange.buyersOrigin());
+  }
+
+  /** The same order as it is. */
+  public Shown show(Exchange exchange, String reference) {
+    String event = exchange.param("event");
+    EventMetadata known = events.findOrNull(WorkspaceScope.any(), event);
+    Credential credential =
+        known == null ? exchange.credentialOrNull() : exchange.credentialAt(known.workspace());
+    return show(event, reference, credential, exchange.query("key"));
+  }
+
+  /**
+   * The same for who has a credential, or the order's key.
+   *
+   * @throws io.seatkeeper.server.problem.ProblemException when there is none for them
+   */
+  public Shown show(
+      String eventKey, String reference, @Nullable Credential credential, @Nullable String key) {
+    try {
+      EventMetadata event = events.find(WorkspaceScope.any(), eventKey);
+      boolean secret = permit(event, reference, credential, key);
+      Found found = find(event, reference);
+      return new Shown(
+          event.workspace(),
+          found.event.shard(),
+          found.order,
+          found.keys,
+          found.words,
+          found.logMillis,
+          secret);
+    } catch (ProblemException e) {
+      Shown kept = showPast(eventKey, reference, credential, key);
+      if (kept == null) {
+        throw e;
+      }
+      return kept;
+    }
+  }
+
+  private @Nullable Shown showPast(
+      String eventKey, String reference, @Nullable Credential credential, @Nullable String shown) {
+    for (EventArchive.Past event : archive.named(WorkspaceScope.any(), eventKey)) {
+      String workspace = event.name().workspace();
+      OrderKeys itsKeys = keysOf(shards.catalogue(), workspace);
+      boolean secret =
+          credential != null && credential.secret() && credential.workspace().equals(workspace);
+      boolean permitted =
+          shown == null
+              ? secret
+              : itsKeys.isKey(EventDirectory.groupOf(event.name().key()), reference, shown);
+      OrderView order = permitted ? event.order(reference) : null;
+      if (order != null) {
+        if (shown != null) {
+          CurrentApiKey.showedOrderKey();
+        }
+        OrderView latest = archive.latest(order);
+        OrderMapper words = new OrderMapper(archive, null);
+        return new Shown(workspace, null, latest, itsKeys, words, latest.payByLogMillis(), secret);
+      }
+    }
+    return null;
+  }
+
+  /**
+   * The order with a reference that has something of an event. Not for event loops: who comes to
+   * this node with an order that another one has just opened waits until it is known here, too.
+   *
+   * @throws io.seatkeeper.server.problem.ProblemException when there is none
+   */
+  public Found find(WorkspaceScope scope, String eventKey, String reference) {
+    EventMetadata event = event(scope, eventKey, reference);
+    Seen seen = see(event, reference);
+    if (seen.order == null && seen.group != GroupState.ACTIVE) {
+      events.forget(event);
+      event = event(scope, eventKey, reference);
+      seen = see(event, reference);
+    }
+    if (seen.order == null) {
+      catchUp(event);
+      event = event(scope, eventKey, reference);
+      seen = see(event, reference);
+    }
+    if (seen.order == null) {
+      throw Problem.of(Rejection.ORDER_UNKNOWN, reference).thrown();
+    }
+    return new Found(
+        event,
+        seen.order,
+        keysOf(event),
+        new OrderMapper(archive, event.shard()),
+        event.shard().logMillis());
+  }
+
+  /** The same in the workspace of an event that was found before. */
+  public Found find(EventMetadata event, String reference) {
+    return find(WorkspaceScope.of(event), event.key(), reference);
+  }
+
+  /** The same; null if the order or its event is gone. */
+  public @Nullable Found findOrNull(String workspace, String eventKey, String reference) {
+    try {
+      return find(WorkspaceScope.of(workspace), eventKey, reference);
+    } catch (ProblemException e) {
+      if (e.problem().status() == 404) {
+        return null;
+      }
+      throw e;
+    }
+  }
+
+  /** The same with everything that anybody was told of it before this call. */
+  public Found findLatest(EventMetadata event, String reference) {
+    catchUp(event(WorkspaceScope.of(event), event.key(), reference));
+    return find(event, reference);
+  }
+
+  @Override
+  public @Nullable Ordered find(OrderName name) {
+    return ordered(() -> find(WorkspaceScope.any(), name.event(), name.reference()));
+  }
+
+  @Override
+  public @Nullable Ordered findLatest(OrderName name) {
+    return ordered(() -> findLatest(event(name), name.reference()));
+  }
+
+  @Override
+  public boolean isOnHold(OrderName name) {
+    Ordered ordered = restores.latest() == null ? null : find(name);
+    return ordered != null
+        && (restores.isQuarantined() || restores.laterSales().isOnHold(ordered.order()));
+  }
+
+  /** Payment providers name an order by event and reference, without its workspace. */
+  private EventMetadata event(OrderName name) {
+    return event(WorkspaceScope.any(), name.event(), name.reference());
+  }
+
+  private static @Nullable Ordered ordered(Supplier<Found> find) {
+    try {
+      Found found = find.get();
+      OrderView order = found.order();
+      boolean open = order.state() == OrderState.OPEN;
+      long remaining = open ? Math.max(0, order.payByLogMillis() - found.logMillis()) : 0;
+      EventMetadata event = found.event();
+      return new Ordered(order, event.mode(), remaining, longestHoldMillis(event));
+    } catch (ProblemException e) {
+      if (e.problem().status() == 404) {
+        return null;
+      }
+      throw e;
+    }
+  }
+
+  private static long longestHoldMillis(EventMetadata event) {
+    EventView seen = event.shard().read(view -> view.event(event.number()));
+    return seen == null ? 0 : seen.settings().maxHoldMillis();
+  }
+
+  @Override
+  public Outcome take(OrderName name, Step step) throws InterruptedException {
+    String reference = name.reference();
+    return ask(event(name), reference, step.key(), where -> step.of(where.number(), reference))
+        .outcome();
+  }
+
+  private static void catchUp(EventMetadata event) {
+    CommandDispatcher.catchUp(List.of(event.shard()), CATCH_UP);
+  }
+
+  private static Seen see(EventMetadata event, String reference) {
+    return event.shard().read(view -> Seen.of(view, event, reference));
+  }
+
+  /**
+   * Sends a command of an order; the reply may be a refusal.
+   *
+   * @param key under which it is remembered; null for a step that repeats harmlessly
+   */
+  Reply ask(
+      EventMetadata event,
+      String reference,
+      @Nullable RequestKey key,
+      Function<EventMetadata, OrderCommand> step)
+      throws InterruptedException {
+    if (OrderOperations.isPayment(step.apply(event))) {
+      hooks.beforePayment(event, reference);
+    }
+    return allowRejection(
+        () ->
+            dispatcher.whileMoving(
+                () -> {
+                  EventMetadata current = event(WorkspaceScope.of(event), event.key(), reference);
+                  return dispatcher.submit(current, new Request(step.apply(current), key));
+                }));
+  }
+
+  /**
+   * Whether an order's latest correction is the resale of a ticket, and ended it if it has ended.
+   */
+  public static boolean wasResoldLast(OrderView order) {
+    TicketHistory history = order.marks().tickets();
+    // Before feature version 24, only the time shows that a resale has ended an order.
+    return !history.of(TicketAction.END_BY_RESALE).isEmpty()
+        || history.of(TicketAction.RESELL).stream()
+            .anyMatch(
+                resale ->
+                    resale.corrections() == order.corrections().count() - 1
+                        && (order.state().isBooked()
+                            || (history.numberedLines().isEmpty()
+                                && resale.wallMillis() == order.changedWallMillis())));
+  }
+}

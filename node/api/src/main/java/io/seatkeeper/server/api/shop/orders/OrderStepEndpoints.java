@@ -1,0 +1,115 @@
+package io.seatkeeper.server.api.shop.orders;
+
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.ORDER;
+import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
+
+import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.shop.orders.OrderBodies.Order;
+import io.seatkeeper.server.api.shop.orders.OrderBodies.OwnPayment;
+import io.seatkeeper.server.api.shop.orders.OrderBodies.OwnRefund;
+import io.seatkeeper.server.api.shop.orders.OrderBodies.ReservationExtension;
+import io.seatkeeper.server.api.shop.orders.OrderBodies.Shown;
+import io.seatkeeper.server.api.shop.orders.OrderBodies.TakenPayment;
+import io.seatkeeper.server.api.shop.orders.OrderService.Found;
+import io.seatkeeper.server.api.inventory.salesrules.SaleScheduleBuilder;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.Route.Replay;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * One endpoint per order step, for shops that process payments themselves. Requires the secret key.
+ */
+public final class OrderStepEndpoints {
+
+  private final OrderService orderService;
+  private final OrderOperations operations;
+
+  OrderStepEndpoints(OrderService orderService, OrderOperations operations) {
+    this.orderService = orderService;
+    this.operations = operations;
+  }
+
+  @FunctionalInterface
+  private interface Step<T> {
+    Reply take(Found order, T body, RequestKey key) throws InterruptedException;
+  }
+
+  public List<Route> routes() {
+    return List.of(
+        step(
+            "confirmation",
+            Replay.BY_ENDPOINT,
+            OwnPayment.class,
+            (order, body, key) -> operations.confirm(order, body.payment(), key)),
+        step(
+            "failure",
+            Replay.BY_ENDPOINT,
+            Shown.class,
+            (order, _, key) -> operations.fail(order, key)),
+        step(
+            "voiding",
+            Replay.BY_ENDPOINT,
+            Shown.class,
+            (order, _, key) -> operations.voidPayment(order, key)),
+        step(
+            "payments",
+            Replay.BY_ENDPOINT,
+            TakenPayment.class,
+            (order, body, key) ->
+                operations.capture(
+                    order, body.payment(), Objects.requireNonNullElse(body.amount(), 0L), key)),
+        step(
+            "extensions",
+            Replay.CACHED,
+            ReservationExtension.class,
+            (order, body, key) ->
+                operations.extend(order, SaleScheduleBuilder.millis(body.until(), "/until"), key)),
+        step(
+            "refunds",
+            Replay.CACHED,
+            OwnRefund.class,
+            (order, body, key) ->
+                operations.refund(
+                    order,
+                    body.refund(),
+                    Objects.requireNonNullElse(body.payment(), ""),
+                    Objects.requireNonNullElse(body.amount(), 0L),
+                    key)));
+  }
+
+  private <T extends Record> Route step(String name, Replay replay, Class<T> type, Step<T> step) {
+    return Route.post("/v1/events/{event}/orders/{order}/" + name, ORDER, SECRET)
+        .allowing(BOX_OFFICE)
+        .with(RETURNS_TOKEN)
+        .replaying(replay)
+        .accepting(type)
+        .returning(200, Order.class)
+        .handle(exchange -> take(exchange, exchange.body(type), step));
+  }
+
+  private <T> ApiResponse take(Exchange exchange, T body, Step<T> step)
+      throws InterruptedException {
+    String reference = OrderEndpoints.reference(exchange);
+    EventMetadata metadata = orderService.event(exchange, reference);
+    orderService.permit(
+        metadata,
+        reference,
+        exchange.credential(),
+        body instanceof Shown shown ? shown.key() : null);
+    Reply reply =
+        step.take(
+            orderService.find(metadata, reference),
+            body,
+            exchange.keys().requestKey(metadata.group(), null));
+    Order order = orderService.find(metadata, reference).document(exchange, true);
+    return CommandDispatcher.stamped(ApiResponse.json(200, order), reply);
+  }
+}

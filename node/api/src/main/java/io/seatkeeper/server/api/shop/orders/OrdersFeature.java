@@ -1,0 +1,104 @@
+package io.seatkeeper.server.api.shop.orders;
+
+import io.seatkeeper.server.api.inventory.documents.DocumentStore;
+import io.seatkeeper.server.api.inventory.salesrules.PromoCodeValidator;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
+import io.seatkeeper.server.api.inventory.wiring.ApiContext;
+import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
+import io.seatkeeper.server.payment.PaymentProcessor;
+import io.seatkeeper.server.payment.ProviderPollTrigger;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.AskedOfBuyers;
+
+/** The routes for orders and their payment steps. */
+public final class OrdersFeature extends ApiFeature {
+  private final OrderService orders;
+  private final OrderSearch orderSearch;
+  private final UnpaidOrderSearch unpaidSearch;
+  private final PaymentProcessor paymentProcessor;
+  private final OrderOperations operations;
+  private final BuyerRetentionPolicy retention;
+  private final DocumentStore<AskedOfBuyers> requiredDetails;
+
+  public OrdersFeature(
+      ApiContext context, PromoCodeValidator codeValidator, EventDetailsStore eventDetails) {
+    orders =
+        new OrderService(
+            context.shards(),
+            context.events(),
+            context.archive(),
+            context.dispatcher(),
+            context.restores());
+    ProviderPollTrigger trigger =
+        new ProviderPollTrigger(
+            () -> context.catalogue().status().leader() && context.restores().isReleased(),
+            context.shards(),
+            context.time());
+    onClose(trigger::close);
+    context.payments().providers().follow(trigger);
+    paymentProcessor = new PaymentProcessor(orders, context.payments(), context.time());
+    onClose(paymentProcessor::close);
+    operations = new OrderOperations(orders, paymentProcessor);
+    retention = new BuyerRetentionPolicy(context.personalData(), eventDetails, context.time());
+    requiredDetails = context.stores().of(PersonalDataRequests.REQUIRED_DETAILS);
+    OrderOpener opener = new OrderOpener(orders, codeValidator);
+    addRoutes(
+        new OrderEndpoints(orders, opener, operations, new PaymentQueueStatus(paymentProcessor))
+            .routes());
+    addRoutes(
+        new BasketEndpoints(
+                context.shards(),
+                context.events(),
+                new BasketService(context.shards(), orders),
+                new BasketOperations(orders, operations),
+                opener)
+            .routes());
+    OrderPages pages =
+        new OrderPages(
+            context.catalogue(),
+            context.orderIndex(),
+            context.personalData(),
+            context.archive(),
+            orders);
+    orderSearch = new OrderSearch(context.orderIndex(), context.events(), pages);
+    context.orderIndex().add(orderSearch);
+    addRoutes(orderSearch.routes());
+    addRoutes(
+        new OrderLists(
+                orders, context.shards(), context.personalData(), context.archive(), eventDetails)
+            .routes());
+    addRoutes(new CorrectionEndpoints(orders, operations, retention).route());
+    addRoutes(new OrderStepEndpoints(orders, operations).routes());
+    unpaidSearch = new UnpaidOrderSearch(context.orderIndex(), pages);
+    context.orderIndex().add(unpaidSearch);
+    addRoutes(unpaidSearch.route());
+  }
+
+  public OrderService orders() {
+    return orders;
+  }
+
+  public OrderSearch orderSearch() {
+    return orderSearch;
+  }
+
+  public UnpaidOrderSearch unpaidSearch() {
+    return unpaidSearch;
+  }
+
+  public PaymentProcessor paymentProcessor() {
+    return paymentProcessor;
+  }
+
+  public OrderOperations operations() {
+    return operations;
+  }
+
+  public BuyerRetentionPolicy retention() {
+    return retention;
+  }
+
+  public DocumentStore<AskedOfBuyers> requiredDetails() {
+    return requiredDetails;
+  }
+}

@@ -1,0 +1,23 @@
+package io.seatkeeper.server.api.shop.orders;
+
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.server.payment.OfflinePayment;
+
+/** The API's name for an order's payment method. */
+public final class PaymentMethodName {
+  private PaymentMethodName() {}
+
+  /** One of the house's own ways, {@code card} through the node's provider, or {@code shop}. */
+  public static String of(OrderView order) {
+    OfflinePayment payment = OfflinePayment.of(order);
+    if (payment != null) {
+      return payment.way().word();
+    }
+    return ofOthers(order.payment());
+  }
+
+  /** The same of a payment that the house has not taken itself. */
+  public static String ofOthers(String payment) {
+    return payment.startsWith("pi_") || payment.startsWith("test_") ? "card" : "shop";
+  }
+}

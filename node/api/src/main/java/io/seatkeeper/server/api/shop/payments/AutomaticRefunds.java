@@ -1,0 +1,124 @@
+package io.seatkeeper.server.api.shop.payments;
+
+import io.seatkeeper.core.command.GroupState;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.workspace.WorkspaceView;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardException;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.shop.orders.OrderService;
+import io.seatkeeper.server.payment.OrderName;
+import io.seatkeeper.server.payment.PaymentProcessor;
+import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.scheduling.PeriodicTask;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Issues the refunds that need no decision by staff: of resold tickets and of cancelled events. */
+final class AutomaticRefunds {
+  private static final Logger LOG = LoggerFactory.getLogger(AutomaticRefunds.class);
+
+  private static final long EVERY_MILLIS = 1000;
+  private static final int MAX_REFUNDS = 64;
+
+  /** A refund that did not come about is tried again after this time. */
+  private static final Duration PAUSE = Duration.ofMinutes(1);
+
+  /** The same where the node's provider has not taken the money: a person returns it. */
+  private static final Duration LONG_PAUSE = Duration.ofHours(1);
+
+  private final ShardRouter shards;
+  private final PaymentProcessor payments;
+  private final TimeSource time;
+  private final Semaphore slots = new Semaphore(MAX_REFUNDS);
+
+  /** Until when nobody asks for a refund again, by this process' monotonic clock. */
+  private final Map<OrderName, Long> resting = new ConcurrentHashMap<>();
+
+  AutomaticRefunds(ShardRouter shards, PaymentProcessor payments, TimeSource time) {
+    this.shards = shards;
+    this.payments = payments;
+    this.time = time;
+  }
+
+  /** Refunds the sellers of resold tickets, on each shard's leader. */
+  ScheduledTask start(Scheduler scheduler) {
+    return PeriodicTask.every(scheduler, EVERY_MILLIS, "resale-refunds", this::refundSellers);
+  }
+
+  private void refundSellers() throws InterruptedException {
+
+    for (Shard shard : shards.ofEvents()) {
+      if (shard.status().leader()) {
+        for (OrderName seller : shard.read(AutomaticRefunds::sellers)) {
+          issue(seller);
+        }
+      }
+    }
+  }
+
+  private static List<OrderName> sellers(ShardView view) {
+    List<OrderName> sellers = new ArrayList<>();
+    for (WorkspaceView workspace : view.workspaces()) {
+      for (OrderView order : view.refundsDue(workspace.workspace())) {
+        EventView event =
+            OrderService.wasResoldLast(order) && isReturnable(order)
+                ? view.event(order.event())
+                : null;
+        if (event != null && view.group(order.group()).state() == GroupState.ACTIVE) {
+          sellers.add(new OrderName(event.key(), order.reference()));
+        }
+      }
+    }
+    return sellers;
+  }
+
+  /** A refund that came back would do so again: a person returns that money by other means. */
+  static boolean isReturnable(OrderView order) {
+    return order.refundDue() > 0 && !PaymentMetrics.hasFailed(order);
+  }
+
+  void issue(OrderName order) throws InterruptedException {
+    Long until = resting.get(order);
+    if (until != null && until - time.nanos() > 0) {
+      return;
+    }
+    slots.acquire();
+    rest(order, PAUSE);
+    Thread.ofVirtual()
+        .name("automatic-refund")
+        .start(
+            () -> {
+              try {
+                payments.refund(order);
+                resting.remove(order);
+              } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+              } catch (ProblemException e) {
+                if (e.problem().status() < 500) {
+                  rest(order, LONG_PAUSE);
+                }
+                LOG.debug("Could not refund {}; the refund remains due: {}", order, e.getMessage());
+              } catch (ShardException e) {
+                LOG.debug("Could not refund {}; will retry: {}", order, e.getMessage());
+              } finally {
+                slots.release();
+              }
+            });
+  }
+
+  private void rest(OrderName order, Duration pause) {
+    resting.put(order, time.nanos() + pause.toNanos());
+  }
+}

@@ -1,0 +1,62 @@
+package io.seatkeeper.server.api.shop.payments;
+
+import io.avaje.jsonb.Json;
+import io.seatkeeper.server.json.ApiDoc;
+import io.seatkeeper.server.json.FieldLimits;
+import io.seatkeeper.server.json.ResponseSchema;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The stored form and the response bodies of payment disputes. */
+public final class DisputeBodies {
+  private DisputeBodies() {}
+
+  /**
+   * A dispute as the catalogue keeps it.
+   *
+   * @param state the word of a state of {@link io.seatkeeper.server.payment.Dispute}
+   * @param openedAt ISO 8601 in UTC
+   * @param answerBy until when the organiser can answer; null when there is nothing to answer
+   */
+  @Json
+  public record KeptDispute(
+      String event,
+      String order,
+      String payment,
+      String state,
+      String reason,
+      long amount,
+      String currency,
+      String openedAt,
+      @Nullable String answerBy) {
+    static final KeptDispute NONE = new KeptDispute("", "", "", "", "", 0, "", "", null);
+
+    boolean isOver() {
+      return state.equals("won") || state.equals("lost");
+    }
+  }
+
+  /** A dispute, by its provider's reference. */
+  @Json
+  @ResponseSchema
+  public record DisputedPayment(
+      @ApiDoc("The provider's reference.") String dispute,
+      String event,
+      String order,
+      String payment,
+      @FieldLimits(words = {"open", "answered", "won", "lost"}) String state,
+      @ApiDoc("The reason, as given by the provider.") String reason,
+      @ApiDoc("In minor units.") long amount,
+      String currency,
+      int currencyDigits,
+      @ApiDoc(format = "date-time") String openedAt,
+      @ApiDoc(
+              value = "The deadline for responding; absent if no response is needed.",
+              format = "date-time")
+          @Nullable String answerBy) {}
+
+  /** All disputes of a workspace. */
+  @Json
+  @ResponseSchema
+  public record Disputes(List<DisputedPayment> items) {}
+}

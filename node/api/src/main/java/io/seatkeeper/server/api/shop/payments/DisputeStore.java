@@ -1,0 +1,238 @@
+package io.seatkeeper.server.api.shop.payments;
+
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore.Kept;
+import io.seatkeeper.server.api.inventory.documents.DocumentStores;
+import io.seatkeeper.server.api.inventory.context.EventArchive;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
+import io.seatkeeper.server.api.shop.payments.DisputeBodies.DisputedPayment;
+import io.seatkeeper.server.api.shop.payments.DisputeBodies.Disputes;
+import io.seatkeeper.server.api.shop.payments.DisputeBodies.KeptDispute;
+import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.OnGoLive;
+import io.seatkeeper.server.payment.Dispute;
+import io.seatkeeper.server.payment.OrderName;
+import io.seatkeeper.server.payment.ProviderEventHandler.DisputeDesk;
+import io.seatkeeper.server.problem.ProblemException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Stores payment disputes (chargebacks). They outlive a deleted event, because some begin months
+ * after it. A dispute never releases seats automatically.
+ */
+public final class DisputeStore implements DisputeDesk {
+
+  public static final DocumentKind<KeptDispute> KIND =
+      new DocumentKind<>(
+          "dispute/",
+          KeptDispute.class,
+          KeptDispute.NONE,
+          new DocumentOwner.Workspace(),
+          OnGoLive.SKIP_SALES,
+          OnRestore.KEEP_LATEST,
+          Archiving.NEVER,
+          QuotaClass.NORMAL);
+
+  private static final Logger LOG = LoggerFactory.getLogger(DisputeStore.class);
+
+  /** A dispute takes some months; nobody needs an old one. */
+  private static final Duration KEPT = Duration.ofDays(400);
+
+  /** Open ones first, by when they must be answered; then the latest. */
+  private static final Comparator<DisputedPayment> URGENT_FIRST =
+      Comparator.comparing(
+              (DisputedPayment each) -> each.answerBy() == null ? "~" : each.answerBy())
+          .thenComparing(DisputedPayment::openedAt, Comparator.reverseOrder());
+
+  private final TimeSource time;
+  private final Shard catalogue;
+  private final EventDirectory events;
+  private final EventArchive archive;
+  private final DocumentStore<KeptDispute> documents;
+
+  public DisputeStore(
+      ShardRouter shards,
+      EventDirectory events,
+      EventArchive archive,
+      DocumentStores stores,
+      TimeSource time) {
+    this.time = time;
+    this.catalogue = shards.catalogue();
+    this.events = events;
+    this.archive = archive;
+    this.documents = stores.of(KIND);
+  }
+
+  public Route route() {
+    return Route.read("/v1/disputes", WORKSPACE, SECRET)
+        .allowing(READER, BOX_OFFICE)
+        .returning(200, Disputes.class)
+        .handle(this::list);
+  }
+
+  private ApiResponse list(Exchange exchange) {
+    List<DisputedPayment> items =
+        documents.all(exchange.credential().workspace()).entrySet().stream()
+            .map(paper -> document(paper.getKey(), paper.getValue().record()))
+            .sorted(URGENT_FIRST)
+            .toList();
+    return ApiResponse.json(200, new Disputes(items));
+  }
+
+  private static DisputedPayment document(String id, KeptDispute kept) {
+    return new DisputedPayment(
+        id,
+        kept.event(),
+        kept.order(),
+        kept.payment(),
+        kept.state(),
+        kept.reason(),
+        kept.amount(),
+        kept.currency(),
+        PriceBodies.digits(kept.currency()),
+        kept.openedAt(),
+        kept.answerBy());
+  }
+
+  /** The references of a placement group's orders with a dispute that the organiser has not won. */
+  public Set<String> disputedOrders(String workspace, String group) {
+    return documents.all(workspace).values().stream()
+        .map(DocumentStore.Kept::record)
+        .filter(
+            kept ->
+                !kept.state().equals(word(Dispute.State.WON))
+                    && EventDirectory.groupOf(kept.event()).equals(group))
+        .map(KeptDispute::order)
+        .collect(Collectors.toSet());
+  }
+
+  /** A dispute whose money is the buyer's. */
+  record Lost(OrderName order, Dispute dispute) {}
+
+  /** All of them, in all workspaces. */
+  List<Lost> lost() {
+    return catalogue.read(ShardView::workspaces).stream()
+        .flatMap(workspace -> documents.all(workspace.workspace()).entrySet().stream())
+        .filter(paper -> paper.getValue().record().state().equals(word(Dispute.State.LOST)))
+        .map(paper -> lost(paper.getKey(), paper.getValue().record()))
+        .toList();
+  }
+
+  private static Lost lost(String id, KeptDispute kept) {
+    String answerBy = kept.answerBy();
+    return new Lost(
+        new OrderName(kept.event(), kept.order()),
+        new Dispute(
+            id,
+            kept.payment(),
+            Dispute.State.LOST,
+            kept.reason(),
+            kept.amount(),
+            kept.currency(),
+            Instant.parse(kept.openedAt()).toEpochMilli(),
+            answerBy == null ? null : Instant.parse(answerBy).toEpochMilli()));
+  }
+
+  /** How many wait for an answer, in all workspaces. */
+  long countOpen() {
+    return catalogue.read(ShardView::workspaces).stream()
+        .flatMap(workspace -> documents.all(workspace.workspace()).values().stream())
+        .filter(paper -> paper.record().state().equals(word(Dispute.State.OPEN)))
+        .count();
+  }
+
+  @Override
+  public void keep(OrderName order, Dispute dispute) throws InterruptedException {
+    String workspace = workspaceOf(order);
+    if (workspace == null) {
+      LOG.warn(
+          "Payment {} is disputed, but its order {} is unknown; respond to dispute {} at the"
+              + " provider",
+          dispute.payment(),
+          order,
+          dispute.id());
+      return;
+    }
+    Kept<KeptDispute> before = documents.of(workspace, dispute.id());
+    KeptDispute now = kept(order, dispute);
+    boolean late = before.record().isOver() && !dispute.state().isOver();
+    if (!late && !before.record().equals(now)) {
+      documents.store(workspace, dispute.id(), before.revision(), now);
+      forgetOld(workspace);
+    }
+  }
+
+  private static KeptDispute kept(OrderName order, Dispute dispute) {
+    Long answerBy = dispute.answerByMillis();
+    return new KeptDispute(
+        order.event(),
+        order.reference(),
+        dispute.payment(),
+        word(dispute.state()),
+        dispute.reason(),
+        dispute.amount(),
+        dispute.currency(),
+        Instant.ofEpochMilli(dispute.openedMillis()).toString(),
+        answerBy == null ? null : Instant.ofEpochMilli(answerBy).toString());
+  }
+
+  private static String word(Dispute.State state) {
+    return state.name().toLowerCase(Locale.ROOT);
+  }
+
+  /** An event's key may have passed to another workspace since the order was paid. */
+  private @Nullable String workspaceOf(OrderName order) {
+    List<EventArchive.Past> deleted = archive.named(WorkspaceScope.any(), order.event());
+    for (EventArchive.Past event : deleted) {
+      if (event.order(order.reference()) != null) {
+        return event.name().workspace();
+      }
+    }
+    try {
+      return events.find(WorkspaceScope.any(), order.event()).workspace();
+    } catch (ProblemException e) {
+      if (e.problem().status() != 404) {
+        throw e;
+      }
+      return deleted.isEmpty() ? null : deleted.getFirst().name().workspace();
+    }
+  }
+
+  private void forgetOld(String workspace) throws InterruptedException {
+    String oldest = time.instant().minus(KEPT).toString();
+    for (Map.Entry<String, Kept<KeptDispute>> paper : documents.all(workspace).entrySet()) {
+      KeptDispute kept = paper.getValue().record();
+      if (kept.isOver() && kept.openedAt().compareTo(oldest) < 0) {
+        documents.forget(workspace, paper.getKey());
+      }
+    }
+  }
+}

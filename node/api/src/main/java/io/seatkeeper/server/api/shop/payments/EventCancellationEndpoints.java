@@ -1,0 +1,123 @@
+package io.seatkeeper.server.api.shop.payments;
+
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+
+import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.state.EventRevenueView;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.shop.orders.OrderOperations;
+import io.seatkeeper.server.api.inventory.shows.EventCancellationBodies.CallOff;
+import io.seatkeeper.server.api.inventory.shows.EventCancellationBodies.CallOffProgress;
+import io.seatkeeper.server.api.inventory.shows.EventCancellationBodies.CalledOff;
+import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import java.util.List;
+import java.util.Objects;
+
+/** Endpoints that cancel an event, which cancels and refunds all its orders. */
+public final class EventCancellationEndpoints {
+  private static final String PATH = "/v1/events/{event}/calling-off";
+
+  private static final CallOffProgress NOT_CALLED_OFF =
+      new CallOffProgress(null, "", false, 0, 0, 0, 0);
+
+  private final TimeSource time;
+  private final EventDirectory events;
+  private final EventCancellationStore store;
+
+  public EventCancellationEndpoints(
+      EventDirectory events, EventCancellationStore store, TimeSource time) {
+    this.time = time;
+    this.events = events;
+    this.store = store;
+  }
+
+  public List<Route> routes() {
+    return List.of(
+        Route.read(PATH, EVENT, SECRET)
+            .allowing(READER, BOX_OFFICE)
+            .returning(200, CallOffProgress.class)
+            .handle(this::read),
+        Route.put(PATH, EVENT, SECRET)
+            .accepting(CallOff.class)
+            .returning(200, CallOffProgress.class)
+            .handle(this::callOff));
+  }
+
+  private ApiResponse read(Exchange exchange) {
+    EventMetadata event = events.find(exchange);
+    CalledOff said = store.of(event.workspace(), event.key());
+    return said == null ? ApiResponse.json(200, NOT_CALLED_OFF) : progress(event, said);
+  }
+
+  private ApiResponse callOff(Exchange exchange) throws InterruptedException {
+    CallOff body = exchange.body(CallOff.class);
+    EventMetadata event = events.find(exchange);
+    CalledOff said =
+        new CalledOff(
+            time.instant().toString(),
+            Objects.requireNonNullElse(body.note(), ""),
+            !Boolean.FALSE.equals(body.returnMoney()));
+    return progress(event, store.callOff(event.workspace(), event.key(), said));
+  }
+
+  private static ApiResponse progress(EventMetadata event, CalledOff said) {
+    Count count = new Count(event.number());
+    event.shard().read(view -> view.orders(event.number())).forEach(count::add);
+    return ApiResponse.json(200, count.progress(said));
+  }
+
+  /** Counts the orders of a show by how far they are. */
+  private static final class Count {
+    private final int event;
+    private int left;
+    private int cancelled;
+    private int refundDue;
+    private int refunded;
+
+    Count(int event) {
+      this.event = event;
+    }
+
+    void add(OrderView order) {
+      if (OrderOperations.hasPlaces(order, event)) {
+        left++;
+      } else if (order.refundDue() > 0) {
+        refundDue++;
+      } else if (order.state().isBooked()) {
+        refunded += isReturned(order) ? 1 : 0;
+      } else if (order.state() == OrderState.REFUNDED) {
+        refunded++;
+      } else if (order.state() != OrderState.FAILED && order.state() != OrderState.EXPIRED) {
+        cancelled++;
+      }
+    }
+
+    /**
+     * Whether an order that lives on in other shows got its money back for this one. It did not
+     * where its buyer had moved to another date before.
+     */
+    private boolean isReturned(OrderView order) {
+      EventRevenueView money = EventRevenueView.NONE.plus(order, event);
+      long gaveBack = 0;
+      for (OrderLine line : order.corrections().returned()) {
+        gaveBack += line.event() == event ? line.amount() : 0;
+      }
+      return gaveBack > 0 && money.refunded() + money.kept() >= gaveBack;
+    }
+
+    CallOffProgress progress(CalledOff said) {
+      return new CallOffProgress(
+          said.at(), said.note(), said.returnMoney(), left, cancelled, refundDue, refunded);
+    }
+  }
+}

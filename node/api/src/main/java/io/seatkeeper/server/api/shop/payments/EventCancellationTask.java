@@ -1,0 +1,124 @@
+package io.seatkeeper.server.api.shop.payments;
+
+import io.seatkeeper.core.command.ArchiveCommand;
+import io.seatkeeper.core.command.Command.SetSaleState;
+import io.seatkeeper.core.command.GroupState;
+import io.seatkeeper.core.command.OrderCommand;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.SaleState;
+import io.seatkeeper.core.state.Archive;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore.Kept;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
+import io.seatkeeper.server.api.shop.orders.OrderOperations;
+import io.seatkeeper.server.api.inventory.shows.EventCancellationBodies.CalledOff;
+import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
+import io.seatkeeper.server.payment.OrderName;
+import io.seatkeeper.server.scheduling.PeriodicTask;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Cancels and refunds the orders of cancelled events. Runs on each shard's leader until nothing is
+ * left to do. The remaining work follows from the orders' states, so another node can take over at
+ * any time.
+ */
+public final class EventCancellationTask {
+
+  private static final long EVERY_MILLIS = 1000;
+
+  /** Orders cancelled in one go: those who still buy elsewhere are not to wait for them. */
+  private static final int BATCH = 500;
+
+  private final ShardRouter shards;
+  private final EventCancellationStore store;
+  private final AutomaticRefunds refunds;
+
+  /** By event: the archive in which nothing was left to do, which need not be read again. */
+  private final Map<String, Archive> finished = new HashMap<>();
+
+  EventCancellationTask(
+      ShardRouter shards, EventCancellationStore store, AutomaticRefunds refunds) {
+    this.shards = shards;
+    this.store = store;
+    this.refunds = refunds;
+  }
+
+  public ScheduledTask start(Scheduler scheduler) {
+    return PeriodicTask.every(scheduler, EVERY_MILLIS, "call-off-keeper", this::goOn);
+  }
+
+  private void goOn() throws InterruptedException {
+    List<Kept<CalledOff>> shows = store.all();
+    for (Shard shard : shows.isEmpty() ? List.<Shard>of() : shards.ofEvents()) {
+      for (Kept<CalledOff> show : shows) {
+        if (shard.status().leader()) {
+          PeriodicTask.attempt(
+              "call-off-keeper",
+              () -> goOn(shard, WorkspaceScope.of(show.workspace()), show.name(), show.record()));
+        }
+      }
+    }
+  }
+
+  private void goOn(Shard shard, WorkspaceScope scope, String event, CalledOff show)
+      throws InterruptedException {
+    String name = ArchiveCommand.nameOfGroup(EventDirectory.groupOf(event));
+    Archive archive = shard.read(view -> view.indexes().archive(name));
+    if (archive != null && archive.equals(finished.get(event))) {
+      return;
+    }
+    Work work = shard.read(view -> Work.of(view, scope.event(view, event)));
+    if (archive != null && work.closed && work.steps.isEmpty()) {
+      finished.put(event, archive);
+    }
+    if (!work.closed) {
+      var _ = shard.submit(Request.unkeyed(new SetSaleState(work.number, SaleState.CLOSED)));
+    }
+    for (OrderCommand step : work.steps) {
+      var _ = shard.submit(Request.unkeyed(step));
+    }
+    if (show.returnMoney()) {
+      for (String order : work.due) {
+        refunds.issue(new OrderName(event, order));
+      }
+    }
+  }
+
+  /**
+   * What is left to do of a show.
+   *
+   * @param steps what frees the places of its orders
+   * @param due orders whose money is to be returned
+   */
+  private record Work(int number, boolean closed, List<OrderCommand> steps, List<String> due) {
+    static final Work NOTHING = new Work(0, true, List.of(), List.of());
+
+    static Work of(ShardView view, @Nullable EventView event) {
+      if (event == null || view.group(event.group()).state() != GroupState.ACTIVE) {
+        return NOTHING;
+      }
+      int number = event.event();
+      List<OrderView> its = view.orders(number);
+      return new Work(
+          number,
+          event.sale().state() == SaleState.CLOSED,
+          its.stream()
+              .map(order -> OrderOperations.removal(order, number))
+              .filter(Objects::nonNull)
+              .limit(BATCH)
+              .toList(),
+          its.stream().filter(AutomaticRefunds::isReturnable).map(OrderView::reference).toList());
+    }
+  }
+}

@@ -1,0 +1,35 @@
+package io.seatkeeper.server.api.shop.payments;
+
+import java.math.BigInteger;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/** International bank account numbers (ISO 13616). */
+final class Iban {
+  private static final Pattern FORM = Pattern.compile("[A-Z]{2}\\d{2}[A-Z0-9]{11,30}");
+  private static final BigInteger CHECK = BigInteger.valueOf(97);
+
+  private Iban() {}
+
+  /** As computers write it: without spaces, in capital letters. */
+  static String plain(String typed) {
+    return typed.replaceAll("[\\s\\u00a0-]", "").toUpperCase(Locale.ROOT);
+  }
+
+  /** Whether a plain one is right, as far as its check digits tell. */
+  static boolean isRight(String plain) {
+    if (!FORM.matcher(plain).matches()) {
+      return false;
+    }
+    StringBuilder digits = new StringBuilder();
+    for (char sign : (plain.substring(4) + plain.substring(0, 4)).toCharArray()) {
+      digits.append(Character.digit(sign, Character.MAX_RADIX));
+    }
+    return new BigInteger(digits.toString()).mod(CHECK).intValue() == 1;
+  }
+
+  /** In groups of four, for people. */
+  static String grouped(String plain) {
+    return plain.replaceAll("(.{4})(?=.)", "$1 ");
+  }
+}

@@ -1,0 +1,42 @@
+package io.seatkeeper.server.api.shop.payments;
+
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.server.api.shop.payments.DisputeStore.Lost;
+import io.seatkeeper.server.payment.PaymentNews;
+import io.seatkeeper.server.scheduling.PeriodicTask;
+
+/**
+ * Reapplies lost disputes to their orders, because an earlier release stored the disputes but left
+ * the refunds due. Runs when a node becomes the catalogue's leader.
+ */
+public final class LostDisputeBackfill {
+  private static final long EVERY_MILLIS = 5000;
+
+  private final Shard catalogue;
+  private final DisputeStore store;
+  private final PaymentNews news;
+  private boolean done;
+
+  public LostDisputeBackfill(Shard catalogue, DisputeStore store, PaymentNews news) {
+    this.catalogue = catalogue;
+    this.store = store;
+    this.news = news;
+  }
+
+  public ScheduledTask start(Scheduler scheduler) {
+    return PeriodicTask.every(scheduler, EVERY_MILLIS, "lost-disputes", this::look);
+  }
+
+  private void look() throws InterruptedException {
+    if (!catalogue.status().leader()) {
+      done = false;
+    } else if (!done) {
+      for (Lost lost : store.lost()) {
+        news.dispute(lost.order(), lost.dispute());
+      }
+      done = true;
+    }
+  }
+}

@@ -1,0 +1,84 @@
+package io.seatkeeper.server.api.shop.payments;
+
+import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.shop.orders.OrderOperations;
+import io.seatkeeper.server.api.shop.orders.OrderService;
+import io.seatkeeper.server.api.shop.tickets.ResalePolicy;
+import io.seatkeeper.server.payment.OfflinePayment;
+import io.seatkeeper.server.payment.OfflinePayment.Way;
+import io.seatkeeper.server.payment.OrderName;
+import io.seatkeeper.server.payment.PaymentProcessor;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.Problems;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Books orders that are paid later, by bank transfer or at the counter. The payment deadline is
+ * derived from the order's opening time in the log, so every node produces the same payment.
+ */
+final class PayLaterBooker {
+  private final OrderOperations operations;
+  private final PaymentMethods methods;
+  private final PaymentProcessor payments;
+  private final ResalePolicy resale;
+
+  PayLaterBooker(
+      OrderOperations operations,
+      PaymentMethods methods,
+      PaymentProcessor payments,
+      ResalePolicy resale) {
+    this.resale = resale;
+    this.operations = operations;
+    this.methods = methods;
+    this.payments = payments;
+  }
+
+  /**
+   * Books an open order; one that is not open any more stays as it is.
+   *
+   * @throws io.seatkeeper.server.problem.ProblemException when it cannot be paid that way
+   */
+  void book(OrderService.Found found, Way way, RequestKey key) throws InterruptedException {
+    EventMetadata metadata = found.event();
+    OrderView order = found.order();
+    if (order.state() != OrderState.OPEN) {
+      return;
+    }
+    if (order.isFree()) {
+      throw Problem.of(Rejection.PAYMENT_NOT_NEEDED, order.reference()).thrown();
+    }
+    Instant until = methods.until(metadata, way, Instant.ofEpochMilli(order.openedWallMillis()));
+    if (until == null) {
+      throw Problems.invalidValue(
+          "/way",
+          "This payment method is not currently available for this event. Read its payment-ways"
+              + " for the available methods.");
+    }
+    for (String event : metadata.shard().read(view -> eventsWithReturns(view, order))) {
+      until = Collections.min(List.of(until, resale.of(order.workspace(), event).closes()));
+    }
+    String payment = OfflinePayment.until(way, until.toEpochMilli(), order.reference()).reference();
+    // Another request for the order may have been quicker: how it was paid then counts.
+    OrderOperations.tolerating(
+        () -> operations.confirm(found, payment, key), Rejection.PAYMENT_DIFFERS);
+    // The buyer may have begun with a card before.
+    payments.lookAfter(new OrderName(metadata.key(), order.reference()));
+  }
+
+  /** A returned place must be paid before returns close. */
+  private static List<String> eventsWithReturns(ShardView view, OrderView order) {
+    return view.claimedBy(order).stream()
+        .flatMap(offer -> Stream.ofNullable(view.event(offer.ticket().event())))
+        .map(EventView::key)
+        .toList();
+  }
+}

@@ -1,0 +1,148 @@
+package io.seatkeeper.server.api.shop.payments;
+
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.OPTIONAL;
+import static io.seatkeeper.server.route.RouteScope.ORDER;
+import static io.seatkeeper.server.route.RouteTrait.NEEDS_LINK_KEY;
+
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.documents.DocumentEndpoint;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore.Kept;
+import io.seatkeeper.server.api.shop.orders.OrderEndpoints;
+import io.seatkeeper.server.api.shop.orders.OrderService;
+import io.seatkeeper.server.api.shop.payments.PaymentMethodRequests.BankTransfer;
+import io.seatkeeper.server.api.shop.payments.PaymentMethodRequests.Instructions;
+import io.seatkeeper.server.api.shop.payments.PaymentMethodRequests.KeptWays;
+import io.seatkeeper.server.api.shop.payments.PaymentMethodRequests.Ways;
+import io.seatkeeper.server.api.shop.receipts.SellerEndpoints;
+import io.seatkeeper.server.auth.Credential;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.payment.OfflinePayment;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.route.RouteAccess;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** The routes for events' payment methods, and for the instructions of a pending payment. */
+public final class PaymentMethodEndpoints {
+
+  private final TimeSource time;
+  private final OrderService orderService;
+  private final PaymentMethods methods;
+  private final SellerEndpoints sellers;
+  private final Predicate<EventMetadata> asksMail;
+
+  /**
+   * @param asksMail whether an event's page sells only to who says a mail address
+   */
+  public PaymentMethodEndpoints(
+      OrderService orderService,
+      PaymentMethods methods,
+      SellerEndpoints sellers,
+      Predicate<EventMetadata> asksMail,
+      TimeSource time) {
+    this.time = time;
+    this.asksMail = asksMail;
+    this.sellers = sellers;
+    this.orderService = orderService;
+    this.methods = methods;
+  }
+
+  public List<Route> routes() {
+    List<Route> routes =
+        new ArrayList<>(
+            new DocumentEndpoint<>(
+                    orderService.events(),
+                    methods.folder(),
+                    (_, typed) -> checked(typed),
+                    this::shown,
+                    time)
+                .routes("/v1/events/{event}/payment-ways", RouteAccess.OPTIONAL, KeptWays.class));
+    routes.add(
+        Route.read("/v1/events/{event}/orders/{order}/payment", ORDER, OPTIONAL)
+            .allowing(READER, BOX_OFFICE)
+            .with(NEEDS_LINK_KEY)
+            .query("key")
+            .returning(200, Instructions.class)
+            .handle(this::instructions));
+    return routes;
+  }
+
+  /** Only the shop reads all that it told. */
+  private ApiResponse shown(Exchange exchange, EventMetadata metadata, Kept<Ways> kept) {
+    Credential credential = exchange.credentialOrNull();
+    boolean shop =
+        credential != null
+            && credential.secret()
+            && credential.workspace().equals(metadata.workspace());
+    return ApiResponse.json(
+        200,
+        new KeptWays(
+            metadata.key(),
+            kept.revision(),
+            methods.offered(metadata, time.instant()),
+            methods.timeZone(metadata),
+            sellers.of(metadata.workspace()),
+            asksMail.test(metadata),
+            shop ? kept.record() : null));
+  }
+
+  private static Ways checked(Ways wanted) {
+    if (wanted.counter() != null
+        && wanted.counter().hoursBefore() == null
+        && wanted.counter().days() == null) {
+      throw Problems.invalidValue(
+          "/counter", "Specify for how many days, or until when, the places are reserved.");
+    }
+    if (!wanted.hasCard() && wanted.transfer() == null && wanted.counter() == null) {
+      throw Problems.invalidValue("/card", "At least one payment method must be enabled.");
+    }
+    BankTransfer transfer = wanted.transfer();
+    return transfer == null ? wanted : new Ways(wanted.card(), checked(transfer), wanted.counter());
+  }
+
+  private static BankTransfer checked(BankTransfer transfer) {
+    String iban = transfer.iban() == null ? "" : Iban.plain(transfer.iban());
+    boolean other = transfer.account() != null && !transfer.account().isBlank();
+    if (transfer.holder().isBlank()) {
+      throw Problems.invalidValue("/transfer/holder", "Enter the account holder.");
+    }
+    if (iban.isEmpty() && !other) {
+      throw Problems.invalidValue(
+          "/transfer/iban", "Enter the account's IBAN, or other account details.");
+    }
+    if (!iban.isEmpty() && !Iban.isRight(iban)) {
+      throw Problems.invalidValue(
+          "/transfer/iban", "Invalid IBAN. Check for a wrong, missing or extra character.");
+    }
+    return new BankTransfer(
+        transfer.days(),
+        transfer.holder().strip(),
+        iban.isEmpty() ? null : iban,
+        transfer.bic() == null ? null : Iban.plain(transfer.bic()),
+        transfer.account(),
+        transfer.text());
+  }
+
+  private ApiResponse instructions(Exchange exchange) {
+    String reference = OrderEndpoints.reference(exchange);
+    EventMetadata metadata = orderService.events().find(exchange);
+    orderService.permit(metadata, reference, exchange, exchange.query("key"));
+    OrderView order = orderService.find(metadata, reference).order();
+    OfflinePayment payment =
+        order.state() == OrderState.CONFIRMED ? OfflinePayment.later(order) : null;
+    if (payment == null) {
+      throw Problem.of(Rejection.ORDER_STEP_NOT_POSSIBLE, order.state().name()).thrown();
+    }
+    return ApiResponse.json(200, methods.instructions(metadata, order, payment));
+  }
+}

@@ -1,0 +1,216 @@
+package io.seatkeeper.server.api.shop.payments;
+
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
+
+import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.core.order.OrderCorrectionHistory.FurtherPayment;
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
+import io.seatkeeper.server.api.shop.orders.OrderBodies.Order;
+import io.seatkeeper.server.api.shop.orders.OrderOperations;
+import io.seatkeeper.server.api.shop.orders.OrderService;
+import io.seatkeeper.server.api.shop.orders.OrderService.Found;
+import io.seatkeeper.server.api.shop.payments.TillRequests.NewTill;
+import io.seatkeeper.server.api.shop.payments.TillRequests.Till;
+import io.seatkeeper.server.api.shop.payments.TillRequests.TillClosing;
+import io.seatkeeper.server.api.shop.payments.TillRequests.TillPage;
+import io.seatkeeper.server.api.shop.payments.TillRequests.TillPayment;
+import io.seatkeeper.server.api.shop.payments.TillRequests.TillRefund;
+import io.seatkeeper.server.api.shop.payments.TillRequests.Tills;
+import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
+import io.seatkeeper.server.auth.OrderKeys;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.payment.OfflinePayment;
+import io.seatkeeper.server.payment.OfflinePayment.Way;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.Problems;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Endpoints that open a till with a float, record its payments, and close it with the counted cash.
+ */
+public final class TillEndpoints {
+  private static final String PATH = "/v1/tills";
+  private static final int ID = 8;
+  private static final int PAGE = 100;
+  private static final int LARGEST_PAGE = 1000;
+
+  private final OrderService orderService;
+  private final OrderOperations operations;
+  private final TillStore tills;
+
+  public TillEndpoints(OrderService orderService, OrderOperations operations, TillStore tills) {
+    this.operations = operations;
+    this.orderService = orderService;
+    this.tills = tills;
+  }
+
+  public List<Route> routes() {
+    return List.of(
+        Route.read(PATH, WORKSPACE, SECRET)
+            .allowing(READER, BOX_OFFICE)
+            .returning(200, Tills.class)
+            .handle(this::list),
+        page("/v1/open-tills", true),
+        page("/v1/closed-tills", false),
+        Route.post(PATH, WORKSPACE, SECRET)
+            .allowing(BOX_OFFICE)
+            .accepting(NewTill.class)
+            .returning(201, Till.class)
+            .handle(this::open),
+        Route.post(PATH + "/{till}/payments", WORKSPACE, SECRET)
+            .allowing(BOX_OFFICE)
+            .with(RETURNS_TOKEN)
+            .accepting(TillPayment.class)
+            .returning(200, Order.class)
+            .handle(this::pay),
+        Route.post(PATH + "/{till}/refunds", WORKSPACE, SECRET)
+            .allowing(BOX_OFFICE)
+            .with(RETURNS_TOKEN)
+            .accepting(TillRefund.class)
+            .returning(200, Order.class)
+            .handle(this::refund),
+        Route.post(PATH + "/{till}/closing", WORKSPACE, SECRET)
+            .allowing(BOX_OFFICE)
+            .accepting(TillClosing.class)
+            .returning(200, Till.class)
+            .handle(this::close));
+  }
+
+  private Route page(String path, boolean open) {
+    return Route.read(path, WORKSPACE, SECRET)
+        .allowing(READER, BOX_OFFICE)
+        .query("after")
+        .integerQuery("limit")
+        .returning(200, TillPage.class)
+        .handle(exchange -> page(exchange, open));
+  }
+
+  private ApiResponse page(Exchange exchange, boolean open) {
+    String workspace = exchange.credential().workspace();
+    int limit = (int) exchange.query("limit", 1, LARGEST_PAGE, PAGE);
+    TillPage page = tills.page(workspace, open, exchange.query(Route.AFTER), limit);
+    return ApiResponse.json(200, page);
+  }
+
+  private ApiResponse list(Exchange exchange) {
+    return ApiResponse.json(200, new Tills(tills.all(exchange.credential().workspace())));
+  }
+
+  private ApiResponse open(Exchange exchange) throws InterruptedException {
+    NewTill body = exchange.body(NewTill.class);
+    if (body.name().isBlank()) {
+      throw Problems.invalidValue("/name", "Give the till a name.");
+    }
+    if (PriceBodies.digits(body.currency()) < 0) {
+      throw Problems.invalidValue(
+          "/currency", "The currency must be an ISO 4217 code, such as EUR.");
+    }
+    // Who asks again under the same key gets the till that was opened then.
+    long named = exchange.keys().requestKey("tills", null).identityHigh();
+    String digits = "0".repeat(ID) + Long.toString(named >>> 1, Character.MAX_RADIX);
+    String id = digits.substring(digits.length() - ID);
+    return answer(201, tills.open(exchange.credential().workspace(), id, body));
+  }
+
+  private static ApiResponse answer(int status, Till till) {
+    return ApiResponse.json(status, till);
+  }
+
+  private ApiResponse close(Exchange exchange) throws InterruptedException {
+    TillClosing body = exchange.body(TillClosing.class);
+    String workspace = exchange.credential().workspace();
+    return answer(200, tills.close(workspace, exchange.param("till"), body.counted()));
+  }
+
+  private ApiResponse pay(Exchange exchange) throws InterruptedException {
+    TillPayment body = exchange.body(TillPayment.class);
+    String till = exchange.param("till");
+    String reference = OrderKeys.reference(body.order());
+    EventMetadata metadata = event(exchange, body.event(), reference);
+    Found found = orderService.findLatest(metadata, reference);
+    RequestKey key = exchange.keys().commandKey("");
+    if (!OrderOperations.wasApplied(found, key)) {
+      tills.requireOpen(metadata.workspace(), till, found.order().currency());
+      Way way = Objects.requireNonNull(Way.named(body.way()));
+      take(found, new OfflinePayment(way, till, reference), key);
+    }
+    return shown(exchange, metadata, till, reference);
+  }
+
+  private void take(Found found, OfflinePayment wanted, RequestKey key)
+      throws InterruptedException {
+    OrderView order = found.order();
+    if (order.state() == OrderState.OPEN && order.isFree()) {
+      operations.confirm(found, "", key);
+    } else if (order.state() == OrderState.OPEN) {
+      // Unlike a shop, a clerk can still decline the money: an order that has ended is refused.
+      operations.confirm(found, wanted.reference(), null);
+      Found confirmed = orderService.find(found.event(), order.reference());
+      operations.capture(confirmed, wanted.reference(), 0, key);
+    } else if (order.state() == OrderState.CONFIRMED && OfflinePayment.later(order) != null) {
+      tills.collect(order.workspace(), TillTotals.name(order), wanted.about(), wanted.way());
+      operations.capture(found, order.payment(), 0, key);
+    } else if (order.owed() > 0) {
+      String payment = wanted.reference() + "/" + (order.corrections().payments().size() + 1);
+      operations.capture(found, payment, order.owed(), key);
+    } else if (wanted.equals(OfflinePayment.of(order))) {
+      operations.capture(found, order.payment(), 0, key);
+    } else if (!isLastPaidAt(order, wanted)) {
+      throw Problem.of(Rejection.ORDER_STEP_NOT_POSSIBLE, order.state().name()).thrown();
+    }
+  }
+
+  /** Whoever asks again finds the difference paid. */
+  private static boolean isLastPaidAt(OrderView order, OfflinePayment wanted) {
+    List<FurtherPayment> further = order.corrections().payments();
+    return !further.isEmpty() && further.getLast().payment().startsWith(wanted.reference() + "/");
+  }
+
+  private ApiResponse refund(Exchange exchange) throws InterruptedException {
+    TillRefund body = exchange.body(TillRefund.class);
+    String till = exchange.param("till");
+    String reference = OrderKeys.reference(body.order());
+    EventMetadata metadata = event(exchange, body.event(), reference);
+    Found found = orderService.findLatest(metadata, reference);
+    OrderView order = found.order();
+    tills.requireOpen(metadata.workspace(), till, order.currency());
+    String start = body.way() + "/" + till + "/" + reference + "/";
+    boolean done =
+        !order.refunds().isEmpty() && order.refunds().getLast().refund().startsWith(start);
+    if (order.refundDue() == 0 && !done) {
+      throw Problem.of(Rejection.REFUND_NOT_DUE, reference).thrown();
+    }
+    operations.refundAll(
+        found,
+        payment -> start + (order.refunds().size() + order.paymentsDue().indexOf(payment) + 1),
+        exchange.keys()::commandKey);
+    return shown(exchange, metadata, till, reference);
+  }
+
+  private EventMetadata event(Exchange exchange, String key, String reference) {
+    return orderService.event(WorkspaceScope.of(exchange), key, reference);
+  }
+
+  /** The till may have been closed meanwhile: it is counted with this money, too. */
+  private ApiResponse shown(
+      Exchange exchange, EventMetadata metadata, String till, String reference)
+      throws InterruptedException {
+    tills.settle(metadata.workspace(), till);
+    Found found = orderService.find(metadata, reference);
+    return CommandDispatcher.stamped(
+        ApiResponse.json(200, found.document(exchange, true)),
+        found.event().shard().status().token());
+  }
+}

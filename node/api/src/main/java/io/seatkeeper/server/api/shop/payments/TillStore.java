@@ -1,0 +1,303 @@
+package io.seatkeeper.server.api.shop.payments;
+
+import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore.Kept;
+import io.seatkeeper.server.api.inventory.documents.DocumentStores;
+import io.seatkeeper.server.api.inventory.index.OrderIndex;
+import io.seatkeeper.server.api.shop.orders.PaymentMethodName;
+import io.seatkeeper.server.api.shop.payments.TillRequests.Collected;
+import io.seatkeeper.server.api.shop.payments.TillRequests.KeptTill;
+import io.seatkeeper.server.api.shop.payments.TillRequests.NewTill;
+import io.seatkeeper.server.api.shop.payments.TillRequests.Till;
+import io.seatkeeper.server.api.shop.payments.TillRequests.TillPage;
+import io.seatkeeper.server.api.shop.payments.TillRequests.TillSums;
+import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.OnGoLive;
+import io.seatkeeper.server.payment.OfflinePayment.Way;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.ProblemException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Stores the tills of workspaces, from opening to cashing up. */
+public final class TillStore {
+
+  public static final DocumentKind<KeptTill> TILLS =
+      new DocumentKind<>(
+          "till/",
+          KeptTill.class,
+          KeptTill.NONE,
+          new DocumentOwner.Workspace(),
+          OnGoLive.SKIP_TILLS,
+          OnRestore.KEEP_LATEST,
+          Archiving.NEVER,
+          QuotaClass.NORMAL);
+
+  public static final DocumentKind<Collected> COLLECTED =
+      new DocumentKind<>(
+          "collected/",
+          Collected.class,
+          Collected.NONE,
+          new DocumentOwner.Workspace(),
+          OnGoLive.SKIP_TILLS,
+          OnRestore.KEEP_LATEST,
+          Archiving.NEVER,
+          QuotaClass.NORMAL);
+
+  private static final Duration CATCH_UP = Duration.ofSeconds(5);
+
+  private final TimeSource time;
+  private final ShardRouter shards;
+  private final DocumentStore<KeptTill> tills;
+  private final DocumentStore<Collected> collected;
+  private final TillTotals totals;
+  private final TillIndex index;
+
+  TillStore(ShardRouter shards, OrderIndex orderIndex, DocumentStores stores, TimeSource time) {
+    this.time = time;
+    this.shards = shards;
+    this.tills = stores.of(TILLS);
+    this.collected = stores.of(COLLECTED);
+    this.totals = new TillTotals(orderIndex, collected);
+    this.index = new TillIndex(orderIndex, tills);
+  }
+
+  /** All tills, the latest first. */
+  List<Till> all(String workspace) {
+    return tills.all(workspace).values().stream()
+        .map(this::document)
+        .sorted(Comparator.comparing(Till::openedAt).reversed())
+        .toList();
+  }
+
+  /** See {@link TillIndex#page}. */
+  TillPage page(String workspace, boolean open, @Nullable String after, int limit) {
+    List<String> ids = index.page(workspace, open, after, limit + 1);
+    List<Till> items = documents(workspace, ids.stream().limit(limit).toList());
+    String next =
+        ids.size() > limit
+            ? TillIndex.position(items.getLast().openedAt(), items.getLast().till())
+            : null;
+    return new TillPage(items, next);
+  }
+
+  /** The tills that were open at some time between two others, the earliest first. */
+  public List<Till> openBetween(String workspace, Instant from, Instant until) {
+    return documents(workspace, index.openBetween(workspace, from, until));
+  }
+
+  private List<Till> documents(String workspace, List<String> ids) {
+    return ids.stream().map(id -> document(tills.of(workspace, id))).toList();
+  }
+
+  /**
+   * How an order's own payment came, in a word of the API: also where it was paid later, at a till.
+   */
+  public String paidBy(OrderView order) {
+    Collected collection = totals.collectionOf(order);
+    return collection == null ? PaymentMethodName.of(order) : collection.way();
+  }
+
+  private Till document(Kept<KeptTill> kept) {
+    TillSums settled = kept.record().sums();
+    return document(
+        kept.name(),
+        kept.record(),
+        settled == null ? totals.of(kept.workspace(), kept.name()) : settled);
+  }
+
+  private static Till document(String id, KeptTill till, TillSums sums) {
+    long expected = till.change() + sums.cash() - sums.cashReturned();
+    boolean closed = till.closedAt() != null;
+    return new Till(
+        id,
+        till.name(),
+        till.currency(),
+        PriceBodies.digits(till.currency()),
+        till.openedAt(),
+        till.closedAt(),
+        till.change(),
+        sums,
+        expected,
+        closed ? till.counted() : null,
+        closed ? till.counted() - expected : null);
+  }
+
+  /** Opens a till; who asks again under the same id gets the same. */
+  Till open(String workspace, String id, NewTill wanted) throws InterruptedException {
+    KeptTill till =
+        new KeptTill(wanted.name(), wanted.currency(), wanted.change(), now(), null, 0, null);
+    try {
+      tills.store(workspace, id, 0, till);
+    } catch (ProblemException refused) {
+      if (!refused.problem().is(Rejection.PAPER_CHANGED)) {
+        throw refused;
+      }
+      till = tills.of(workspace, id).record();
+    }
+    return document(id, till, Objects.requireNonNullElse(till.sums(), TillSums.NONE));
+  }
+
+  private String now() {
+    return time.instant().truncatedTo(ChronoUnit.SECONDS).toString();
+  }
+
+  /**
+   * A till that can take money of a currency.
+   *
+   * @throws ProblemException when there is none
+   */
+  void requireOpen(String workspace, String id, String currency) {
+    Kept<KeptTill> kept = tills.of(workspace, id);
+    if (kept.revision() == 0) {
+      throw unknown(id);
+    }
+    if (kept.record().closedAt() != null) {
+      throw Problem.of(
+              ProblemCode.TILL_CLOSED,
+              "The till " + kept.record().name() + " was closed. Open another one.")
+          .thrown();
+    }
+    if (!currency.isEmpty() && !currency.equals(kept.record().currency())) {
+      throw Problem.of(
+              ProblemCode.VALUE_INVALID,
+              "The till takes "
+                  + kept.record().currency()
+                  + ", but the order is in "
+                  + currency
+                  + ". Open a till in that currency.")
+          .thrown();
+    }
+  }
+
+  private static RuntimeException unknown(String id) {
+    return Problem.of(ProblemCode.TILL_UNKNOWN, "There is no till " + id + ".").thrown();
+  }
+
+  /**
+   * Notes at which till an order from elsewhere is paid, before it is: so two tills cannot both
+   * count its money.
+   *
+   * @param order the order's place among the workspace's
+   */
+  void collect(String workspace, String order, String till, Way way) throws InterruptedException {
+    Collected wanted = new Collected(till, way.word());
+    try {
+      collected.store(workspace, order, 0, wanted);
+    } catch (ProblemException refused) {
+      if (!refused.problem().is(Rejection.PAPER_CHANGED)) {
+        throw refused;
+      }
+      Kept<Collected> first = collected.of(workspace, order);
+      if (!first.record().till().equals(till)) {
+        throw Problem.of(
+                ProblemCode.PAYMENT_ELSEWHERE,
+                "This order is being paid at the till "
+                    + tills.of(workspace, first.record().till()).record().name()
+                    + ". Do not take payment for it here.")
+            .thrown();
+      }
+      collected.store(workspace, order, first.revision(), wanted);
+    }
+  }
+
+  /**
+   * Closes a till with what was counted in it; one that is closed stays as it is.
+   *
+   * @throws ProblemException when there is none
+   */
+  Till close(String workspace, String id, long counted) throws InterruptedException {
+    Kept<KeptTill> kept = tills.of(workspace, id);
+    if (kept.revision() == 0) {
+      throw unknown(id);
+    }
+    KeptTill till = kept.record();
+    if (till.closedAt() == null) {
+      KeptTill closed =
+          new KeptTill(
+              till.name(), till.currency(), till.change(), till.openedAt(), now(), counted, null);
+      tills.store(workspace, id, kept.revision(), closed);
+    }
+    if (till.sums() == null) {
+      settle(workspace, id);
+    }
+    return document(tills.of(workspace, id));
+  }
+
+  /**
+   * Writes down the sums of a closed till. Whoever took money while it was closed does so again, so
+   * that nothing is left out.
+   */
+  void settle(String workspace, String id) throws InterruptedException {
+    KeptTill till = tills.of(workspace, id).record();
+    if (till.closedAt() == null) {
+      return;
+    }
+    CommandDispatcher.catchUp(shards.ofEvents(), CATCH_UP);
+    TillSums sums = totals.of(workspace, id);
+    tills.store(
+        workspace,
+        id,
+        PaperCommand.ANY_REVISION,
+        new KeptTill(
+            till.name(),
+            till.currency(),
+            till.change(),
+            till.openedAt(),
+            till.closedAt(),
+            till.counted(),
+            sums));
+  }
+
+  /**
+   * Refuses to delete an event with whose orders an open till is counted.
+   *
+   * @throws ProblemException when there is one
+   */
+  public void requireClosed(EventMetadata metadata) {
+    for (String till : totals.of(metadata).keySet()) {
+      Kept<KeptTill> kept = tills.of(metadata.workspace(), till);
+      if (kept.revision() != 0 && kept.record().closedAt() == null) {
+        throw Problem.of(
+                ProblemCode.TILL_OPEN,
+                "The till "
+                    + kept.record().name()
+                    + " holds money from this event. Count and close it first.")
+            .thrown();
+      }
+    }
+  }
+
+  /** Forgets where the orders of an event were paid that is forgotten, and counted before. */
+  public void removeCollectedOrders(EventMetadata metadata) throws InterruptedException {
+    for (String order : collected.names(metadata.workspace(), metadata.group() + ".")) {
+      if (metadata.shard().read(view -> !hasOrder(view, metadata.workspace(), order))) {
+        collected.forget(metadata.workspace(), order);
+      }
+    }
+  }
+
+  private static boolean hasOrder(ShardView view, String workspace, String name) {
+    OrderView order = view.indexes().order(TillTotals.key(name));
+    return order != null && order.workspace().equals(workspace);
+  }
+}

@@ -1,0 +1,14 @@
+package io.seatkeeper.server.api.shop.payments;
+
+import io.seatkeeper.server.payment.OfflinePayment.Way;
+import org.jspecify.annotations.Nullable;
+
+/** The till and the payment method of a payment or refund. */
+public record TillTransaction(Way way, String till) {
+  /** What the reference of a payment or refund says; null when it names no till. */
+  public static @Nullable TillTransaction of(String reference) {
+    String[] parts = reference.split("/", 3);
+    Way way = parts.length == 3 ? Way.named(parts[0]) : null;
+    return way == null || way.isLater() ? null : new TillTransaction(way, parts[1]);
+  }
+}

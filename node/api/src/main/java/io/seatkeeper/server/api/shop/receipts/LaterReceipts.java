@@ -1,0 +1,86 @@
+package io.seatkeeper.server.api.shop.receipts;
+
+import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
+import io.seatkeeper.server.api.inventory.shows.SellerRequests.Seller;
+import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.ReceiptSeller;
+import io.seatkeeper.server.ticketing.receipt.TaxHistory;
+import io.seatkeeper.server.ticketing.receipt.TaxHistory.TaxVersion;
+import io.seatkeeper.server.ticketing.receipt.WordingHistory;
+import io.seatkeeper.server.ticketing.receipt.WordingHistory.EventWording;
+import io.seatkeeper.server.ticketing.receipt.WordingHistory.WordingVersion;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Keeps the receipts that were issued after a restore point as they were, although the restore
+ * takes their taxes, wording and seller back.
+ *
+ * @param restored the catalogue at the restore point
+ * @param later the catalogue at the end of the backup
+ */
+public record LaterReceipts(ShardView restored, ShardView later) {
+  /**
+   * The documents for one event.
+   *
+   * @param event at the end of the backup
+   * @param number its number in the restored cluster
+   * @param lastIssuedMillis no receipt of the event is later
+   */
+  public List<StorePaper> ofEvent(EventView event, int number, long lastIssuedMillis) {
+    String workspace = event.workspace();
+    List<StorePaper> documents = new ArrayList<>();
+    Show show =
+        DocumentStore.read(
+            later, workspace, EventDetailsStore.KIND.prefix() + event.key(), Show.class);
+    EventWording wording =
+        ReceiptWordingArchive.wording(
+            ReceiptWordingArchive.Named.of(event), Objects.requireNonNullElse(show, Show.NONE));
+    documents.add(
+        wording(
+            workspace,
+            Integer.toString(event.event()),
+            Integer.toString(number),
+            new WordingVersion(lastIssuedMillis, wording, null)));
+    TaxHistory taxes =
+        DocumentStore.read(
+            later, workspace, TaxStore.KIND.prefix() + event.event(), TaxHistory.class);
+    if (taxes != null) {
+      String name = TaxStore.KIND.prefix() + number;
+      TaxHistory before = DocumentStore.read(restored, workspace, name, TaxHistory.class);
+      TaxVersion current = before == null ? null : before.latest();
+      TaxVersion abandoned = taxes.latest();
+      if (current != null && abandoned != null && !current.taxes().equals(abandoned.taxes())) {
+        long since = Math.max(lastIssuedMillis, abandoned.sinceWallMillis()) + 1;
+        taxes = taxes.with(since, current.taxes());
+      }
+      documents.add(DocumentStore.replace(workspace, name, TaxHistory.class, taxes));
+    }
+    return documents;
+  }
+
+  /** The document for the seller of a workspace's receipts up to a time. */
+  public StorePaper ofSeller(String workspace, long lastIssuedMillis) {
+    Seller seller = DocumentStore.read(later, workspace, SellerEndpoints.DOCUMENT, Seller.class);
+    ReceiptSeller wording =
+        ReceiptWordingArchive.wording(Objects.requireNonNullElse(seller, Seller.NONE));
+    String name = ReceiptWordingArchive.SELLER;
+    return wording(workspace, name, name, new WordingVersion(lastIssuedMillis, null, wording));
+  }
+
+  private StorePaper wording(String workspace, String from, String to, WordingVersion last) {
+    String folder = ReceiptWordingArchive.KIND.prefix();
+    WordingHistory history =
+        DocumentStore.read(later, workspace, folder + from, WordingHistory.class);
+    return DocumentStore.replace(
+        workspace,
+        folder + to,
+        WordingHistory.class,
+        Objects.requireNonNullElse(history, WordingHistory.NONE).with(last));
+  }
+}

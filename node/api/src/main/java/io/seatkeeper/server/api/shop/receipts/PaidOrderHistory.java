@@ -1,0 +1,163 @@
+package io.seatkeeper.server.api.shop.receipts;
+
+import io.seatkeeper.core.command.OrderCommand.TicketAction;
+import io.seatkeeper.core.outcome.Change.ObjectChanged;
+import io.seatkeeper.core.outcome.Change.OrderChanged;
+import io.seatkeeper.core.outcome.Change.Reason;
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.replication.AuditReader.About;
+import io.seatkeeper.replication.AuditReader.AuditPage;
+import io.seatkeeper.replication.AuditReader.AuditQuery;
+import io.seatkeeper.replication.AuditReader.AuditRecord;
+import io.seatkeeper.replication.AuditReader.Direction;
+import io.seatkeeper.server.api.inventory.context.EventAuditLog;
+import io.seatkeeper.server.api.inventory.quarantine.LaterSales;
+import io.seatkeeper.server.api.inventory.quarantine.Restores;
+import io.seatkeeper.server.ticketing.receipt.OrderRevision;
+import io.seatkeeper.server.ticketing.receipt.OrderRevision.Taken;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * The revisions of orders since they were paid. Most orders are unchanged and need no lookup; for
+ * the rest, their events' audit logs are read. Not for event loops.
+ *
+ * @param booked the states in which an order has its places: when it comes into one of them, its
+ *     past begins
+ */
+public record PaidOrderHistory(EventAuditLog trail, LaterSales laterSales, Set<OrderState> booked) {
+  public PaidOrderHistory(EventAuditLog auditLog, Restores restores, OrderState... booked) {
+    this(auditLog, restores.laterSales(), Set.of(booked));
+  }
+
+  /**
+   * By time first, because log indexes start over when a group moves. Within an entry, an order
+   * follows its places.
+   */
+  private static final Comparator<AuditRecord> IN_TURN =
+      Comparator.comparingLong(AuditRecord::wallMillis)
+          .thenComparingLong(AuditRecord::index)
+          .thenComparing(record -> record.change() instanceof OrderChanged);
+
+  /** How an order stood, the first time first; none when it was never paid for what it had. */
+  public List<OrderRevision> of(OrderView order) {
+    if (isAsPaid(order)) {
+      return List.of(asPaid(order));
+    }
+    List<AuditRecord> records = new ArrayList<>();
+    for (int event : order.events()) {
+      read(event, new About.OneOrder(order.reference()), records::add);
+    }
+    return turns(order, records);
+  }
+
+  /** The same of many orders: each trail is read once. By reference. */
+  public Map<String, List<OrderRevision>> of(List<OrderView> orders) {
+    Map<String, List<AuditRecord>> records = new HashMap<>();
+    Set<Integer> events = new TreeSet<>();
+    Set<String> corrected = new TreeSet<>();
+    for (OrderView order : orders) {
+      if (!isAsPaid(order)) {
+        records.put(order.reference(), new ArrayList<>());
+        events.addAll(order.events());
+      }
+      if (order.isCorrected()) {
+        corrected.add(order.reference());
+      }
+    }
+    for (int event : events) {
+      read(
+          event,
+          new About.Everything(),
+          record -> {
+            String reference = reference(record, corrected);
+            List<AuditRecord> its = reference.isEmpty() ? null : records.get(reference);
+            if (its != null) {
+              its.add(record);
+            }
+          });
+    }
+    Map<String, List<OrderRevision>> turns = new HashMap<>();
+    for (OrderView order : orders) {
+      List<AuditRecord> its = records.get(order.reference());
+      turns.put(order.reference(), its == null ? List.of(asPaid(order)) : turns(order, its));
+    }
+    return turns;
+  }
+
+  private static boolean isAsPaid(OrderView order) {
+    return order.state() == OrderState.CAPTURED && order.ledger().isEmpty();
+  }
+
+  private static OrderRevision asPaid(OrderView order) {
+    return new OrderRevision(order.changedWallMillis(), true, order.total(), 0, List.of());
+  }
+
+  /** The order that a record matters to; empty for none. */
+  private static String reference(AuditRecord record, Set<String> corrected) {
+    return switch (record.change()) {
+      case OrderChanged order -> order.order();
+      case ObjectChanged object when corrected.contains(object.order()) -> object.order();
+      default -> "";
+    };
+  }
+
+  /** Takes records one by one. */
+  private interface Taker {
+    void take(AuditRecord record);
+  }
+
+  private void read(int event, About about, Taker taker) {
+    AuditQuery query =
+        new AuditQuery(event, Direction.OLDEST_FIRST, 0, 0, about, AuditQuery.LARGEST_LIMIT);
+    while (true) {
+      AuditPage page = trail.read(query);
+      page.records().forEach(taker::take);
+      if (page.next() == 0) {
+        return;
+      }
+      query = query.next(page);
+    }
+  }
+
+  private List<OrderRevision> turns(OrderView order, List<AuditRecord> records) {
+    if (order.events().size() > 1) {
+      records.sort(IN_TURN);
+    }
+    List<OrderRevision> turns = new ArrayList<>();
+    List<Taken> taken = new ArrayList<>();
+    int returned = 0;
+    for (AuditRecord record : laterSales.withHistory(order, records)) {
+      // The trail may know more by now than the order that was read.
+      if (record.wallMillis() > order.changedWallMillis()) {
+        break;
+      }
+      if (record.change() instanceof ObjectChanged object) {
+        returned += object.reason() == Reason.RELEASED ? 1 : 0;
+        if (object.reason() == Reason.BOOKED) {
+          taken.add(new Taken(object.event(), object.object(), object.quantity()));
+        }
+      } else if (record.change() instanceof OrderChanged turned) {
+        // A reservation that lost all that cost something counts from when it became free.
+        boolean unpaid = turned.state() == OrderState.CONFIRMED && turned.total() > 0;
+        boolean has = booked.contains(turned.state()) && !unpaid;
+        if (turned.action() == TicketAction.RESELL) {
+          // Its place was released when the ticket was offered.
+          turns.add(new OrderRevision(record.wallMillis(), has, turned.total(), 1, List.of()));
+        } else if (turned.action() == TicketAction.NONE && (has || !turns.isEmpty())) {
+          turns.add(new OrderRevision(record.wallMillis(), has, turned.total(), returned, taken));
+        }
+        returned = 0;
+        taken.clear();
+      }
+    }
+    // A trail of another machine may begin later than the order.
+    return turns.isEmpty() && order.isPaid() ? List.of(asPaid(order)) : turns;
+  }
+}

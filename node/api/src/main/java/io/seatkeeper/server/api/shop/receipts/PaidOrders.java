@@ -1,0 +1,219 @@
+package io.seatkeeper.server.api.shop.receipts;
+
+import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.server.api.inventory.context.EventArchive;
+import io.seatkeeper.server.api.inventory.context.EventAuditLog;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
+import io.seatkeeper.server.api.inventory.index.OrderIndex;
+import io.seatkeeper.server.api.shop.orders.OrderBodies.Line;
+import io.seatkeeper.server.api.shop.orders.OrderMapper;
+import io.seatkeeper.server.api.inventory.quarantine.Restores;
+import io.seatkeeper.server.api.shop.receipts.ReceiptRows.Source;
+import io.seatkeeper.server.api.shop.receipts.SalesPeriods.Period;
+import io.seatkeeper.server.auth.Credential;
+import io.seatkeeper.server.ticketing.receipt.OrderRevision;
+import io.seatkeeper.server.ticketing.receipt.ReceiptAmounts;
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the orders needed for bookkeeping, including those of deleted events. Not for event loops.
+ */
+public final class PaidOrders {
+  private final EventArchive archive;
+  private final ShardRouter shards;
+  private final EventDirectory events;
+  private final ReceiptService service;
+  private final SalesPeriods periods;
+
+  /** Tickets that cost nothing count from when they are booked. */
+  private final PaidOrderHistory free;
+
+  PaidOrders(
+      ShardRouter shards,
+      OrderIndex orderIndex,
+      EventDirectory events,
+      EventArchive archive,
+      EventAuditLog auditLog,
+      Restores restores,
+      ReceiptService service) {
+    this.archive = archive;
+    this.shards = shards;
+    this.events = events;
+    this.service = service;
+    this.periods = new SalesPeriods(shards, orderIndex);
+    this.free = new PaidOrderHistory(auditLog, restores, OrderState.CONFIRMED, OrderState.CAPTURED);
+  }
+
+  /**
+   * An order with all that it ever cost.
+   *
+   * @param changes what its receipts are made of, the first one first
+   * @param shows finds its events by their numbers
+   * @param lines words its lines
+   */
+  public record Account(
+      OrderView order,
+      List<ReceiptAmounts> changes,
+      IntFunction<ReceiptEventDetails> shows,
+      Function<OrderLine, Line> lines) {}
+
+  /**
+   * Tells of each order that has or had tickets of an event.
+   *
+   * @param listener is found by the event's number
+   */
+  public void tellOfEvent(String key, Credential asking, IntFunction<Consumer<Account>> listener) {
+    Source source = ofEvent(key, asking).getFirst();
+    tell(asking.workspace(), source, _ -> true, listener.apply(source.event()));
+  }
+
+  /**
+   * Tells of each order of a workspace that gained or lost tickets on some days, once. Orders of
+   * nearby days may be among them.
+   */
+  public void tellOfDays(
+      String workspace, LocalDate from, LocalDate until, Consumer<Account> listener) {
+    Period period = Period.around(from, until);
+    for (Source source : ofPeriod(workspace, period)) {
+      tell(
+          workspace,
+          source,
+          order -> order.event() == source.event() && period.overlaps(order),
+          listener);
+    }
+  }
+
+  private List<Source> ofPeriod(String workspace, Period period) {
+    return periods.events(workspace, period).stream()
+        .flatMap(event -> Stream.ofNullable(source(event)))
+        .toList();
+  }
+
+  private @Nullable Source source(int event) {
+    Shard home = shards.having(event);
+    if (home != null) {
+      return source(home, event);
+    }
+    EventArchive.Past past = archive.purged(event);
+    return past == null ? null : source(past);
+  }
+
+  private static Source source(Shard shard, int event) {
+    return new Source(
+        event, shard, Set.of(), () -> shard.read(view -> view.orders(event)).stream());
+  }
+
+  private Source source(EventArchive.Past past) {
+    return new Source(
+        past.name().number(), null, Set.of(), () -> past.orders().map(archive::latest));
+  }
+
+  private void tell(
+      String workspace, Source source, Predicate<OrderView> wanted, Consumer<Account> listener) {
+    Map<Boolean, List<OrderView>> byPrice =
+        source
+            .orders()
+            .get()
+            .filter(wanted.and(PaidOrders::mayHaveCounted))
+            .collect(Collectors.partitioningBy(OrderView::isFree));
+    ReceiptBuilder builder = service.maker(workspace, source.home());
+    OrderMapper mapper = new OrderMapper(archive, source.home());
+    IntFunction<ReceiptEventDetails> shows = builder::facts;
+    byPrice.forEach(
+        (isFree, orders) -> {
+          Map<String, List<OrderRevision>> turns = (isFree ? free : service.trail()).of(orders);
+          for (OrderView order : orders) {
+            List<OrderRevision> its = turns.getOrDefault(order.reference(), List.of());
+            if (!its.isEmpty()) {
+              listener.accept(
+                  new Account(
+                      order,
+                      builder.changes(order, its),
+                      shows,
+                      line -> mapper.lines(List.of(line)).getFirst()));
+            }
+          }
+        });
+  }
+
+  static boolean mayHaveCounted(OrderView order) {
+    return order.isTaken()
+        || (order.isFree() && (order.state().isBooked() || order.state() == OrderState.CANCELLED));
+  }
+
+  List<Source> ofEvent(String key, Credential asking) {
+    EventMetadata living = events.findOrNull(WorkspaceScope.of(asking), key);
+    Shard home = living == null ? null : living.shard();
+    return archive.read(
+        key,
+        asking,
+        (event, orders) -> {
+          List<OrderView> its = orders.get().toList();
+          Set<Integer> dates = new HashSet<>();
+          its.stream().filter(OrderView::isTaken).forEach(order -> dates.addAll(order.events()));
+          return List.of(new Source(event.event(), home, dates, its::stream));
+        });
+  }
+
+  List<Source> ofAll(String workspace) {
+    List<Source> all = new ArrayList<>();
+    Set<Integer> listed = new HashSet<>();
+    for (EventArchive.Past event : archive.of(workspace)) {
+      listed.add(event.name().number());
+      all.add(source(event));
+    }
+    for (Shard shard : shards.ofEvents()) {
+      Set<String> left = shards.groupsThatLeft(shard);
+      for (int event : shard.read(view -> eventsHere(view, workspace, left))) {
+        if (listed.add(event)) {
+          all.add(source(shard, event));
+        }
+      }
+    }
+    return all;
+  }
+
+  private static List<Integer> eventsHere(ShardView view, String workspace, Set<String> left) {
+    return view.events(workspace).stream()
+        .filter(event -> !left.contains(event.group()))
+        .map(EventView::event)
+        .toList();
+  }
+
+  /**
+   * All events, because their tax rates are a table's columns. Only those that can have receipts in
+   * the month have orders.
+   */
+  List<Source> ofMonth(String workspace, YearMonth month) {
+    Period period = Period.around(month.atDay(1), month.atEndOfMonth());
+    Set<Integer> active = Set.copyOf(periods.events(workspace, period));
+    return ofAll(workspace).stream()
+        .map(
+            source ->
+                active.contains(source.event())
+                    ? source
+                    : new Source(source.event(), source.home(), Set.of(), Stream::empty))
+        .toList();
+  }
+}

@@ -1,0 +1,172 @@
+package io.seatkeeper.server.api.shop.receipts;
+
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.server.api.inventory.context.EventArchive;
+import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore;
+import io.seatkeeper.server.api.inventory.documents.DocumentStores;
+import io.seatkeeper.server.api.inventory.salesrules.CheckoutBodies;
+import io.seatkeeper.server.api.inventory.salesrules.CheckoutBodies.CheckoutSettings;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.OnGoLive;
+import io.seatkeeper.server.problem.ProblemException;
+import java.util.Comparator;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
+
+/**
+ * Receipt numbers: the event's key in upper case and a sequence number, {@code GALA-2027-000123}.
+ * Keys are lower case, so no two events share a prefix; an event that reuses a deleted event's key
+ * gets a suffix: {@code GALA-2027/2-000001}. A restore begins a new series: {@code
+ * GALA-2027/R3FA91C-000001}. The engine assigns sequence numbers without gaps. Orders paid before
+ * feature version 10 have none, and use their reference instead.
+ *
+ * <p>An event can have short numbers instead, {@code E12/0123}. Its prefix is counted in the
+ * workspace, and stored before a receipt first shows it.
+ */
+public final class ReceiptNumbers {
+
+  public static final DocumentKind<Series> SERIES =
+      new DocumentKind<>(
+          "series/",
+          Series.class,
+          new Series(0),
+          new DocumentOwner.EventNumber(),
+          OnGoLive.SKIP_SALES,
+          OnRestore.CUSTOM,
+          Archiving.NEVER,
+          QuotaClass.NORMAL);
+
+  public static final DocumentKind<Series> PREFIXES =
+      new DocumentKind<>(
+          "prefix/",
+          Series.class,
+          new Series(0),
+          new DocumentOwner.Workspace(),
+          OnGoLive.SKIP_SALES,
+          OnRestore.KEEP_LATEST,
+          Archiving.NEVER,
+          QuotaClass.NORMAL);
+
+  private final EventArchive archive;
+  private final DocumentStore<Series> pinned;
+  private final DocumentStore<Series> prefixes;
+  private final DocumentStore<CheckoutSettings> settings;
+  private final Map<Integer, String> beginnings = new ConcurrentHashMap<>();
+
+  /** Which of the events with one key an event is, from 1. */
+  @io.avaje.jsonb.Json
+  record Series(int series) {}
+
+  ReceiptNumbers(EventArchive archive, DocumentStores stores) {
+    this.archive = archive;
+    this.pinned = stores.of(SERIES);
+    this.prefixes = stores.of(PREFIXES);
+    this.settings = stores.of(CheckoutBodies.SETTINGS);
+  }
+
+  /**
+   * The number of an order's first receipt.
+   *
+   * @param event the key of its first event
+   */
+  String of(OrderView order, String event) {
+    String beginning = beginnings.get(order.event());
+    if (beginning == null) {
+      int series = series(order.workspace(), order.event(), event);
+      String name = event + "." + series;
+      beginning =
+          prefixes.of(order.workspace(), name).revision() != 0 || isShort(order, event)
+              ? "E" + prefix(order.workspace(), name) + "/"
+              : event.toUpperCase(Locale.ROOT) + (series == 1 ? "" : "/" + series);
+      beginnings.put(order.event(), beginning);
+    }
+    int restored = order.marks().receiptSeries();
+    if (beginning.endsWith("/")) {
+      return beginning
+          + (restored == 0 ? "" : "R%06X/".formatted(restored))
+          + "%04d".formatted(order.receipt());
+    }
+    return beginning
+        + (restored == 0 ? "" : "/R%06X".formatted(restored))
+        + "-"
+        + (order.receipt() == 0 ? order.reference() : "%06d".formatted(order.receipt()));
+  }
+
+  private boolean isShort(OrderView order, String event) {
+    boolean living = archive.living(null, order.event(), EventView::key) != null;
+    CheckoutSettings its =
+        living
+            ? settings.of(order.workspace(), event).record()
+            : settings.ofDeleted(order.workspace(), order.event());
+    return Boolean.TRUE.equals(its.shortReceiptNumbers());
+  }
+
+  private int prefix(String workspace, String name) {
+    int known = prefixes.of(workspace, name).record().series;
+    if (known > 0) {
+      return known;
+    }
+    Series next = change(prefixes, workspace, "last", last -> new Series(last.series + 1));
+    return change(prefixes, workspace, name, was -> was.series > 0 ? was : next).series;
+  }
+
+  private static Series change(
+      DocumentStore<Series> store, String workspace, String name, UnaryOperator<Series> change) {
+    try {
+      return store.change(workspace, name, change).record();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("interrupted while storing a receipt series", e);
+    }
+  }
+
+  /**
+   * Deleted events that sold nothing are forgotten without a trace, so counting them again would
+   * give another number. It is stored before a receipt first shows it.
+   */
+  private int series(String workspace, int number, String key) {
+    int series = stored(workspace, number);
+    if (series > 0) {
+      return series;
+    }
+    series = 1;
+    Comparator<Integer> byCreation = archive.byCreation();
+    for (EventArchive.Past earlier : archive.named(WorkspaceScope.any(), key).reversed()) {
+      if (byCreation.compare(earlier.name().number(), number) < 0) {
+        series = Math.max(series, stored(earlier.name().workspace(), earlier.name().number())) + 1;
+      }
+    }
+    return series == 1 ? 1 : pin(workspace, number, new Series(series));
+  }
+
+  private int stored(String workspace, int number) {
+    return pinned.of(workspace, Integer.toString(number)).record().series;
+  }
+
+  private int pin(String workspace, int number, Series series) {
+    try {
+      return change(
+              pinned, workspace, Integer.toString(number), was -> was.series > 0 ? was : series)
+          .series;
+    } catch (ProblemException e) {
+      if (!e.problem().is(Rejection.BEHAVIOUR_TOO_OLD)) {
+        throw e;
+      }
+      return series.series;
+    }
+  }
+
+  /** The number of a correction. */
+  static String correction(String first, int count) {
+    return first + "-" + count;
+  }
+}

@@ -1,0 +1,75 @@
+package io.seatkeeper.server.api.shop.receipts;
+
+import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
+import io.seatkeeper.server.api.shop.orders.OrderService;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
+import io.seatkeeper.server.api.inventory.shows.SellerRequests;
+import io.seatkeeper.server.api.inventory.wiring.ApiContext;
+import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
+import io.seatkeeper.server.ticketing.page.PageTexts;
+
+/** Receipts, taxes and the seller's details. */
+public final class ReceiptsFeature extends ApiFeature {
+  private final TaxStore taxes;
+  private final SellerEndpoints sellers;
+  private final ReceiptService receipts;
+  private final PaidOrders paidOrders;
+  private final ReceiptWordingArchive wordingArchive;
+
+  public ReceiptsFeature(
+      ApiContext context,
+      EventDetailsStore eventDetails,
+      PageTexts texts,
+      OrderService orders,
+      BuyerRetentionPolicy retention) {
+    taxes = new TaxStore(context.stores().of(TaxStore.KIND), context.time());
+    sellers = new SellerEndpoints(context.stores().of(SellerRequests.SELLER));
+    wordingArchive =
+        new ReceiptWordingArchive(
+            context.shards(), context.archive(), context.stores(), eventDetails, sellers);
+    context.dispatcher().listen(wordingArchive);
+    receipts =
+        new ReceiptService(
+            context.orderIndex(),
+            context.personalData(),
+            context.archive(),
+            context.auditLog(),
+            context.restores(),
+            context.stores(),
+            wordingArchive,
+            taxes);
+    addRoutes(new TaxEndpoints(context.events(), taxes).routes());
+    addRoutes(sellers.routes());
+    addRoutes(
+        new ReceiptEndpoints(orders, receipts, context.personalData(), retention, texts).routes());
+    paidOrders =
+        new PaidOrders(
+            context.shards(),
+            context.orderIndex(),
+            context.events(),
+            context.archive(),
+            context.auditLog(),
+            context.restores(),
+            receipts);
+  }
+
+  public TaxStore taxes() {
+    return taxes;
+  }
+
+  public SellerEndpoints sellers() {
+    return sellers;
+  }
+
+  public ReceiptService receipts() {
+    return receipts;
+  }
+
+  public PaidOrders paidOrders() {
+    return paidOrders;
+  }
+
+  public ReceiptWordingArchive wordingArchive() {
+    return wordingArchive;
+  }
+}

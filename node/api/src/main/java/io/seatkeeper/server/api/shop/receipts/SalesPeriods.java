@@ -1,0 +1,183 @@
+package io.seatkeeper.server.api.shop.receipts;
+
+import io.seatkeeper.core.log.ChangeJournal.Changes;
+import io.seatkeeper.core.log.ChangeJournal.Cursor;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.DeletedEvents;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.server.api.inventory.context.EventArchive;
+import io.seatkeeper.server.api.inventory.index.OrderIndex;
+import io.seatkeeper.server.api.inventory.index.OrderProjection;
+import io.seatkeeper.server.readmodel.Mirror;
+import io.seatkeeper.server.readmodel.Sql;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds the events that can have receipts in a period. An order's receipts lie between its opening
+ * and its last change, so its first event is listed for each week in between. Rows are never
+ * removed: purged events keep their receipts, and a surplus event only costs time.
+ */
+final class SalesPeriods implements OrderProjection {
+  private static final Logger LOG = LoggerFactory.getLogger(SalesPeriods.class);
+  private static final String INSERT_WEEK = "INSERT OR IGNORE INTO sales_weeks VALUES (?, ?, ?)";
+
+  /**
+   * Lists an event with a damaged file in every period, so that no settlement silently lacks it.
+   */
+  private static final long EVERY_WEEK = Long.MIN_VALUE;
+
+  private static final long WEEK_MILLIS = Duration.ofDays(7).toMillis();
+
+  /** Before feature version 3, the log's wall time could go back. */
+  private static final long CLOCK_SLACK_MILLIS = Duration.ofDays(1).toMillis();
+
+  private final OrderIndex index;
+
+  SalesPeriods(ShardRouter shardRouter, OrderIndex index) {
+    this.index = index;
+    index.add(this);
+    index.add(new PurgedEvents(shardRouter));
+  }
+
+  @Override
+  public String schema() {
+    return """
+    CREATE TABLE sales_weeks (
+      workspace TEXT, week INTEGER, event INTEGER,
+      PRIMARY KEY (workspace, week, event)) WITHOUT ROWID;
+    """;
+  }
+
+  @Override
+  public void insert(Sql sql, long id, OrderView order) throws SQLException {
+    insertWeeks(sql, order);
+  }
+
+  private static void insertWeeks(Sql sql, OrderView order) throws SQLException {
+    if (PaidOrders.mayHaveCounted(order)) {
+      for (long week = week(firstMillis(order)); week <= week(order.changedWallMillis()); week++) {
+        sql.update(INSERT_WEEK, order.workspace(), week, order.event());
+      }
+    }
+  }
+
+  private static long firstMillis(OrderView order) {
+    return Math.min(order.openedWallMillis(), order.changedWallMillis()) - CLOCK_SLACK_MILLIS;
+  }
+
+  private static long week(long wallMillis) {
+    return Math.floorDiv(wallMillis, WEEK_MILLIS);
+  }
+
+  /** A range of wall time, both ends included. */
+  record Period(long fromMillis, long untilMillis) {
+    /** Contains the days in every time zone. */
+    static Period around(LocalDate from, LocalDate until) {
+      return new Period(millis(from.toEpochDay() - 1), millis(until.toEpochDay() + 2));
+    }
+
+    private static long millis(long epochDay) {
+      return TimeUnit.DAYS.toMillis(epochDay);
+    }
+
+    boolean overlaps(OrderView order) {
+      return firstMillis(order) <= untilMillis && order.changedWallMillis() >= fromMillis;
+    }
+  }
+
+  /** The numbers of the events, ascending. */
+  List<Integer> events(String workspace, Period period) {
+    return index.queryComplete(
+        period.fromMillis,
+        period.untilMillis,
+        sql ->
+            sql.list(
+                """
+                SELECT event FROM sales_weeks WHERE workspace = ?1 AND week BETWEEN ?2 AND ?3
+                UNION SELECT event FROM sales_weeks WHERE workspace = ?1 AND week = ?4
+                ORDER BY event
+                """,
+                row -> row.getInt(1),
+                workspace,
+                week(period.fromMillis),
+                week(period.untilMillis),
+                EVERY_WEEK));
+  }
+
+  /** Adds the orders of purged events from their files, once per event. */
+  private static final class PurgedEvents implements Mirror {
+    private final ShardRouter shards;
+    private final Map<Shard, Cursor> cursors = new HashMap<>();
+
+    PurgedEvents(ShardRouter shards) {
+      this.shards = shards;
+    }
+
+    @Override
+    public String schema() {
+      return "CREATE TABLE purged_events (event INTEGER PRIMARY KEY);";
+    }
+
+    @Override
+    public void reset() {
+      cursors.clear();
+    }
+
+    @Override
+    public void catchUp(Sql sql) throws SQLException {
+      for (Shard shard : shards.ofEvents()) {
+        Changes<Integer> changes =
+            shard.read(view -> view.indexes().changedEvents(cursors.get(shard)));
+        for (DeletedEvents.Name name : purged(shard, changes.keys())) {
+          add(sql, shard, name);
+        }
+        cursors.put(shard, changes.next());
+      }
+    }
+
+    private List<DeletedEvents.Name> purged(Shard shard, @Nullable List<Integer> changed) {
+      if (changed == null) {
+        return shards.catalogue().read(ShardView::workspaces).stream()
+            .flatMap(workspace -> shard.deletedEvents().of(workspace.workspace()).stream())
+            .toList();
+      }
+      return changed.stream()
+          .distinct()
+          .filter(event -> shard.read(view -> view.event(event) == null))
+          .flatMap(event -> Stream.ofNullable(shard.deletedEvents().numbered(event)))
+          .toList();
+    }
+
+    private static void add(Sql sql, Shard shard, DeletedEvents.Name name) throws SQLException {
+      if (sql.number("SELECT count(*) FROM purged_events WHERE event = ?", name.number()) > 0) {
+        return;
+      }
+      try {
+        Iterator<OrderView> orders = EventArchive.purged(shard, name).orders().iterator();
+        while (orders.hasNext()) {
+          insertWeeks(sql, orders.next());
+        }
+        sql.update("INSERT INTO purged_events VALUES (?)", name.number());
+      } catch (CancellationException stopping) {
+        throw stopping;
+      } catch (RuntimeException e) {
+        LOG.warn("Could not index the purged event {}", name.key(), e);
+        sql.update(INSERT_WEEK, name.workspace(), EVERY_WEEK, name.number());
+      }
+    }
+  }
+}

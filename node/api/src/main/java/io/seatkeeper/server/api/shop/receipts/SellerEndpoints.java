@@ -1,0 +1,69 @@
+package io.seatkeeper.server.api.shop.receipts;
+
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+
+import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore;
+import io.seatkeeper.server.api.inventory.shows.SellerRequests;
+import io.seatkeeper.server.api.inventory.shows.SellerRequests.Seller;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.text.UrlInput;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Endpoints for the seller's details, which apply to all events of a workspace. */
+public final class SellerEndpoints {
+  private static final String PATH = "/v1/seller";
+  private static final String NAME = "workspace";
+  static final String DOCUMENT = SellerRequests.SELLER.prefix() + NAME;
+
+  private final DocumentStore<Seller> folder;
+
+  public SellerEndpoints(DocumentStore<Seller> folder) {
+    this.folder = folder;
+  }
+
+  public List<Route> routes() {
+    return List.of(
+        Route.read(PATH, WORKSPACE, SECRET)
+            .allowing(READER, BOX_OFFICE)
+            .returning(200, Seller.class)
+            .handle(this::read),
+        Route.put(PATH, WORKSPACE, SECRET)
+            .accepting(Seller.class)
+            .returning(200, Seller.class)
+            .handle(this::set));
+  }
+
+  /** What buyers read of a workspace's seller. */
+  public Seller of(String workspace) {
+    return folder.of(workspace, NAME).record();
+  }
+
+  private ApiResponse read(Exchange exchange) {
+    return ApiResponse.json(200, of(exchange.credential().workspace()));
+  }
+
+  private ApiResponse set(Exchange exchange) throws InterruptedException {
+    Seller seller = exchange.body(Seller.class);
+    check("/terms", seller.terms());
+    check("/privacy", seller.privacy());
+    check("/imprint", seller.imprint());
+    return CommandDispatcher.stamped(
+        ApiResponse.json(200, seller),
+        folder.store(exchange.credential().workspace(), NAME, PaperCommand.ANY_REVISION, seller));
+  }
+
+  private static void check(String place, @Nullable String address) {
+    if (address != null && !address.isEmpty() && !UrlInput.isPage(address)) {
+      throw Problems.invalidValue(place, "Enter the full URL, starting with https://.");
+    }
+  }
+}

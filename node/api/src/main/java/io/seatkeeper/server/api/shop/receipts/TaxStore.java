@@ -1,0 +1,99 @@
+package io.seatkeeper.server.api.shop.receipts;
+
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore.Kept;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.OnGoLive;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.ticketing.receipt.TaxHistory;
+import io.seatkeeper.server.ticketing.receipt.TaxHistory.TaxVersion;
+import io.seatkeeper.server.ticketing.receipt.TaxRequests.Taxes;
+import java.util.List;
+
+/**
+ * Stores the tax rates of events. Rates are append-only, so each order keeps the rates that applied
+ * at the time. The documents are keyed by event number and outlive a deleted event, because its
+ * receipts can still be requested.
+ */
+public final class TaxStore {
+
+  public static final DocumentKind<TaxHistory> KIND =
+      new DocumentKind<>(
+          "taxes/",
+          TaxHistory.class,
+          TaxHistory.NONE,
+          new DocumentOwner.EventNumber(),
+          OnGoLive.CUSTOM,
+          OnRestore.CUSTOM,
+          Archiving.WITH_EVENT,
+          QuotaClass.NORMAL);
+
+  private static final int MAX_VERSIONS = 500;
+
+  private final TimeSource time;
+  private final DocumentStore<TaxHistory> folder;
+
+  public TaxStore(DocumentStore<TaxHistory> folder, TimeSource time) {
+    this.time = time;
+    this.folder = folder;
+  }
+
+  DocumentStore<TaxHistory> documents() {
+    return folder;
+  }
+
+  TaxHistory of(String workspace, int event) {
+    return folder.of(workspace, Integer.toString(event)).record();
+  }
+
+  /**
+   * Tells the taxes of the orders from now on.
+   *
+   * @throws io.seatkeeper.server.problem.ProblemException when it is refused
+   */
+  void tell(EventMetadata event, Taxes taxes) throws InterruptedException {
+    tell(
+        event.workspace(),
+        event.number(),
+        taxes,
+        ReceiptWordingArchive.lastIssued(event.shard(), event.number()));
+  }
+
+  private void tell(String workspace, int event, Taxes taxes, long lastIssuedWallMillis)
+      throws InterruptedException {
+    String name = Integer.toString(event);
+    Kept<TaxHistory> kept = folder.of(workspace, name);
+    TaxVersion latest = kept.record().latest();
+    if (latest != null && latest.taxes().equals(taxes)) {
+      return;
+    }
+    if (kept.record().versions().size() == MAX_VERSIONS) {
+      throw Problem.of(
+              ProblemCode.VALUE_INVALID,
+              "This event's tax rates have been changed "
+                  + MAX_VERSIONS
+                  + " times, which is the maximum.")
+          .thrown();
+    }
+    TaxHistory before =
+        latest == null ? new TaxHistory(List.of(), lastIssuedWallMillis) : kept.record();
+    TaxHistory longer = before.with(time.millis(), taxes);
+    folder.store(workspace, name, kept.revision(), longer);
+  }
+
+  /** Has an event of another workspace begin with the taxes of this one. */
+  public void hand(String workspace, int event, String toWorkspace, int toEvent)
+      throws InterruptedException {
+    TaxVersion latest = of(workspace, event).latest();
+    if (latest != null && of(toWorkspace, toEvent).latest() == null) {
+      tell(toWorkspace, toEvent, latest.taxes(), 0);
+    }
+  }
+}

@@ -1,0 +1,218 @@
+package io.seatkeeper.server.api.shop.resale;
+
+import io.seatkeeper.core.command.WaitingListCommand;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.waitinglist.WaitingListEntry;
+import io.seatkeeper.core.waitinglist.WaitingListEntry.Status;
+import io.seatkeeper.replication.personaldata.PersonalDataChange;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.shop.checkout.CheckoutGuard;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.shop.mails.NotificationService;
+import io.seatkeeper.server.api.shop.orders.OrderOperations;
+import io.seatkeeper.server.api.shop.resale.WaitingContacts.Contact;
+import io.seatkeeper.server.api.shop.resale.WaitingContacts.StoredContact;
+import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
+import io.seatkeeper.server.mail.ActiveMailServer;
+import io.seatkeeper.server.ticketing.personaldata.MailOutbox;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+import io.seatkeeper.server.ticketing.personaldata.QueuedEmail;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Runs the time of an offer only while it can be bought, and tells its fan when it begins and when
+ * it is lost. For one thread.
+ */
+final class OfferNotifications {
+
+  /** The tokens of offers are odd. */
+  static final long CANCELLATION = 2;
+
+  private final PersonalDataStore personalData;
+  private final ActiveMailServer mailServer;
+  private final TimeSource time;
+  private final WaitingListService lists;
+  private final WaitingContacts contacts;
+  private final CheckoutGuard limits;
+  private final EventCancellationStore cancellations;
+  private final MailOutbox outbox;
+  private final Map<Integer, Watched> watched = new HashMap<>();
+
+  /**
+   * An event in its last round, with the entries that had offers. Without one, all contacts are
+   * read.
+   */
+  private record Watched(List<Long> entries, boolean cancelled) {}
+
+  OfferNotifications(
+      PersonalDataStore personalData,
+      ActiveMailServer mailServer,
+      TimeSource time,
+      WaitingListService lists,
+      WaitingContacts contacts,
+      CheckoutGuard limits,
+      EventCancellationStore cancellations) {
+    this.personalData = personalData;
+    this.mailServer = mailServer;
+    this.time = time;
+    this.lists = lists;
+    this.contacts = contacts;
+    this.limits = limits;
+    this.cancellations = cancellations;
+    this.outbox = new MailOutbox(personalData, time);
+  }
+
+  /** Forgets the earlier rounds of all other events. */
+  void watchOnly(Set<Integer> events) {
+    watched.keySet().retainAll(events);
+  }
+
+  void follow(EventMetadata event) throws InterruptedException {
+    long cancelledAt = cancellations.wallMillis(event);
+    boolean cancelled = cancelledAt != Long.MAX_VALUE;
+    if (cancelledAt < time.millis() - NotificationService.NEWS.toMillis()) {
+      return;
+    }
+    Watched before = watched.remove(event.number());
+    List<Long> offers =
+        lists.read(event, (_, seen) -> seen.waitingList().offers()).stream()
+            .map(WaitingListEntry::id)
+            .toList();
+    for (int left = offers.size(); left > 0; left--) {
+      long token = lists.read(event, OfferQuotes::overdrawn);
+      if (token == 0 || !sent(event, new WaitingListCommand.SuspendOffer(event.number(), token))) {
+        break;
+      }
+    }
+
+    Set<Long> ids = new LinkedHashSet<>(offers);
+    ids.addAll(
+        before != null && before.cancelled == cancelled
+            ? before.entries
+            : contacts.ids(event, contact -> cancelled || contact.notified() != 0));
+    List<PersonalDataChange> emails = new ArrayList<>();
+    List<Long> next = new ArrayList<>();
+    for (long id : ids) {
+      WaitingListEntry entry = lists.entry(event, id);
+      if (entry != null && entry.status().isActive()) {
+        emails.addAll(advance(event, entry, cancelled));
+        if (entry.status().hasOffer()) {
+          next.add(id);
+        }
+      }
+    }
+    ResaleTask.change(personalData, emails.stream());
+    watched.put(event.number(), new Watched(next, cancelled));
+  }
+
+  /** Takes an entry's next step, and returns the changes that queue its email. */
+  private List<PersonalDataChange> advance(
+      EventMetadata event, WaitingListEntry entry, boolean cancelled) throws InterruptedException {
+    boolean buyable = !cancelled && entry.status().hasOffer() && lists.quote(event, entry) != null;
+    if (buyable && entry.status() == Status.OFFERED) {
+      return List.of();
+    }
+    StoredContact stored = contacts.find(event, entry.id());
+    if (stored == null) {
+      skipErased(event, entry);
+      return List.of();
+    }
+    long told = stored.contact().notified();
+    if (cancelled) {
+      return told == CANCELLATION
+          ? List.of()
+          : telling(event, entry, stored, WaitingListService.ENDED_MAIL, CANCELLATION);
+    }
+    if (buyable) {
+      return begin(event, entry, stored);
+    }
+    return suspend(event, entry) && told != 0 && told != CANCELLATION
+        ? telling(event, entry, stored, WaitingListService.ENDED_MAIL, 0)
+        : List.of();
+  }
+
+  /** The person's data was erased, unless it has not reached this node yet. */
+  private void skipErased(EventMetadata event, WaitingListEntry entry) throws InterruptedException {
+    if (entry.status() == Status.ALLOCATED) {
+      personalData.catchUp(event.workspace());
+      if (contacts.find(event, entry.id()) == null) {
+        lists.leave(event, entry.id());
+      }
+    }
+  }
+
+  /** Starts an offer once its email has left the outbox. */
+  private List<PersonalDataChange> begin(
+      EventMetadata event, WaitingListEntry entry, StoredContact stored)
+      throws InterruptedException {
+    if (stored.contact().notified() == entry.token()) {
+      if (!outbox.isQueued(
+          event.workspace(),
+          event.group(),
+          WaitingListService.OFFER_MAIL,
+          WaitingContacts.id(entry.id()))) {
+        OrderOperations.tolerating(
+            () -> lists.start(event, entry), Rejection.OFFER_ENDED, Rejection.ORDER_STILL_OPEN);
+      }
+      return List.of();
+    }
+    if (limits.allows(event, stored.contact().mail(), entry.demand().quantity())) {
+      return telling(event, entry, stored, WaitingListService.OFFER_MAIL, entry.token());
+    }
+    return sent(event, new WaitingListCommand.LeaveWaitingList(event.number(), entry.id()))
+        ? telling(event, entry, stored, WaitingListService.ENDED_MAIL, 0)
+        : List.of();
+  }
+
+  /** Returns whether the entry has no running offer now. */
+  private boolean suspend(EventMetadata event, WaitingListEntry entry) throws InterruptedException {
+    boolean rests =
+        entry.status() != Status.OFFERED
+            && !lists.read(
+                event, (view, seen) -> new OfferQuotes(view, seen, entry.token()).isRevoked());
+    return rests || sent(event, new WaitingListCommand.SuspendOffer(event.number(), entry.token()));
+  }
+
+  private boolean sent(EventMetadata event, WaitingListCommand command)
+      throws InterruptedException {
+    return OrderOperations.tolerating(
+        () -> lists.send(event, command), Rejection.ORDER_STILL_OPEN, Rejection.BEHAVIOUR_TOO_OLD);
+  }
+
+  private List<PersonalDataChange> telling(
+      EventMetadata event,
+      WaitingListEntry entry,
+      StoredContact stored,
+      String kind,
+      long notified) {
+    Contact contact = stored.contact();
+    QueuedEmail email =
+        new QueuedEmail(
+            event.key(),
+            WaitingContacts.id(entry.id()),
+            kind,
+            entry.sequence(),
+            time.millis(),
+            false);
+    return !mailServer.sends()
+        ? List.of()
+        : List.of(
+            WaitingContacts.storing(
+                event,
+                entry.id(),
+                stored.revision(),
+                stored.endsWallMillis(),
+                new Contact(
+                    contact.mail(),
+                    contact.event(),
+                    contact.request(),
+                    contact.confirmed(),
+                    notified)),
+            MailOutbox.queueing(event.workspace(), event.group(), email, stored.endsWallMillis()));
+  }
+}

@@ -1,0 +1,77 @@
+package io.seatkeeper.server.api.shop.resale;
+
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.shop.orders.OrderService.Found;
+import io.seatkeeper.server.api.shop.payments.DisputeStore;
+import io.seatkeeper.server.api.shop.tickets.HeldTicket;
+import io.seatkeeper.server.api.shop.tickets.ScanStore;
+import io.seatkeeper.server.api.shop.tickets.TicketHolders;
+import io.seatkeeper.server.api.shop.tickets.TicketPlaceLookup;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.ticketing.ticket.PhoneScans;
+import io.seatkeeper.server.ticketing.ticket.TicketCode;
+import io.seatkeeper.server.ticketing.ticket.TicketEligibility;
+import io.seatkeeper.server.ticketing.ticket.TicketPlace;
+import io.seatkeeper.server.ticketing.ticket.TicketPlaces;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A valid ticket, with its order as it was read. */
+record OrderTicket(Found order, HeldTicket held, TicketPlaces places) {
+
+  /** The first matching ticket; null if there is none, or the order has no valid tickets. */
+  static @Nullable OrderTicket find(
+      Found order, TicketHolders holders, TicketPlaceLookup places, Predicate<HeldTicket> wanted) {
+    Shard home = order.event().shard();
+    return !TicketEligibility.hasTickets(order.order())
+        ? null
+        : holders.of(home, order.order()).stream()
+            .filter(wanted)
+            .findFirst()
+            .map(held -> new OrderTicket(order, held, places.of(home, order.order())))
+            .orElse(null);
+  }
+
+  TicketPlace place() {
+    return held.place();
+  }
+
+  /** Whether it was scanned under its current or an earlier code. */
+  boolean isAmong(Set<PhoneScans.Ticket> scanned) {
+    TicketPlace place = place();
+    long number = TicketCode.orderNumber(order.order().reference());
+    return Stream.concat(
+            Stream.of(place),
+            places.former().stream()
+                .filter(former -> former.now().equals(place))
+                .map(TicketPlaces.Former::ticket))
+        .anyMatch(
+            each ->
+                each.event() == place.event()
+                    && scanned.contains(
+                        new PhoneScans.Ticket(each.object(), each.ordinal(), number)));
+  }
+
+  /** Rejects a ticket that was scanned, or whose payment is disputed. */
+  void requireUnencumbered(ScanStore scans, DisputeStore disputes) {
+    EventMetadata event = order.event();
+    if (isAmong(scans.scanned(event.workspace(), event.key()))) {
+      throw Problem.of(
+              ProblemCode.TICKET_USED,
+              "This ticket has been scanned, so it cannot be returned or transferred.")
+          .thrown();
+    }
+    if (disputes
+        .disputedOrders(event.workspace(), event.group())
+        .contains(order.order().reference())) {
+      throw Problem.of(
+              ProblemCode.PAYMENT_DISPUTED,
+              "The payment for this ticket is disputed, so it cannot be returned or transferred.")
+          .thrown();
+    }
+  }
+}

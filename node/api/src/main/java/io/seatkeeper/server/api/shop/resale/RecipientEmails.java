@@ -1,0 +1,208 @@
+package io.seatkeeper.server.api.shop.resale;
+
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.shop.mails.ContactMails;
+import io.seatkeeper.server.api.shop.mails.ContactMails.Draft;
+import io.seatkeeper.server.api.shop.mails.EventMessages;
+import io.seatkeeper.server.api.shop.mails.NotificationService;
+import io.seatkeeper.server.api.shop.orders.OrderMapper;
+import io.seatkeeper.server.api.shop.orders.OrderService.Found;
+import io.seatkeeper.server.api.shop.resale.ResaleBodies.Transfer;
+import io.seatkeeper.server.api.shop.tickets.OrderEventDetails.Evening;
+import io.seatkeeper.server.mail.EmailBody;
+import io.seatkeeper.server.mail.GreetingName;
+import io.seatkeeper.server.ticketing.page.EmailTexts;
+import io.seatkeeper.server.ticketing.page.PageTexts;
+import io.seatkeeper.server.ticketing.personaldata.MailAddress;
+import io.seatkeeper.server.ticketing.personaldata.MailOutbox.Waiting;
+import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore;
+import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore.Recipient;
+import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore.Stored;
+import io.seatkeeper.server.ticketing.ticket.ResaleTexts;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Words the emails to recipients of transfers, from their tickets at the time of sending. */
+record RecipientEmails(
+    TicketRecipientStore recipients,
+    TransferService transfers,
+    EventMessages messages,
+    PageTexts texts)
+    implements ContactMails.Writer {
+
+  private static final int ID_DIGITS = 16;
+
+  /** Mail servers reject large emails. */
+  private static final int MAX_LINKS = 100;
+
+  /** A valid ticket or an invitation, with the path of its page. */
+  private record Link(String event, String number, Transfer transfer, String path) {}
+
+  @Override
+  public @Nullable Draft write(Waiting mail, String pages) {
+    String subject = mail.mail().order();
+    String kind = mail.mail().kind().substring(TransferService.MAIL.length());
+    return recipients.ofOrder(mail.workspace(), mail.group(), subject.substring(ID_DIGITS)).stream()
+        .filter(stored -> stored.recipient().subject().equals(subject))
+        .findFirst()
+        .map(
+            stored ->
+                kind.equals(RecipientNotifications.LINKS)
+                    ? lostLinks(stored, pages)
+                    : write(kind, stored, pages))
+        .orElse(null);
+  }
+
+  private @Nullable Draft write(String kind, Stored stored, String pages) {
+    Recipient recipient = stored.recipient();
+    Found order = transfers.orderOf(stored);
+    Evening event =
+        order == null ? null : transfers.eventOf(order, transfers.ticketOf(order, recipient));
+    if (event == null) {
+      return null;
+    }
+    EmailTexts words = new EmailTexts(texts, recipient.language());
+    Link link = link(stored);
+    if (EventMessages.isMessage(kind)) {
+      return messages.draft(
+          stored.workspace(),
+          event,
+          kind,
+          recipient.mail(),
+          pages + (link == null ? "/e/" + event.event() : link.path),
+          words);
+    }
+    ResaleTexts resale = new ResaleTexts(words, event.name());
+    EmailBody body =
+        new EmailBody()
+            .title(event.name())
+            .paragraph(words.greeting(GreetingName.of(recipient.nameOrEmpty())));
+    if (link == null) {
+      return ended(kind, recipient, event, resale, body);
+    }
+    String facts = ContactMails.facts(event, words) + "\n" + link.transfer.displayedLabel();
+    if (kind.equals(TransferService.INVITATION)) {
+      body.paragraph(resale.transfer(link.transfer.sender()))
+          .panel(facts)
+          .button(resale.transferOpen(), pages + link.path);
+      // By ticket, so that a group's leader gets them all. MailGuard limits the order.
+      return new Draft(
+          recipient.mail(),
+          words,
+          resale.transferSubject(link.transfer.sender()),
+          body,
+          MailAddress.mailbox(recipient.mail()) + " " + link.number);
+    }
+    Wording text =
+        switch (kind) {
+          case NotificationService.UPDATED ->
+              new Wording(words.updatedSubject(event.name()), resale.transferMoved());
+          case NotificationService.CHANGED ->
+              new Wording(words.changedSubject(event.name()), words.changed());
+          case NotificationService.REMINDER ->
+              new Wording(words.reminderSubject(event.name()), words.reminder());
+          default -> new Wording(words.ticketsSubject(event.name()), resale.transferReceived());
+        };
+    body.paragraph(text.introduction).panel(facts).button(words.open(), pages + link.path);
+    List<Link> all =
+        links(stored).stream()
+            .filter(each -> each.event.equals(link.event) && each.transfer.link() != null)
+            .toList();
+    if (all.size() > 1) {
+      list(body.paragraph(words.each()), all, pages);
+    }
+    return new Draft(recipient.mail(), words, text.subject, body, null);
+  }
+
+  private record Wording(String subject, String introduction) {}
+
+  private static @Nullable Draft ended(
+      String kind, Recipient recipient, Evening event, ResaleTexts resale, EmailBody body) {
+    EmailTexts words = resale.words();
+    String facts = ContactMails.facts(event, words);
+    var cancellation = event.calledOff();
+    return switch (kind) {
+      case RecipientNotifications.PASSED_ON ->
+          new Draft(
+              recipient.mail(),
+              words,
+              resale.acceptedSubject(),
+              body.paragraph(resale.accepted()).panel(facts),
+              null);
+      case NotificationService.UPDATED ->
+          new Draft(
+              recipient.mail(),
+              words,
+              cancellation == null
+                  ? words.cancelledSubject(event.name())
+                  : words.calledOffSubject(event.name()),
+              body.paragraph(resale.transferCancelled())
+                  .paragraph(cancellation == null ? "" : cancellation.note())
+                  .panel(facts),
+              null);
+      default -> null;
+    };
+  }
+
+  private @Nullable Draft lostLinks(Stored stored, String pages) {
+    String to = stored.recipient().mail();
+    EmailTexts words = new EmailTexts(texts, stored.recipient().language());
+    EmailBody body =
+        new EmailBody()
+            .paragraph(words.greeting(""))
+            .paragraph(new ResaleTexts(words, "").receivedLinks());
+    List<Link> links = links(stored);
+    list(body, links, pages);
+    return links.isEmpty()
+        ? null
+        : new Draft(
+            to,
+            words,
+            words.ordersSubject(),
+            body.paragraph(words.ordersNot()),
+            MailAddress.mailbox(to));
+  }
+
+  private static void list(EmailBody body, List<Link> links, String pages) {
+    links.forEach(
+        link ->
+            body.link(
+                String.join(
+                    ", ", link.transfer.eventName(), link.transfer.displayedLabel(), link.number),
+                pages + link.path));
+  }
+
+  /** All that were sent to a recipient's address. */
+  private List<Link> links(Stored stored) {
+    return recipients.withAddress(stored.workspace(), stored.recipient().mail()).stream()
+        .flatMap(each -> Stream.ofNullable(link(each)))
+        .limit(MAX_LINKS)
+        .toList();
+  }
+
+  private @Nullable Link link(Stored stored) {
+    Recipient recipient = stored.recipient();
+    Found order = transfers.orderOf(stored);
+    OrderTicket ticket = order == null ? null : transfers.ticketOf(order, recipient);
+    if (order == null
+        || ticket == null
+        || transfers.eventOf(order, ticket) == null
+        || EventDirectory.isDeleted(ticket.order().event())) {
+      return null;
+    }
+    Transfer transfer = transfers.describe(order, recipient);
+    String invitation =
+        OrderMapper.link(recipient.event(), recipient.reference())
+            + "/"
+            + recipient.ticket()
+            + "#transfer="
+            + transfers.keyOf(order, recipient);
+    return new Link(
+        ticket.order().event().key(),
+        recipient.reference() + "-" + ticket.held().number(),
+        transfer,
+        Objects.requireNonNullElse(transfer.link(), invitation));
+  }
+}

@@ -1,0 +1,176 @@
+package io.seatkeeper.server.api.shop.resale;
+
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+
+import io.seatkeeper.core.chart.Category;
+import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.command.KeyRole;
+import io.seatkeeper.core.command.OrderCommand.TicketAction;
+import io.seatkeeper.core.command.SaleState;
+import io.seatkeeper.core.command.Selection;
+import io.seatkeeper.core.command.WaitingListCommand.Mode;
+import io.seatkeeper.core.order.TicketChange;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.TokenView;
+import io.seatkeeper.core.version.VersionedFeature;
+import io.seatkeeper.core.waitinglist.WaitingListEntry.Status;
+import io.seatkeeper.core.waitinglist.WaitingListView;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.CommandVersionGuard;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.shop.resale.ResaleBodies.CategoryDemand;
+import io.seatkeeper.server.api.shop.resale.ResaleBodies.ListDemand;
+import io.seatkeeper.server.api.shop.tickets.ResalePolicy;
+import io.seatkeeper.server.api.shop.tickets.ResalePolicy.ResaleSettings;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.mail.ActiveMailServer;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** The organiser's settings and report for the waiting list, returns and transfers. */
+final class ResaleSettingsEndpoints {
+  private static final String PATH = "/v1/events/{event}/resale";
+
+  private final Shard catalogue;
+  private final ActiveMailServer mailServer;
+  private final EventDirectory events;
+  private final ResalePolicy policy;
+  private final WaitingListService service;
+
+  ResaleSettingsEndpoints(
+      Shard catalogue,
+      ActiveMailServer mailServer,
+      EventDirectory events,
+      ResalePolicy policy,
+      WaitingListService service) {
+    this.catalogue = catalogue;
+    this.mailServer = mailServer;
+    this.events = events;
+    this.policy = policy;
+    this.service = service;
+  }
+
+  List<Route> routes() {
+    return List.of(
+        Route.read(PATH, EVENT, SECRET)
+            .allowing(KeyRole.READER, KeyRole.BOX_OFFICE)
+            .returning(200, ResaleSettings.class)
+            .handle(this::read),
+        Route.put(PATH, EVENT, SECRET)
+            .accepting(ResaleSettings.class)
+            .returning(200, ResaleSettings.class)
+            .handle(this::set),
+        Route.read("/v1/events/{event}/waiting-list/demand", EVENT, SECRET)
+            .allowing(KeyRole.READER, KeyRole.BOX_OFFICE)
+            .returning(200, ListDemand.class)
+            .handle(this::demand));
+  }
+
+  private ApiResponse read(Exchange exchange) {
+    EventMetadata event = events.find(exchange);
+    return ApiResponse.json(200, policy.store().of(event.workspace(), event.key()).record());
+  }
+
+  private ApiResponse set(Exchange exchange) throws InterruptedException {
+    ResaleSettings settings = exchange.body(ResaleSettings.class);
+    EventMetadata event = events.find(exchange);
+    CommandVersionGuard.require(catalogue, VersionedFeature.RESALE);
+    Reply reply =
+        policy.store().store(event.workspace(), event.key(), PaperCommand.ANY_REVISION, settings);
+    service.applySettings(event);
+    return CommandDispatcher.stamped(ApiResponse.json(200, settings), reply);
+  }
+
+  private ApiResponse demand(Exchange exchange) {
+    EventMetadata event = events.find(exchange);
+    ResalePolicy.Current current = policy.of(event);
+    List<TicketChange> changes =
+        service.read(event, (view, seen) -> view.orders(seen.event())).stream()
+            .flatMap(order -> order.marks().tickets().changes().stream())
+            .filter(change -> change.event() == event.number())
+            .toList();
+    boolean payable = service.canBePaid(event);
+    ListDemand demand =
+        service.read(
+            event,
+            (view, seen) -> {
+              WaitingListView list = seen.waitingList();
+              List<CategoryDemand> categories = categories(view, seen);
+              return new ListDemand(
+                  WaitingListEndpoints.state(current),
+                  blockedBy(view, seen, current, categories, payable),
+                  list.count(Status.WAITING),
+                  list.count(Status.ALLOCATED) + list.count(Status.OFFERED),
+                  list.count(Status.PURCHASED),
+                  list.count(Status.EXPIRED) + list.count(Status.DECLINED),
+                  categories,
+                  seen.returns().size(),
+                  count(changes, TicketAction.RESELL),
+                  count(changes, TicketAction.TRANSFER),
+                  mailServer.sends());
+            });
+    return ApiResponse.json(200, demand);
+  }
+
+  private static int count(List<TicketChange> changes, TicketAction action) {
+    return (int) changes.stream().filter(change -> change.action() == action).count();
+  }
+
+  private static List<CategoryDemand> categories(ShardView view, EventView event) {
+    List<Category> categories = event.venue().categories();
+    int[] setAside = new int[categories.size()];
+    TokenView token = view.token(event.waitingList().header().holdToken());
+    for (Selection held : token == null ? List.<Selection>of() : token.selections()) {
+      for (int at = 0; held.event() == event.event() && at < held.size(); at++) {
+        setAside[event.venue().object(held.object(at)).category()] += held.quantity(at);
+      }
+    }
+    return IntStream.range(0, categories.size())
+        .mapToObj(
+            at ->
+                new CategoryDemand(
+                    categories.get(at).key(),
+                    categories.get(at).label(),
+                    event.waitingList().ticketsWanted(categories.get(at).key()),
+                    setAside[at]))
+        .toList();
+  }
+
+  private static @Nullable String blockedBy(
+      ShardView view,
+      EventView event,
+      ResalePolicy.Current current,
+      List<CategoryDemand> categories,
+      boolean payable) {
+    WaitingListView list = event.waitingList();
+    boolean onSale = payable && event.sale().state() == SaleState.ON_SALE;
+    if (list.count(Status.ALLOCATED) > 0) {
+      boolean buyable =
+          list.offers().stream()
+              .anyMatch(
+                  entry ->
+                      entry.status() == Status.ALLOCATED
+                          && new OfferQuotes(view, event, entry.token()).quote() != null);
+      return onSale && buyable ? "mail" : "not-on-sale";
+    }
+    if (list.count(Status.WAITING) == 0) {
+      return null;
+    }
+    if (current.mode() != Mode.OPEN) {
+      return current.mode().name().toLowerCase(Locale.ROOT);
+    }
+    if (!onSale) {
+      return "not-on-sale";
+    }
+    return categories.stream().anyMatch(each -> each.setAside() > 0) ? "no-fit" : "no-places";
+  }
+}

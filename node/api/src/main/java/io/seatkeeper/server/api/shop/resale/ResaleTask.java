@@ -1,0 +1,196 @@
+package io.seatkeeper.server.api.shop.resale;
+
+import io.seatkeeper.core.command.WaitingListCommand.Mode;
+import io.seatkeeper.core.order.ReturnIndex;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.waitinglist.WaitingListView;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.replication.personaldata.PersonalDataChange;
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
+import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
+import io.seatkeeper.server.scheduling.PeriodicTask;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * The background work of waiting lists, returns and transfers, on the leader of the personal data
+ * log. Each step follows from stored state, so another node resumes without gaps or repeats.
+ */
+final class ResaleTask {
+  private static final long EVERY_MILLIS = 1000;
+  private static final long RETENTION_ROUNDS = 60;
+  private static final int BATCH = 200;
+
+  /** A tier must have started by the clock of its shard's leader too. */
+  private static final long CLOCK_SKEW_MILLIS = 1000;
+
+  private final ShardRouter shards;
+  private final PersonalDataStore personalData;
+  private final EventDirectory eventDirectory;
+  private final TimeSource time;
+  private final WaitingListService lists;
+  private final WaitingContacts contacts;
+  private final ReturnService returns;
+  private final RecipientNotifications recipients;
+  private final BuyerRetentionPolicy retention;
+  private final OfferNotifications offers;
+  private final ChangedOrders changedOrders = new ChangedOrders();
+  private final Map<Integer, Long> tierChanges = new HashMap<>();
+  private Map<Integer, Instant> retainedUntil = new HashMap<>();
+  private long rounds;
+
+  ResaleTask(
+      ShardRouter shards,
+      PersonalDataStore personalData,
+      EventDirectory eventDirectory,
+      TimeSource time,
+      WaitingListService lists,
+      WaitingContacts contacts,
+      ReturnService returns,
+      RecipientNotifications recipients,
+      OfferNotifications offers,
+      BuyerRetentionPolicy retention) {
+    this.shards = shards;
+    this.personalData = personalData;
+    this.eventDirectory = eventDirectory;
+    this.time = time;
+    this.lists = lists;
+    this.contacts = contacts;
+    this.returns = returns;
+    this.recipients = recipients;
+    this.retention = retention;
+    this.offers = offers;
+  }
+
+  /** The state of an event at the start of a round. */
+  private record Seen(
+      int number, String workspace, String key, boolean hasList, List<ReturnIndex.Offer> returns) {
+
+    static Seen of(EventView event) {
+      WaitingListView list = event.waitingList();
+      return new Seen(
+          event.event(),
+          event.workspace(),
+          event.key(),
+          list.header().joins() > 0 || list.header().mode() != Mode.CLOSED,
+          event.returns());
+    }
+  }
+
+  ScheduledTask start(Scheduler scheduler) {
+    return PeriodicTask.every(scheduler, EVERY_MILLIS, "resale", this::round);
+  }
+
+  private void round() throws InterruptedException {
+    if (!personalData.isLeader()) {
+      offers.watchOnly(Set.of());
+      return;
+    }
+    List<Seen> events =
+        shards.ofEvents().stream()
+            .flatMap(
+                shard ->
+                    shard
+                        .read(
+                            view ->
+                                view.residentEvents().stream()
+                                    .filter(event -> !event.deleted())
+                                    .map(Seen::of)
+                                    .toList())
+                        .stream())
+            .toList();
+    Set<Integer> numbers = events.stream().map(Seen::number).collect(Collectors.toSet());
+    offers.watchOnly(numbers);
+    tierChanges.keySet().retainAll(numbers);
+    for (Seen seen : events) {
+      if (seen.hasList || !seen.returns.isEmpty()) {
+        PeriodicTask.attempt(
+            "resale",
+            () -> follow(eventDirectory.find(WorkspaceScope.of(seen.workspace), seen.key), seen));
+      }
+    }
+    followRecipients();
+    if (++rounds % RETENTION_ROUNDS == 0) {
+      followRetention(events);
+    }
+  }
+
+  private void followRecipients() throws InterruptedException {
+    shards.ofEvents().forEach(changedOrders::collect);
+    for (ChangedOrders.Scope scope : changedOrders.pending()) {
+      PeriodicTask.attempt(
+          "resale",
+          () -> {
+            if (recipients.followTickets(scope)) {
+              changedOrders.done(scope);
+            }
+          });
+    }
+  }
+
+  private void follow(EventMetadata event, Seen seen) throws InterruptedException {
+    lists.applySettings(event);
+    if (!seen.returns.isEmpty()) {
+      returns.withdrawUnsellable(event, seen.returns);
+    }
+    followTiers(event);
+    offers.follow(event);
+  }
+
+  /** The engine does not notice that a tier has started or ended by its date. */
+  private void followTiers(EventMetadata event) throws InterruptedException {
+    long passed = time.millis() - CLOCK_SKEW_MILLIS;
+    long latest =
+        lists.read(event, (_, seen) -> seen.prices()).ticketTypes().stream()
+            .flatMapToLong(
+                type -> LongStream.of(type.tier().fromWallMillis(), type.tier().untilWallMillis()))
+            .filter(at -> at <= passed)
+            .max()
+            .orElse(0);
+    if (latest != tierChanges.getOrDefault(event.number(), 0L)) {
+      lists.reallocate(event);
+      tierChanges.put(event.number(), latest);
+    }
+  }
+
+  /** Keeps addresses for as long as buyers' data, also after the event is rescheduled. */
+  private void followRetention(List<Seen> events) throws InterruptedException {
+    Map<Integer, Instant> ends = new HashMap<>();
+    for (Seen seen : events) {
+      Instant end = retention.end(seen.workspace, seen.key);
+      if (end != null && end.isAfter(time.instant())) {
+        if (!end.equals(retainedUntil.get(seen.number))) {
+          EventMetadata event = eventDirectory.find(WorkspaceScope.of(seen.workspace), seen.key);
+          change(
+              personalData,
+              Stream.concat(
+                  contacts.keepingUntil(event, end.toEpochMilli()),
+                  recipients.keepingUntil(event, end.toEpochMilli())));
+        }
+        ends.put(seen.number, end);
+      }
+    }
+    retainedUntil = ends;
+  }
+
+  /** The batch size is even, so an email and its note are written together. */
+  static void change(PersonalDataStore people, Stream<PersonalDataChange> changes)
+      throws InterruptedException {
+    for (List<PersonalDataChange> batch : changes.gather(Gatherers.windowFixed(BATCH)).toList()) {
+      people.change(batch);
+    }
+  }
+}

@@ -1,0 +1,224 @@
+package io.seatkeeper.server.api.shop.resale;
+
+import io.seatkeeper.core.command.OrderCommand.TicketAction;
+import io.seatkeeper.core.command.OrderItem;
+import io.seatkeeper.core.order.ReturnIndex;
+import io.seatkeeper.core.order.TicketChange;
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.version.VersionedFeature;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
+import io.seatkeeper.server.api.shop.orders.ExternallyPaidOrders;
+import io.seatkeeper.server.api.shop.orders.OrderOperations;
+import io.seatkeeper.server.api.shop.orders.OrderService;
+import io.seatkeeper.server.api.shop.orders.OrderService.Found;
+import io.seatkeeper.server.api.shop.payments.DisputeStore;
+import io.seatkeeper.server.api.shop.tickets.ResalePolicy;
+import io.seatkeeper.server.api.shop.tickets.ScanStore;
+import io.seatkeeper.server.api.shop.tickets.TicketHolders;
+import io.seatkeeper.server.api.shop.tickets.TicketPlaceLookup;
+import io.seatkeeper.server.payment.OfflinePayment;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.ticketing.ticket.PhoneScans;
+import io.seatkeeper.server.ticketing.ticket.TicketPlace;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Offers tickets for return and withdraws them. The engine resells them. Not for event loops. */
+final class ReturnService {
+  private static final Logger LOG = LoggerFactory.getLogger(ReturnService.class);
+  private static final Duration CATCH_UP = Duration.ofSeconds(2);
+
+  private final Shard catalogue;
+  private final OrderService orders;
+  private final OrderOperations operations;
+  private final TicketPlaceLookup places;
+  private final ScanStore scans;
+  private final ResalePolicy resalePolicy;
+  private final TicketHolders holders;
+  private final DisputeStore disputes;
+
+  ReturnService(
+      Shard catalogue,
+      OrderService orders,
+      OrderOperations operations,
+      TicketPlaceLookup places,
+      ScanStore scans,
+      ResalePolicy resalePolicy,
+      TicketHolders holders,
+      DisputeStore disputes) {
+    this.places = places;
+    this.scans = scans;
+    this.resalePolicy = resalePolicy;
+    this.holders = holders;
+    this.orders = orders;
+    this.operations = operations;
+    this.catalogue = catalogue;
+    this.disputes = disputes;
+  }
+
+  Reply offer(OrderTicket ticket) throws InterruptedException {
+    EventMetadata event = ticket.order().event();
+    if (!resalePolicy.of(event).returns()) {
+      throw Problem.of(
+              ProblemCode.RESALE_NOT_OFFERED,
+              "Event " + event.key() + " does not take returns now. Ask the organiser.")
+          .thrown();
+    }
+    if (ExternallyPaidOrders.is(ticket.order().order())) {
+      throw Problem.of(
+              ProblemCode.RESALE_NOT_OFFERED,
+              "This ticket was not paid here, so it cannot be refunded. Ask the organiser.")
+          .thrown();
+    }
+    ticket.requireUnencumbered(scans, disputes);
+    if (!ticket.held().invitations().isEmpty()) {
+      throw Problem.of(
+              ProblemCode.TRANSFER_PENDING,
+              "This ticket has been sent to somebody. Cancel the transfer first.")
+          .thrown();
+    }
+    Reply offered =
+        operations.changeTicket(ticket.order(), TicketAction.OFFER_RETURN, ticket.place(), 0);
+    recordGoodwill(ticket.order());
+    return offered;
+  }
+
+  /** The seller is then shown, and gets, the right refund. */
+  private void recordGoodwill(Found seller) throws InterruptedException {
+    try {
+      operations.recordGoodwill(seller);
+    } catch (ProblemException e) {
+      LOG.info(
+          "Could not record a refund that was made at the provider for order {}: {}",
+          seller.order().reference(),
+          e.getMessage());
+    }
+  }
+
+  /**
+   * Ends an order that is about to be paid, or its claim, if its returned ticket must not be sold
+   * any more.
+   */
+  void checkBeforePayment(EventMetadata near, String reference) throws InterruptedException {
+    Map<String, List<ReturnIndex.Offer>> claims =
+        near.shard().read(view -> claimsByEvent(view, view.order(near.number(), reference)));
+    for (Map.Entry<String, List<ReturnIndex.Offer>> each : claims.entrySet()) {
+      CommandDispatcher.catchUp(List.of(catalogue), CATCH_UP);
+      EventMetadata event = orders.event(WorkspaceScope.of(near), each.getKey(), reference);
+      for (String seller :
+          each.getValue().stream().map(ReturnIndex.Offer::order).distinct().toList()) {
+        recordGoodwill(orders.find(event, seller));
+      }
+      withdrawUnsellable(event, each.getValue());
+    }
+  }
+
+  private static Map<String, List<ReturnIndex.Offer>> claimsByEvent(
+      ShardView view, @Nullable OrderView order) {
+    return order == null
+        ? Map.of()
+        : view.claimedBy(order).stream()
+            .collect(
+                Collectors.groupingBy(
+                    offer -> Objects.requireNonNull(view.event(offer.ticket().event())).key()));
+  }
+
+  Reply withdraw(OrderTicket ticket) throws InterruptedException {
+    return operations.changeTicket(ticket.order(), TicketAction.WITHDRAW_RETURN, ticket.place(), 0);
+  }
+
+  /**
+   * Gives sellers back the tickets that must not be resold any more. One task and many payments may
+   * ask at once.
+   */
+  synchronized void withdrawUnsellable(EventMetadata event, List<ReturnIndex.Offer> offers)
+      throws InterruptedException {
+    ResalePolicy.Current current = resalePolicy.of(event);
+    Set<PhoneScans.Ticket> scanned = scans.scanned(event.workspace(), event.key());
+    Set<String> disputed = disputes.disputedOrders(event.workspace(), event.group());
+    for (ReturnIndex.Offer offer : offers) {
+      TicketChange ticket = offer.ticket();
+      Found seller = orders.find(event, offer.order());
+      OrderTicket held =
+          scanned.isEmpty()
+              ? null
+              : OrderTicket.find(
+                  seller, holders, places, each -> each.place().equals(placeOf(ticket)));
+      boolean used = held != null && held.isAmong(scanned);
+      TicketChange offered =
+          seller
+              .order()
+              .marks()
+              .tickets()
+              .offerOf(ticket.event(), ticket.object(), ticket.ordinal());
+      boolean sellable =
+          current.returns()
+              && !used
+              && !disputed.contains(offer.order())
+              && !ExternallyPaidOrders.is(seller.order());
+      if (!sellable && offered != null) {
+        OrderOperations.tolerating(
+            () -> end(seller, offered, used, current.cancelled()),
+            Rejection.RETURN_RESERVED,
+            Rejection.ORDER_CORRECTED,
+            Rejection.ORDER_STEP_NOT_POSSIBLE,
+            Rejection.ORDER_ENDED);
+      }
+    }
+  }
+
+  /**
+   * Returns whether the offer has ended. A buyer who has begun to pay keeps the place, unless the
+   * seller is inside.
+   *
+   * @param quietly whether the seller is not told, because the event is cancelled
+   */
+  private boolean end(Found seller, TicketChange ticket, boolean used, boolean quietly)
+      throws InterruptedException {
+    if (!ticket.buyerOrder().isEmpty()) {
+      Found buyer = orders.find(seller.event(), ticket.buyerOrder());
+      if (buyer.order().state() == OrderState.OPEN) {
+        operations.cancel(buyer, null);
+      } else if (!used) {
+        return false;
+      } else if (OfflinePayment.later(buyer.order()) == null) {
+        operations.voidPayment(buyer, null);
+      } else {
+        String type =
+            buyer.order().lines().stream().anyMatch(ticket::isIn) ? ticket.ticketType() : "";
+        operations.giveBack(
+            buyer, List.of(new OrderItem(ticket.event(), ticket.object(), 1, type)));
+      }
+    }
+    boolean tells =
+        !quietly
+            && VersionedFeature.RETURN_CLAIMS.isIn(
+                seller.event().shard().read(ShardView::behaviourVersion));
+    operations.changeTicket(
+        seller,
+        tells ? TicketAction.EXPIRE_RETURN : TicketAction.WITHDRAW_RETURN,
+        placeOf(ticket),
+        0);
+    return true;
+  }
+
+  private static TicketPlace placeOf(TicketChange ticket) {
+    return new TicketPlace(ticket.event(), ticket.object(), ticket.ordinal(), ticket.ticketType());
+  }
+}

@@ -1,0 +1,197 @@
+package io.seatkeeper.server.api.shop.resale;
+
+import static io.seatkeeper.server.route.RouteAccess.OPEN;
+import static io.seatkeeper.server.route.RouteAccess.OPTIONAL;
+import static io.seatkeeper.server.route.RouteScope.ORDER;
+import static io.seatkeeper.server.route.RouteTrait.NEEDS_LINK_KEY;
+
+import io.seatkeeper.core.command.KeyRole;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.shop.mailguard.MailGuard;
+import io.seatkeeper.server.api.shop.orders.OrderEndpoints;
+import io.seatkeeper.server.api.shop.orders.OrderService;
+import io.seatkeeper.server.api.shop.orders.OrderService.Found;
+import io.seatkeeper.server.api.shop.resale.ResaleBodies.NewTransfer;
+import io.seatkeeper.server.api.shop.resale.ResaleBodies.TicketKey;
+import io.seatkeeper.server.api.shop.resale.ResaleBodies.Transfer;
+import io.seatkeeper.server.api.shop.tickets.TicketAccess;
+import io.seatkeeper.server.api.shop.tickets.TicketAccess.Holder;
+import io.seatkeeper.server.api.shop.tickets.TicketHolders;
+import io.seatkeeper.server.api.shop.tickets.TicketPlaceLookup;
+import io.seatkeeper.server.api.shop.tickets.TicketService;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.text.NormalizedText;
+import io.seatkeeper.server.ticketing.personaldata.MailAddress;
+import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore.Stored;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The endpoints that return and transfer single tickets. */
+final class TicketChangeEndpoints {
+  private static final String TICKET = "/v1/events/{event}/orders/{order}/tickets/{ticket}";
+
+  private final MailGuard guard;
+  private final OrderService orders;
+  private final TicketPlaceLookup places;
+  private final TicketAccess ticketAccess;
+  private final TicketHolders holders;
+  private final ReturnService returns;
+  private final TransferService transfers;
+
+  TicketChangeEndpoints(
+      OrderService orders,
+      TicketPlaceLookup places,
+      TicketAccess ticketAccess,
+      TicketHolders holders,
+      ReturnService returns,
+      TransferService transfers,
+      MailGuard guard) {
+    this.places = places;
+    this.ticketAccess = ticketAccess;
+    this.holders = holders;
+    this.orders = orders;
+    this.guard = guard;
+    this.returns = returns;
+    this.transfers = transfers;
+  }
+
+  List<Route> routes() {
+    return List.of(
+        Route.put(TICKET + "/return", ORDER, OPTIONAL)
+            .allowing(KeyRole.BOX_OFFICE)
+            .with(NEEDS_LINK_KEY)
+            .accepting(TicketKey.class)
+            .returning(204)
+            .handle(this::offer),
+        Route.delete(TICKET + "/return", ORDER, OPTIONAL)
+            .allowing(KeyRole.BOX_OFFICE)
+            .with(NEEDS_LINK_KEY)
+            .query("key")
+            .returning(204)
+            .handle(this::withdraw),
+        Route.put(TICKET + "/transfer", ORDER, OPTIONAL)
+            .allowing(KeyRole.BOX_OFFICE)
+            .with(NEEDS_LINK_KEY)
+            .accepting(NewTransfer.class)
+            .returning(204)
+            .handle(this::send),
+        Route.delete(TICKET + "/transfer", ORDER, OPTIONAL)
+            .allowing(KeyRole.BOX_OFFICE)
+            .with(NEEDS_LINK_KEY)
+            .query("key")
+            .returning(204)
+            .handle(this::cancel),
+        Route.read(TICKET + "/transfer", ORDER, OPEN)
+            .query("key")
+            .returning(200, Transfer.class)
+            .handle(this::show),
+        Route.put(TICKET + "/transfer/acceptance", ORDER, OPEN)
+            .replaying(Route.Replay.BY_ENDPOINT)
+            .accepting(TicketKey.class)
+            .returning(200, Transfer.class)
+            .handle(this::accept));
+  }
+
+  private ApiResponse offer(Exchange exchange) throws InterruptedException {
+    return done(returns.offer(ticket(exchange, exchange.body(TicketKey.class).key(), false)));
+  }
+
+  private ApiResponse withdraw(Exchange exchange) throws InterruptedException {
+    return done(returns.withdraw(ticket(exchange, exchange.query("key"), false)));
+  }
+
+  private static ApiResponse done(Reply reply) {
+    return CommandDispatcher.stamped(ApiResponse.empty(204), reply);
+  }
+
+  private ApiResponse send(Exchange exchange) throws InterruptedException {
+    NewTransfer body = exchange.body(NewTransfer.class);
+    String mail = MailAddress.required(body.mail(), "/mail");
+    OrderTicket ticket = ticket(exchange, body.key(), true);
+    guard.admit(exchange, mail, ticket.order().event(), ticket.order().order().reference());
+    transfers.send(
+        ticket,
+        mail,
+        Objects.requireNonNullElse(body.language(), "en"),
+        guard.networkOf(exchange) == null);
+    return ApiResponse.empty(204);
+  }
+
+  private ApiResponse cancel(Exchange exchange) throws InterruptedException {
+    transfers.cancel(ticket(exchange, exchange.query("key"), true));
+    return ApiResponse.empty(204);
+  }
+
+  private ApiResponse show(Exchange exchange) {
+    Found order = order(exchange);
+    return describe(
+        order, transfers.withKey(order, exchange.param("ticket"), exchange.query("key")));
+  }
+
+  private ApiResponse accept(Exchange exchange) throws InterruptedException {
+    TicketKey body = exchange.body(TicketKey.class);
+    String name = NormalizedText.clean(Objects.requireNonNullElse(body.name(), "").strip());
+    if (NormalizedText.hasControls(name)) {
+      throw Problems.invalidValue("/name", "Enter the name on one line.");
+    }
+    Found order = order(exchange);
+    Stored invitation = transfers.withKey(order, exchange.param("ticket"), body.key());
+    transfers.accept(order, invitation, name);
+    return describe(orders.find(order.event(), order.order().reference()), invitation);
+  }
+
+  private ApiResponse describe(Found order, Stored invitation) {
+    return ApiResponse.json(200, transfers.describe(order, invitation.recipient()));
+  }
+
+  private Found order(Exchange exchange) {
+    return orders.findLatest(orders.events().find(exchange), OrderEndpoints.reference(exchange));
+  }
+
+  /**
+   * The valid ticket that a request names. The link to one of the buyer's own tickets gives no
+   * right to dispose of it.
+   *
+   * @param byRecipient whether the recipient of a transfer may ask too
+   */
+  private OrderTicket ticket(Exchange exchange, @Nullable String key, boolean byRecipient)
+      throws InterruptedException {
+    EventMetadata event = orders.events().find(exchange);
+    String name = exchange.param("ticket");
+    String reference = OrderEndpoints.reference(exchange);
+    Holder holder = ticketAccess.permit(exchange, event, reference, name, key);
+    // Another node may just have stored an invitation.
+    transfers.catchUp(event);
+    Found order = order(exchange);
+    OrderTicket ticket =
+        OrderTicket.find(
+            order,
+            holders,
+            places,
+            held -> TicketAccess.isNamed(order.order(), held.place(), event.number(), name));
+    if (ticket == null || ticket.place().event() != event.number()) {
+      throw TicketService.unknown(name);
+    }
+    boolean received = ticket.held().transferred();
+    if (received && (holder == Holder.ORDER_KEY || !byRecipient)) {
+      throw Problem.of(Rejection.TICKET_TRANSFERRED, reference).thrown();
+    }
+    if (!received && holder == Holder.TICKET_KEY) {
+      throw Problem.of(
+              ProblemCode.ORDER_KEY_NEEDED,
+              "Only the buyer can return or transfer this ticket. Send the order's key.")
+          .about("key")
+          .thrown();
+    }
+    return ticket;
+  }
+}

@@ -1,0 +1,105 @@
+package io.seatkeeper.server.api.shop.resale;
+
+import io.seatkeeper.core.command.WaitingListCommand.Demand;
+import io.seatkeeper.replication.personaldata.PersonalDataChange;
+import io.seatkeeper.replication.personaldata.PersonalDataRecord;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.shop.resale.ResaleBodies.NewEntry;
+import io.seatkeeper.server.lifecycle.OnGoLive;
+import io.seatkeeper.server.lifecycle.PersonalDataKind;
+import io.seatkeeper.server.lifecycle.PersonalDataKind.BelongsTo;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The addresses of waiting list entries. The sales log has only their pseudonyms. */
+public final class WaitingContacts {
+
+  public static final PersonalDataKind<Contact> KIND =
+      new PersonalDataKind<>("waiting", Contact.class, BelongsTo.EVENT, OnGoLive.SKIP_SALES);
+
+  private final PersonalDataStore people;
+
+  WaitingContacts(PersonalDataStore people) {
+    this.people = people;
+  }
+
+  /**
+   * A fan.
+   *
+   * @param request the latest request to join
+   * @param confirmed whether that request was confirmed
+   * @param notified the token of the offer that the fan was told of, {@link
+   *     OfferNotifications#CANCELLATION}, or 0
+   */
+  @io.avaje.jsonb.Json
+  public record Contact(
+      String mail, String event, NewEntry request, boolean confirmed, long notified) {
+    String language() {
+      return Objects.requireNonNullElse(request.language(), "en");
+    }
+
+    Demand demand() {
+      List<String> categories = Objects.requireNonNullElse(request.categories(), List.of());
+      return new Demand(
+          request.quantity(),
+          categories.stream().distinct().toList(),
+          Boolean.TRUE.equals(request.split()));
+    }
+  }
+
+  record StoredContact(long revision, long endsWallMillis, Contact contact) {}
+
+  @Nullable StoredContact find(EventMetadata event, long entry) {
+    PersonalDataRecord record = people.record(event.workspace(), KIND, key(event, entry));
+    return record == null
+        ? null
+        : new StoredContact(record.revision(), record.endsWallMillis(), KIND.parse(record));
+  }
+
+  static PersonalDataChange storing(
+      EventMetadata event, long entry, long revision, long endsWallMillis, Contact contact) {
+    return KIND.put(event.workspace(), key(event, entry), revision, endsWallMillis, contact);
+  }
+
+  void forget(EventMetadata event, long entry) throws InterruptedException {
+    people.forget(event.workspace(), KIND, key(event, entry));
+  }
+
+  /** The ids of an event's contacts that match. */
+  List<Long> ids(EventMetadata event, Predicate<Contact> wanted) {
+    return people.records(event.workspace(), KIND, event.key() + "/").stream()
+        .filter(record -> wanted.test(KIND.parse(record)))
+        .map(
+            record ->
+                HexFormat.fromHexDigitsToLong(record.key().substring(event.key().length() + 1)))
+        .toList();
+  }
+
+  /** The changes that make an event's confirmed contacts last until another time. */
+  Stream<PersonalDataChange> keepingUntil(EventMetadata event, long endsWallMillis) {
+    return people.records(event.workspace(), KIND, event.key() + "/").stream()
+        .filter(record -> record.endsWallMillis() != endsWallMillis && KIND.parse(record).confirmed)
+        .map(
+            record ->
+                new PersonalDataChange(
+                    event.workspace(),
+                    KIND.name(),
+                    record.key(),
+                    record.revision(),
+                    endsWallMillis,
+                    record.bytes()));
+  }
+
+  private static String key(EventMetadata event, long entry) {
+    return event.key() + "/" + id(entry);
+  }
+
+  static String id(long entry) {
+    return HexFormat.of().toHexDigits(entry);
+  }
+}

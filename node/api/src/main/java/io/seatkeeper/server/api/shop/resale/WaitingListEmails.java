@@ -1,0 +1,100 @@
+package io.seatkeeper.server.api.shop.resale;
+
+import io.seatkeeper.core.waitinglist.WaitingListEntry;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
+import io.seatkeeper.server.api.shop.mails.ContactMails;
+import io.seatkeeper.server.api.shop.mails.ContactMails.Draft;
+import io.seatkeeper.server.api.shop.resale.ResaleBodies.EntryOffer;
+import io.seatkeeper.server.api.shop.resale.ResaleBodies.OfferPrice;
+import io.seatkeeper.server.api.shop.resale.WaitingContacts.StoredContact;
+import io.seatkeeper.server.api.shop.tickets.OrderEventDetails.Evening;
+import io.seatkeeper.server.mail.EmailBody;
+import io.seatkeeper.server.ticketing.page.EmailTexts;
+import io.seatkeeper.server.ticketing.page.PageTexts;
+import io.seatkeeper.server.ticketing.personaldata.MailAddress;
+import io.seatkeeper.server.ticketing.personaldata.MailOutbox.Waiting;
+import io.seatkeeper.server.ticketing.ticket.ResaleTexts;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.HexFormat;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Words the emails to fans on a waiting list, from the entry's state at the time of sending. */
+record WaitingListEmails(
+    EventDirectory events, WaitingListService service, WaitingContacts contacts, PageTexts texts)
+    implements ContactMails.Writer {
+  @Override
+  public @Nullable Draft write(Waiting mail, String pages) {
+    EventMetadata event =
+        events.findOrNull(WorkspaceScope.of(mail.workspace()), mail.mail().event());
+    long id = HexFormat.fromHexDigitsToLong(mail.mail().order());
+    StoredContact stored = event == null ? null : contacts.find(event, id);
+    if (event == null || stored == null) {
+      return null;
+    }
+    EmailTexts words = new EmailTexts(texts, stored.contact().language());
+    Evening details = service.details(event);
+    ResaleTexts resale = new ResaleTexts(words, details.name());
+    EmailBody body = new EmailBody().title(details.name()).paragraph(words.greeting(""));
+    String link = pages + service.link(event, id);
+    if (mail.mail().kind().equals(WaitingListService.CONFIRMATION_MAIL)) {
+      body.paragraph(resale.waitingConfirm())
+          .button(resale.waitingOpen(), link)
+          .paragraph(resale.waitingNot());
+      return new Draft(
+          stored.contact().mail(),
+          words,
+          resale.waitingSubject(),
+          body,
+          MailAddress.mailbox(stored.contact().mail()));
+    }
+    WaitingListEntry entry = service.entry(event, id);
+    EntryOffer offer = entry == null ? null : service.offer(event, entry, false);
+    OfferPrice price = offer == null ? null : offer.price();
+    if (mail.mail().kind().equals(WaitingListService.ENDED_MAIL) && entry != null) {
+      var cancellation = details.calledOff();
+      if (cancellation != null) {
+        body.paragraph(resale.waitingCancelled())
+            .paragraph(cancellation.note())
+            .panel(ContactMails.facts(details, words));
+        return new Draft(
+            stored.contact().mail(), words, words.calledOffSubject(details.name()), body, null);
+      }
+      body.paragraph(entry.status().isActive() ? resale.offerEnded() : resale.limitReached())
+          .link(resale.waitingTitle(), link);
+      boolean outdated = price != null || entry.status() == WaitingListEntry.Status.PURCHASED;
+      return outdated
+          ? null
+          : new Draft(stored.contact().mail(), words, resale.offerEndedSubject(), body, null);
+    }
+    if (offer == null || price == null) {
+      return null;
+    }
+    Instant deadline =
+        offer.expiresAt() == null ? service.deadline(event) : Instant.parse(offer.expiresAt());
+    String places =
+        price.lines().stream()
+            .map(
+                line ->
+                    ContactMails.place(line, words)
+                        + (line.ticketTypeName().isEmpty()
+                                || line.ticketTypeName().equals(line.displayedLabel())
+                            ? ""
+                            : " (" + line.ticketTypeName() + ")"))
+            .collect(Collectors.joining("\n"));
+    body.paragraph(
+            resale.offer(words.ofTickets().starts(deadline, ZoneId.of(details.show().timeZone()))))
+        .panel(ContactMails.facts(details, words) + "\n" + places)
+        .paragraph(
+            price.total() == 0
+                ? ""
+                : resale.total(
+                    words.amount(price.total(), price.currency(), price.currencyDigits())))
+        .button(resale.offerOpen(), link)
+        .paragraph(resale.offerDecline());
+    return new Draft(stored.contact().mail(), words, resale.offerSubject(), body, null);
+  }
+}

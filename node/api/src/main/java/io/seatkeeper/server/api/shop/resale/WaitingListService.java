@@ -1,0 +1,377 @@
+package io.seatkeeper.server.api.shop.resale;
+
+import io.seatkeeper.core.chart.Venue;
+import io.seatkeeper.core.chart.VenueObject;
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.OrderItem;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.RoomCommand.MerkleProof;
+import io.seatkeeper.core.command.WaitingListCommand;
+import io.seatkeeper.core.command.WaitingListCommand.JoinWaitingList;
+import io.seatkeeper.core.command.WaitingListCommand.LeaveWaitingList;
+import io.seatkeeper.core.command.WaitingListCommand.Mode;
+import io.seatkeeper.core.command.WaitingListCommand.SetWaitingList;
+import io.seatkeeper.core.command.WaitingListCommand.StartOffer;
+import io.seatkeeper.core.engine.Limits;
+import io.seatkeeper.core.pricing.Quote;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.TokenView;
+import io.seatkeeper.core.version.VersionedFeature;
+import io.seatkeeper.core.waitinglist.WaitingListEntry;
+import io.seatkeeper.core.waitinglist.WaitingListEntry.Status;
+import io.seatkeeper.core.waitingroom.QueueDrawHasher;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.personaldata.PersonalDataChange;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.EventArchive;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.TokenLeaseConverter;
+import io.seatkeeper.server.api.shop.mails.ContactMails;
+import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
+import io.seatkeeper.server.api.shop.orders.OrderMapper;
+import io.seatkeeper.server.api.shop.orders.OrderService;
+import io.seatkeeper.server.api.shop.payments.PaymentMethods;
+import io.seatkeeper.server.api.shop.resale.ResaleBodies.EntryOffer;
+import io.seatkeeper.server.api.shop.resale.ResaleBodies.OfferPrice;
+import io.seatkeeper.server.api.shop.resale.ResaleBodies.OfferedPlace;
+import io.seatkeeper.server.api.shop.resale.ResaleBodies.QueuePlace;
+import io.seatkeeper.server.api.shop.resale.WaitingContacts.Contact;
+import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
+import io.seatkeeper.server.api.inventory.salesrules.PromoCodeStore;
+import io.seatkeeper.server.api.shop.tickets.OrderEventDetails;
+import io.seatkeeper.server.api.shop.tickets.OrderEventDetails.Evening;
+import io.seatkeeper.server.api.shop.tickets.ResalePolicy;
+import io.seatkeeper.server.api.shop.tickets.TicketService;
+import io.seatkeeper.server.api.inventory.waitingroom.QueueRequests;
+import io.seatkeeper.server.auth.Secret;
+import io.seatkeeper.server.charts.SeatLabelRowSplitter;
+import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.ticketing.personaldata.MailAddress;
+import io.seatkeeper.server.ticketing.personaldata.MailOutbox;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+import io.seatkeeper.server.ticketing.personaldata.QueuedEmail;
+import io.seatkeeper.server.ticketing.personaldata.UndeliveredMails;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The operations on waiting lists, for fans, staff and the background task. Not for event loops.
+ */
+final class WaitingListService {
+  static final String MAIL = ContactMails.KIND + "waiting";
+  static final String CONFIRMATION_MAIL = MAIL + ContactMails.REQUESTED;
+  static final String OFFER_MAIL = MAIL + "-offer";
+
+  static final String ENDED_MAIL = MAIL + "-ended";
+
+  private static final Duration CATCH_UP = Duration.ofSeconds(5);
+
+  private final Shard catalogue;
+  private final PersonalDataStore personalData;
+  private final EventDirectory events;
+  private final EventArchive archive;
+  private final CommandDispatcher dispatcher;
+  private final TokenLeaseConverter leases;
+  private final TimeSource time;
+  private final OrderService orders;
+  private final BuyerRetentionPolicy retention;
+  private final ResalePolicy policy;
+  private final OrderEventDetails details;
+  private final WaitingContacts contacts;
+  private final PaymentMethods methods;
+  private final PromoCodeStore codes;
+
+  WaitingListService(
+      Shard catalogue,
+      PersonalDataStore personalData,
+      EventDirectory events,
+      EventArchive archive,
+      CommandDispatcher dispatcher,
+      TokenLeaseConverter leases,
+      TimeSource time,
+      OrderService orders,
+      BuyerRetentionPolicy retention,
+      ResalePolicy policy,
+      OrderEventDetails details,
+      WaitingContacts contacts,
+      PaymentMethods methods,
+      PromoCodeStore codes) {
+    this.orders = orders;
+    this.retention = retention;
+    this.catalogue = catalogue;
+    this.personalData = personalData;
+    this.events = events;
+    this.archive = archive;
+    this.dispatcher = dispatcher;
+    this.leases = leases;
+    this.time = time;
+    this.methods = methods;
+    this.codes = codes;
+    this.policy = policy;
+    this.details = details;
+    this.contacts = contacts;
+  }
+
+  /** Reads the event's current state. */
+  <T extends @Nullable Object> T read(
+      EventMetadata event, BiFunction<ShardView, EventView, T> reading) {
+    for (int attempt = 0; attempt < 2; attempt++) {
+      EventMetadata home = attempt == 0 ? event : events.findAgain(event);
+      List<T> read =
+          home.shard()
+              .read(
+                  view -> {
+                    EventView seen = view.event(home.number());
+                    return seen == null
+                        ? List.<T>of()
+                        : Collections.singletonList(reading.apply(view, seen));
+                  });
+      if (!read.isEmpty()) {
+        return read.getFirst();
+      }
+    }
+    throw Problems.eventUnknown(event.key()).thrown();
+  }
+
+  @Nullable WaitingListEntry entry(EventMetadata event, long id) {
+    return this.<@Nullable WaitingListEntry>read(event, (_, seen) -> seen.waitingList().entry(id));
+  }
+
+  Evening details(EventMetadata event) {
+    return details.of(event, List.of(event.number())).stream()
+        .findFirst()
+        .orElseThrow(() -> Problems.eventUnknown(event.key()).thrown());
+  }
+
+  /** Gives the engine the mode that the settings and the time call for. */
+  void applySettings(EventMetadata event) throws InterruptedException {
+    List<String> hidden = codes.of(event).hidden();
+    if (read(
+        event,
+        (view, seen) ->
+            VersionedFeature.RETURN_CLAIMS.isIn(view.behaviourVersion())
+                && !seen.waitingList().header().hiddenTypes().equals(hidden))) {
+      send(event, new WaitingListCommand.HideTicketTypes(event.number(), hidden));
+    }
+    if (read(event, (_, seen) -> seen.waitingList().header().mode()) != mode(event)) {
+      // A node that lags behind must not undo a pause.
+      CommandDispatcher.catchUp(List.of(catalogue), CATCH_UP);
+      send(event, new SetWaitingList(event.number(), mode(event)));
+    }
+  }
+
+  /** Makes the offers that have become possible without a command. */
+  void reallocate(EventMetadata event) throws InterruptedException {
+    if (read(
+        event,
+        (view, seen) ->
+            VersionedFeature.RETURN_CLAIMS.isIn(view.behaviourVersion())
+                && seen.waitingList().count(Status.WAITING) > 0)) {
+      send(event, new WaitingListCommand.HideTicketTypes(event.number(), codes.of(event).hidden()));
+    }
+  }
+
+  private Mode mode(EventMetadata event) {
+    Mode mode = policy.of(event).mode();
+    return mode == Mode.OPEN && !canBePaid(event) ? Mode.PAUSED : mode;
+  }
+
+  boolean canBePaid(EventMetadata event) {
+    return !methods.areExhausted(event, time.instant())
+        || PromoCodeStore.pricesOf(event).prices().stream().allMatch(price -> price.amount() == 0);
+  }
+
+  /** The price of an entry's offer; null while it cannot be bought. */
+  @Nullable Quote quote(EventMetadata event, WaitingListEntry entry) {
+    return canBePaid(event)
+        ? this.<@Nullable Quote>read(
+            event, (view, seen) -> new OfferQuotes(view, seen, entry.token()).quote())
+        : null;
+  }
+
+  /** Waits until this node has the latest state of the event's entries. */
+  void catchUp(EventMetadata event) {
+    CommandDispatcher.catchUp(List.of(event.shard()), CATCH_UP);
+  }
+
+  int maxQuantity(EventMetadata event) {
+    int limit = read(event, (_, seen) -> seen.settings().purchaseLimit());
+    return limit == 0 ? Limits.PARTY_SIZE : Math.min(limit, Limits.PARTY_SIZE);
+  }
+
+  /** The pseudonym of an address. Variants of one mailbox share it. */
+  long idOf(EventMetadata event, String mail) {
+    return HexFormat.fromHexDigitsToLong(
+        orders.keysOf(event).addressId(scope(event), MailAddress.mailbox(mail)), 0, 16);
+  }
+
+  String keyOf(EventMetadata event, long id) {
+    return orders.keysOf(event).mailCode(event.group(), scope(event), WaitingContacts.id(id));
+  }
+
+  /** A later event may reuse the key. */
+  private static String scope(EventMetadata event) {
+    return "waiting/" + event.key() + "/" + event.number();
+  }
+
+  /** After the hash, the key is in no server's log. */
+  String link(EventMetadata event, long id) {
+    return "/e/"
+        + event.key()
+        + "/waiting-list#entry="
+        + WaitingContacts.id(id)
+        + "."
+        + Secret.ORDER_KEY.shown(keyOf(event, id));
+  }
+
+  /**
+   * Emails a confirmation link. An active entry stays as it is, and its owner gets the link again.
+   */
+  void request(EventMetadata event, Contact wanted, boolean byStaff) throws InterruptedException {
+    long id = idOf(event, wanted.mail());
+    long now = time.millis();
+    long ends = retention.endWallMillis(event.workspace(), event.key(), false);
+    List<PersonalDataChange> changes = new ArrayList<>();
+    if (!isActive(event, id) || contacts.find(event, id) == null) {
+      changes.add(
+          WaitingContacts.storing(event, id, PersonalDataChange.ANY_REVISION, ends, wanted));
+    }
+    changes.add(
+        MailOutbox.queueing(
+            event.workspace(),
+            event.group(),
+            new QueuedEmail(
+                event.key(), WaitingContacts.id(id), CONFIRMATION_MAIL, 1, now, byStaff),
+            ends));
+    personalData.change(changes);
+  }
+
+  private boolean isActive(EventMetadata event, long id) {
+    WaitingListEntry entry = entry(event, id);
+    return entry != null && entry.status().isActive();
+  }
+
+  /**
+   * Joins the list with a confirmed address. The address is stored first, so an offer always finds
+   * it.
+   */
+  void join(EventMetadata event, long id, Contact wanted) throws InterruptedException {
+    if (isActive(event, id) && contacts.find(event, id) != null) {
+      return;
+    }
+    applySettings(event);
+    long ends = retention.endWallMillis(event.workspace(), event.key(), true);
+    Contact confirmed = new Contact(wanted.mail(), event.key(), wanted.request(), true, 0);
+    personalData.change(
+        List.of(
+            WaitingContacts.storing(event, id, PersonalDataChange.ANY_REVISION, ends, confirmed)));
+    QueuePlace queue = wanted.request().queue();
+    send(
+        event,
+        queue == null
+            ? new JoinWaitingList(event.number(), id, wanted.demand())
+            : new JoinWaitingList(
+                event.number(),
+                id,
+                wanted.demand(),
+                Bytes.copyOf(
+                    new QueueDrawHasher()
+                        .slip(event.key(), QueueRequests.bytes(queue.secret(), "/queue/secret"))),
+                new MerkleProof(
+                    queue.batch(),
+                    queue.leaf(),
+                    Bytes.copyOf(QueueRequests.bytes(queue.path(), "/queue/path")))));
+  }
+
+  /** Leaves the list or declines the offer, and erases the address. */
+  void leave(EventMetadata event, long id) throws InterruptedException {
+    send(event, new LeaveWaitingList(event.number(), id));
+    contacts.forget(event, id);
+    UndeliveredMails failures = new UndeliveredMails(personalData, time);
+    personalData.change(failures.erasure(event.workspace(), event.group(), WaitingContacts.id(id)));
+  }
+
+  /** When an offer would expire if its time started now. */
+  Instant deadline(EventMetadata event) {
+    ResalePolicy.Current current = policy.of(event);
+    return OfferDeadline.of(
+        time.instant(),
+        current.offerTime(),
+        ZoneId.of(details(event).show().timeZone()),
+        current.closes());
+  }
+
+  /** Starts an offer's time, unless it has started. */
+  Reply start(EventMetadata event, WaitingListEntry entry) throws InterruptedException {
+    long millis =
+        Math.max(Limits.AFTER_ORDER_MILLIS, deadline(event).toEpochMilli() - time.millis());
+    return ask(
+        event,
+        where ->
+            new StartOffer(
+                where.number(), entry.id(), entry.token(), where.shard().logMillis() + millis));
+  }
+
+  /** The places of an entry's offer; null without one. */
+  @Nullable EntryOffer offer(EventMetadata event, WaitingListEntry entry, boolean withToken) {
+    TokenView token = this.<@Nullable TokenView>read(event, (view, _) -> view.token(entry.token()));
+    if (token == null) {
+      return null;
+    }
+    List<OfferedPlace> places = new ArrayList<>();
+    for (OrderItem held :
+        read(event, (view, seen) -> new OfferQuotes(view, seen, entry.token()).places())) {
+      Venue venue = event.venueWith(held.object());
+      VenueObject object = venue.object(held.object());
+      places.add(
+          new OfferedPlace(
+              object.label(),
+              SeatLabelRowSplitter.label(object),
+              venue.categories().get(object.category()).label(),
+              held.quantity()));
+    }
+    Quote quote = quote(event, entry);
+    WaitingContacts.StoredContact fan = withToken ? contacts.find(event, entry.id()) : null;
+    long left = token.deadlineLogMillis() - event.shard().logMillis();
+    return new EntryOffer(
+        places,
+        entry.status() == Status.OFFERED
+            ? time.instant().plusMillis(left).truncatedTo(ChronoUnit.SECONDS).toString()
+            : null,
+        withToken
+            ? TicketService.signerOf(event.shard(), event.workspace())
+                .again(token.token(), leases.nowMillis(), left, "")
+                .text()
+            : null,
+        fan == null ? null : fan.contact().mail(),
+        quote == null
+            ? null
+            : new OfferPrice(
+                new OrderMapper(archive, event.shard()).lines(quote.lines()),
+                quote.total(),
+                quote.currency(),
+                PriceBodies.digits(quote.currency())));
+  }
+
+  Reply send(EventMetadata event, WaitingListCommand command) throws InterruptedException {
+    return ask(event, _ -> command);
+  }
+
+  private Reply ask(EventMetadata event, Function<EventMetadata, WaitingListCommand> command)
+      throws InterruptedException {
+    return dispatcher.submit(event, where -> Request.unkeyed(command.apply(where)));
+  }
+}

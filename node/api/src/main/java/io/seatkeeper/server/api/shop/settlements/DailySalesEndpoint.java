@@ -1,0 +1,71 @@
+package io.seatkeeper.server.api.shop.settlements;
+
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+
+import io.seatkeeper.core.command.KeyRole;
+import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
+import io.seatkeeper.server.api.shop.settlements.SettlementBodies.DailySales;
+import io.seatkeeper.server.api.shop.settlements.SettlementBodies.DayOfSales;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Sums an event's booked tickets by the day of their order. */
+final class DailySalesEndpoint {
+  private final EventDirectory events;
+
+  DailySalesEndpoint(EventDirectory events) {
+    this.events = events;
+  }
+
+  Route route() {
+    return Route.read("/v1/events/{event}/daily-sales", EVENT, SECRET)
+        .allowing(KeyRole.READER, KeyRole.BOX_OFFICE)
+        .query("timeZone")
+        .returning(200, DailySales.class)
+        .handle(this::read);
+  }
+
+  private ApiResponse read(Exchange exchange) {
+    ZoneId zone = SettlementEndpoints.zone(exchange);
+    EventMetadata event = events.find(exchange);
+    Map<String, DayOfSales> days = new TreeMap<>();
+    for (OrderView order : event.shard().read(view -> view.orders(event.number()))) {
+      String day =
+          LocalDate.ofInstant(Instant.ofEpochMilli(order.openedWallMillis()), zone).toString();
+      for (OrderLine line : order.lines()) {
+        if (order.state().isBooked() && line.event() == event.number()) {
+          DayOfSales sold =
+              new DayOfSales(
+                  day,
+                  line.quantity(),
+                  line.quantity() * (line.price() + line.fee()),
+                  order.currency(),
+                  PriceBodies.digits(order.currency()));
+          days.merge(day + order.currency(), sold, DailySalesEndpoint::sum);
+        }
+      }
+    }
+    return ApiResponse.json(200, new DailySales(List.copyOf(days.values())));
+  }
+
+  private static DayOfSales sum(DayOfSales one, DayOfSales other) {
+    return new DayOfSales(
+        one.day(),
+        one.tickets() + other.tickets(),
+        one.amount() + other.amount(),
+        one.currency(),
+        one.currencyDigits());
+  }
+}

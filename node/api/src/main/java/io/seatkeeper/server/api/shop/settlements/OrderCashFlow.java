@@ -1,0 +1,86 @@
+package io.seatkeeper.server.api.shop.settlements;
+
+import io.seatkeeper.core.order.OrderCorrectionHistory.FurtherPayment;
+import io.seatkeeper.core.order.OrderLedger.Refund;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.server.api.shop.orders.PaymentMethodName;
+import io.seatkeeper.server.api.shop.payments.TillTransaction;
+import io.seatkeeper.server.ticketing.receipt.ReceiptAmounts;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+
+/**
+ * The payments and refunds that belong to each change of an order. An order records their sequence
+ * but not their dates, so each is attributed to the change that it settles.
+ */
+final class OrderCashFlow {
+  private OrderCashFlow() {}
+
+  /**
+   * Money that came, or below 0 that went.
+   *
+   * @param way as the API has it
+   */
+  record Move(String way, long amount) {}
+
+  /**
+   * The moves for each change.
+   *
+   * @param paidBy how the order's own payment came
+   */
+  static List<List<Move>> of(OrderView order, List<ReceiptAmounts> changes, String paidBy) {
+    Deque<Move> in = new ArrayDeque<>();
+    in.add(new Move(paidBy, order.isTaken() ? order.charged() : 0));
+    for (FurtherPayment further : order.corrections().payments()) {
+      in.add(new Move(way(order, paidBy, further.payment(), further.payment()), further.amount()));
+    }
+    for (String second : order.ledger().secondPayments()) {
+      in.add(new Move(way(order, paidBy, second, second), order.charged()));
+    }
+    Deque<Move> out = new ArrayDeque<>();
+    for (Refund refund : order.refunds()) {
+      out.add(new Move(way(order, paidBy, refund.refund(), refund.payment()), -refund.amount()));
+    }
+    List<List<Move>> moves = new ArrayList<>();
+    for (ReceiptAmounts change : changes) {
+      moves.add(take(change.gross() > 0 ? in : out, change.gross()));
+    }
+    // What was paid by mistake, and went back.
+    moves.getLast().addAll(in);
+    moves.getLast().addAll(out);
+    return moves;
+  }
+
+  private static List<Move> take(Deque<Move> waiting, long amount) {
+    List<Move> taken = new ArrayList<>();
+    long left = amount;
+    while (left != 0 && !waiting.isEmpty()) {
+      Move next = waiting.remove();
+      long part = Math.abs(next.amount) <= Math.abs(left) ? next.amount : left;
+      taken.add(new Move(next.way, part));
+      left -= part;
+      if (part != next.amount) {
+        waiting.addFirst(new Move(next.way, next.amount - part));
+      }
+    }
+    return taken;
+  }
+
+  /**
+   * Money goes back the way it came, unless a till has returned it.
+   *
+   * @param reference of the payment or the refund
+   * @param payment the same, or the payment that the refund is of
+   */
+  private static String way(OrderView order, String paidBy, String reference, String payment) {
+    TillTransaction transaction = TillTransaction.of(reference);
+    if (transaction != null) {
+      return transaction.way().word();
+    }
+    String came = payment.equals(order.payment()) ? paidBy : PaymentMethodName.ofOthers(payment);
+    // No till has counted it, so it is not to stand with their money.
+    return came.equals("cash") || came.equals("terminal") ? "shop" : came;
+  }
+}

@@ -1,0 +1,208 @@
+package io.seatkeeper.server.api.shop.settlements;
+
+import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.server.api.shop.orders.OrderBodies.Line;
+import io.seatkeeper.server.api.shop.receipts.PaidOrders.Account;
+import io.seatkeeper.server.api.shop.receipts.ReceiptEventDetails;
+import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
+import io.seatkeeper.server.api.shop.settlements.OrderCashFlow.Move;
+import io.seatkeeper.server.api.shop.settlements.SettlementBodies.BooksEvening;
+import io.seatkeeper.server.api.shop.settlements.SettlementBodies.BooksMoney;
+import io.seatkeeper.server.api.shop.settlements.SettlementBodies.BooksRow;
+import io.seatkeeper.server.api.shop.settlements.SettlementBodies.BooksSheet;
+import io.seatkeeper.server.api.shop.settlements.SettlementBodies.BooksSums;
+import io.seatkeeper.server.api.shop.settlements.SettlementBodies.BooksTax;
+import io.seatkeeper.server.ticketing.receipt.ReceiptAmounts;
+import io.seatkeeper.server.ticketing.receipt.TaxedPriceComponent;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.IntPredicate;
+import java.util.function.LongPredicate;
+import org.jspecify.annotations.Nullable;
+
+/** Sums the receipts of one currency for a settlement, so that the two match to the cent. */
+final class SettlementTotals {
+  private static final List<String> KINDS = List.of("ticket", "order-fee", "kept", "allowance");
+  private static final List<String> WAYS =
+      List.of("cash", "terminal", "card", "transfer", "counter", "shop", "");
+
+  private static final Comparator<Key> IN_TURN =
+      Comparator.comparingInt((Key key) -> KINDS.indexOf(key.kind))
+          .thenComparing(Key::category)
+          .thenComparing(Comparator.comparingLong(Key::price).reversed())
+          .thenComparing(Key::ticketType)
+          .thenComparingInt(key -> WAYS.indexOf(key.paidBy));
+
+  private final String currency;
+  private final Map<Key, BooksSums> rows = new TreeMap<>(IN_TURN);
+  private final Map<BigDecimal, BooksSums> taxes = new TreeMap<>(Comparator.reverseOrder());
+  private final Map<String, BooksMoney> money =
+      new TreeMap<>(Comparator.comparingInt(WAYS::indexOf));
+  private final Map<ReceiptEventDetails, BooksSums> evenings = new HashMap<>();
+  private long toPay;
+  private long toReturn;
+
+  SettlementTotals(String currency) {
+    this.currency = currency;
+  }
+
+  private record Key(String kind, String category, String ticketType, String paidBy, long price) {}
+
+  /** What one change does to one row, before it is known whether that is more or less. */
+  private record Net(long tickets, long prices, long fees, long tax) {
+    Net plus(Net other) {
+      return new Net(
+          tickets + other.tickets, prices + other.prices, fees + other.fees, tax + other.tax);
+    }
+
+    BooksSums sums() {
+      return new BooksSums(
+          Math.max(0, tickets),
+          Math.max(0, -tickets),
+          Math.max(0, prices),
+          Math.max(0, fees),
+          Math.max(0, -prices) + Math.max(0, -fees),
+          prices + fees,
+          tax);
+    }
+  }
+
+  /**
+   * Counts what is wanted of an order. Its money, and what is of it as a whole, belong to the first
+   * of its events.
+   *
+   * @param times the wall times of the changes that are wanted
+   * @param events which events' tickets are
+   */
+  void add(Account account, String paidBy, LongPredicate times, IntPredicate events) {
+    OrderView order = account.order();
+    List<List<Move>> moves = OrderCashFlow.of(order, account.changes(), paidBy);
+    long open = 0;
+    for (int at = 0; at < moves.size(); at++) {
+      ReceiptAmounts change = account.changes().get(at);
+      if (times.test(change.wallMillis())) {
+        add(account, change, order.isFree() ? "" : paidBy, events);
+        open += events.test(order.event()) ? change.gross() - add(moves.get(at)) : 0;
+      }
+    }
+    toPay += Math.max(0, open);
+    toReturn += Math.max(0, -open);
+  }
+
+  /** Who only changes to another seat of the same kind has given nothing back. */
+  private void add(Account account, ReceiptAmounts change, String paidBy, IntPredicate events) {
+    Map<Key, Net> changed = new HashMap<>();
+    long[] tax = change.taxOfCharges();
+    for (int at = 0; at < tax.length; at++) {
+      TaxedPriceComponent charge = change.charges().get(at);
+      OrderLine line = charge.line() == null ? charge.feeOf() : charge.line();
+      int event = line == null ? account.order().event() : line.event();
+      if (events.test(event)) {
+        boolean fee = charge.kind() == TaxedPriceComponent.Kind.FEE;
+        Net net =
+            new Net(
+                charge.line() == null ? 0 : charge.quantity(),
+                fee ? 0 : charge.amount(),
+                fee ? charge.amount() : 0,
+                tax[at]);
+        changed.merge(key(account, charge, line, paidBy), net, Net::plus);
+        taxes.merge(new BigDecimal(charge.rate().percent()), net.sums(), BooksSums::plus);
+        evenings.merge(account.shows().apply(event), net.sums(), BooksSums::plus);
+      }
+    }
+    changed.forEach((key, net) -> rows.merge(key, net.sums(), BooksSums::plus));
+  }
+
+  private static Key key(
+      Account account, TaxedPriceComponent charge, @Nullable OrderLine line, String paidBy) {
+    if (line != null) {
+      Line named = account.lines().apply(line);
+      return new Key("ticket", named.categoryName(), named.ticketTypeName(), paidBy, line.price());
+    }
+    String kind =
+        switch (charge.kind()) {
+          case TICKET, FEE -> "order-fee";
+          case KEPT -> "kept";
+          case ALLOWANCE -> "allowance";
+        };
+    return new Key(kind, "", "", paidBy, 0);
+  }
+
+  /** Answers what the moves come to. */
+  private long add(List<Move> moves) {
+    long sum = 0;
+    for (Move move : moves) {
+      if (move.amount() != 0) {
+        money.merge(
+            move.way(),
+            new BooksMoney(move.way(), Math.max(0, move.amount()), Math.max(0, -move.amount())),
+            (one, other) ->
+                new BooksMoney(
+                    one.way(), one.taken() + other.taken(), one.returned() + other.returned()));
+      }
+      sum += move.amount();
+    }
+    return sum;
+  }
+
+  boolean isEmpty() {
+    return rows.isEmpty() && money.isEmpty();
+  }
+
+  BooksSheet sheet() {
+    BooksSums sums = rows.values().stream().reduce(BooksSums.NONE, BooksSums::plus);
+    long moved = money.values().stream().mapToLong(each -> each.taken() - each.returned()).sum();
+    return new BooksSheet(
+        currency,
+        Math.max(0, PriceBodies.digits(currency)),
+        rows.entrySet().stream()
+            .filter(row -> !row.getValue().equals(BooksSums.NONE))
+            .map(row -> row(row.getKey(), row.getValue()))
+            .toList(),
+        sums,
+        taxes.entrySet().stream()
+            .filter(rate -> rate.getValue().total() != 0 || rate.getValue().tax() != 0)
+            .map(rate -> tax(rate.getKey(), rate.getValue()))
+            .toList(),
+        List.copyOf(money.values()),
+        toPay,
+        toReturn,
+        sums.total() - moved - toPay + toReturn,
+        evenings.entrySet().stream()
+            .map(evening -> evening(evening.getKey(), evening.getValue()))
+            .sorted(
+                Comparator.comparing(SettlementTotals::startOf).thenComparing(BooksEvening::event))
+            .toList());
+  }
+
+  private static BooksRow row(Key key, BooksSums sums) {
+    return new BooksRow(key.kind, key.category, key.ticketType, key.paidBy, key.price, sums);
+  }
+
+  private static BooksTax tax(BigDecimal percent, BooksSums sums) {
+    return new BooksTax(
+        percent.toPlainString(), sums.total() - sums.tax(), sums.tax(), sums.total());
+  }
+
+  private static BooksEvening evening(ReceiptEventDetails show, BooksSums sums) {
+    return new BooksEvening(
+        show.key(),
+        show.name(),
+        show.startsAt(),
+        show.zone().getId(),
+        sums.sold() - sums.returned(),
+        sums.total());
+  }
+
+  private static Instant startOf(BooksEvening evening) {
+    String startsAt = evening.startsAt();
+    return startsAt == null ? Instant.MAX : OffsetDateTime.parse(startsAt).toInstant();
+  }
+}

@@ -1,0 +1,295 @@
+package io.seatkeeper.server.api.shop.tickets;
+
+import io.avaje.jsonb.Json;
+import io.seatkeeper.server.api.inventory.context.CommonRequests;
+import io.seatkeeper.server.api.inventory.salesrules.SaleRequests;
+import io.seatkeeper.server.auth.ScannerTokenSigner;
+import io.seatkeeper.server.json.ApiDoc;
+import io.seatkeeper.server.json.FieldLimits;
+import io.seatkeeper.server.json.ResponseSchema;
+import io.seatkeeper.server.ticketing.ticket.Scan;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The request and response bodies of check-in. */
+public final class CheckInBodies {
+  static final int MAX_EVENTS = 10;
+  static final int MAX_SCANS = 1000;
+  static final int ENTRANCE = 40;
+  static final int PHONE = 12;
+
+  private CheckInBodies() {}
+
+  /**
+   * Which passes open an event's door, as it is kept.
+   *
+   * @param series the number that they have; 0 until some were ended
+   */
+  @Json
+  record DoorSeries(int series) {}
+
+  /** A pass for an entrance that somebody wants. */
+  @Json
+  @ApiDoc
+  public record NewDoorPass(
+      @ApiDoc(each = "The key of an event whose tickets are scanned at this entrance.")
+          @FieldLimits(least = 1, most = MAX_EVENTS, each = CommonRequests.KEY)
+          List<String> events,
+      @ApiDoc(
+              "The entrance's name. If it matches an entrance of the chart's sections, tickets for"
+                  + " other entrances are redirected to theirs.")
+          @FieldLimits(least = 1, most = ENTRANCE)
+          String entrance,
+      @ApiDoc(
+              "When the scanner token expires, in ISO 8601; defaults to some hours after the last"
+                  + " event.")
+          @FieldLimits(least = 1, most = SaleRequests.TIME)
+          @Nullable String until) {}
+
+  /** A pass. */
+  @Json
+  @ResponseSchema
+  record MadeDoorPass(
+      @ApiDoc("The scanner token that the check-in page sends. Share it only with staff.")
+          String pass,
+      String entrance,
+      @ApiDoc("When the scanner token expires.") String until,
+      @ApiDoc("The path of the check-in page on this node.") String link,
+      @ApiDoc("The same link, including the node's address.") String url,
+      @ApiDoc("The URL as a QR code: its dark modules as an SVG path.") String picture,
+      @ApiDoc("The QR code's modules per side.") int size) {}
+
+  /** A phone that opens the page. */
+  @Json
+  @ApiDoc
+  public record OpenDoor(
+      @ApiDoc("The scanner token, from the link shown in the box office.")
+          @FieldLimits(least = 1, most = ScannerTokenSigner.MAX_CHARACTERS)
+          String pass) {}
+
+  /** What a pass opens. */
+  @Json
+  @ResponseSchema
+  record OpenedDoor(
+      String entrance,
+      @ApiDoc("When the scanner token expires.") String until,
+      @ApiDoc("The node's clock, in Unix milliseconds.") long now,
+      @ApiDoc("The public key that verifies tickets: ECDSA on P-256, SPKI in base64.")
+          String ticketKey,
+      List<DoorEvent> events) {}
+
+  /** An event at a door. */
+  @Json
+  @ResponseSchema
+  record DoorEvent(
+      @ApiDoc("The event's key.") String event,
+      String name,
+      @ApiDoc("The number that identifies the event in its tickets' barcodes.") long number,
+      @ApiDoc("The start time; absent if not set.") @Nullable String startsAt) {}
+
+  /** A phone that asks who may come in. */
+  @Json
+  @ApiDoc
+  public record AskPlaces(
+      @ApiDoc("The scanner token.")
+          @FieldLimits(least = 1, most = ScannerTokenSigner.MAX_CHARACTERS)
+          String pass,
+      @ApiDoc("The event's key.") @FieldLimits(least = 1, most = CommonRequests.KEY) String event,
+      @ApiDoc("The chart version that the scanner has; defaults to 0, meaning none.")
+          @Nullable Integer chartVersion,
+      @ApiDoc(each = "The scanner's version of a part, in part order.")
+          @FieldLimits(most = CheckInList.PARTS, each = 32)
+          @Nullable List<String> versions) {}
+
+  /**
+   * Who may come in.
+   *
+   * @param house null when the phone has it
+   */
+  @Json
+  @ResponseSchema
+  record Places(
+      @ApiDoc(
+              "The time of this list, in Unix time. An unlisted ticket is cancelled if it is older,"
+                  + " and was sold since if it is newer.")
+          long seconds,
+      @ApiDoc("The number of people who may be admitted.") int people,
+      @ApiDoc("The names of the ticket types.") List<String> ticketTypes,
+      @Nullable House house,
+      @ApiDoc("The parts that have changed. An order's part is its number modulo 64.")
+          List<PlacePart> parts,
+      @ApiDoc(
+              value =
+                  "When scanners must erase the buyers' names; absent while names are not"
+                      + " provided.",
+              format = "date-time")
+          @Nullable String namesUntil) {}
+
+  /** A part of the places, in columns. */
+  @Json
+  @ResponseSchema
+  record PlacePart(
+      int part,
+      @ApiDoc("Send it with the next request.") String version,
+      @ApiDoc("Order numbers as they appear in tickets. Each list has one entry per order line.")
+          List<Long> orders,
+      @ApiDoc("Indexes into house.labels.") List<Integer> objects,
+      @ApiDoc("The number of people that each order line admits.") List<Integer> people,
+      @ApiDoc("Indexes into ticketTypes; 255 for none.") List<Integer> ticketTypes,
+      @ApiDoc(
+              "The holders' names, empty where unknown; absent if"
+                  + " there are none. Provided from a day before the event until the end of that"
+                  + " night.")
+          @Nullable List<String> names,
+      @ApiDoc(
+              "The ordinal of each order line's first ticket; the rest are consecutive. Absent if"
+                  + " an order's tickets are simply numbered from 0 within each object.")
+          @Nullable List<Integer> ordinals,
+      @ApiDoc("Tickets whose holders have since moved to another place; absent if there are none.")
+          @Nullable List<FormerTicket> former,
+      @ApiDoc("Barcodes from another system; absent if there are none.")
+          @Nullable List<ImportedBarcode> barcodes,
+      @ApiDoc(
+              "Who holds each line: 0 for the buyer, and from 1 for an order's recipients. Absent"
+                  + " if buyers hold all.")
+          @Nullable List<Integer> holders,
+      @ApiDoc("Tickets that are void because they were resold; absent if there are none.")
+          @Nullable List<ResoldTicket> resold) {}
+
+  /** A ticket whose place somebody else has bought. */
+  @Json
+  @ResponseSchema
+  record ResoldTicket(
+      @ApiDoc("The order number as it appears in tickets.") long order,
+      @ApiDoc("The ticket's place, as an index into house.labels.") int object,
+      @ApiDoc("The ticket's ordinal.") int ordinal) {}
+
+  /** A barcode that stands for a ticket. */
+  @Json
+  @ResponseSchema
+  record ImportedBarcode(
+      @ApiDoc(
+              "The first 8 bytes of the SHA-256 of the barcode in upper case, in hexadecimal. A"
+                  + " barcode for several people has several entries.")
+          String hash,
+      @ApiDoc("The order number as it appears in tickets.") long order,
+      @ApiDoc("The ticket's place, as an index into house.labels.") int object,
+      @ApiDoc("The ticket's ordinal.") int ordinal) {}
+
+  /** A ticket whose owner has another place. */
+  @Json
+  @ResponseSchema
+  record FormerTicket(
+      @ApiDoc("The order number as it appears in tickets.") long order,
+      @ApiDoc("The ticket's original place, as an index into house.labels.") int object,
+      @ApiDoc("The ordinal in the ticket.") int ordinal,
+      @ApiDoc("The new place; absent if it is at another event.") @Nullable Integer toObject,
+      @ApiDoc("The new ticket's ordinal.") @Nullable Integer toOrdinal,
+      @ApiDoc(
+              "A ticket with the same identity issued since this Unix time is for the new place; 0"
+                  + " for none.")
+          long reusedSeconds,
+      @ApiDoc("True if the ticket was transferred to another person; otherwise absent.")
+          @Nullable Boolean transferred) {}
+
+  /** What people call an event's places. */
+  @Json
+  @ResponseSchema
+  record House(
+      int chartVersion,
+      @ApiDoc("The display label of each object.") List<String> labels,
+      @ApiDoc("The display name of each object's row; empty for none.") List<String> rows,
+      @ApiDoc("Each object's index into sections.") List<Integer> section,
+      List<HouseSection> sections) {}
+
+  /** A section, with the entrance that leads there; both may be empty. */
+  @Json
+  @ResponseSchema
+  record HouseSection(
+      String name,
+      @ApiDoc("The section's entrance; empty if the chart defines none.") String entrance) {}
+
+  /** What a phone has noted, and what it has heard of others. */
+  @Json
+  @ApiDoc
+  public record SendScans(
+      @ApiDoc("The scanner token.")
+          @FieldLimits(least = 1, most = ScannerTokenSigner.MAX_CHARACTERS)
+          String pass,
+      @ApiDoc("The event's key.") @FieldLimits(least = 1, most = CommonRequests.KEY) String event,
+      @ApiDoc("The scanner's own random id: 12 characters of 0-9 and a-f.")
+          @FieldLimits(least = PHONE, most = PHONE)
+          String phone,
+      @ApiDoc("The number of scans that the scanner made for this event before these.")
+          @FieldLimits(most = 99_999)
+          int from,
+      @ApiDoc(each = "A scan: 15 bytes in base64url.")
+          @FieldLimits(most = MAX_SCANS, each = Scan.CHARACTERS)
+          List<String> scans,
+      @ApiDoc("How many of the other scanners' scans this scanner already has.")
+          @FieldLimits(most = 1000)
+          List<Heard> heard) {}
+
+  /** How many scans of a phone somebody has. */
+  @Json
+  @ApiDoc
+  public record Heard(
+      @ApiDoc("The other scanner.") @FieldLimits(least = PHONE, most = PHONE) String phone,
+      @ApiDoc("How many of its scans are known.") @FieldLimits(most = 99_999) int count) {}
+
+  /** What a phone had not heard. */
+  @Json
+  @ResponseSchema
+  record Scans(
+      @ApiDoc("The node's clock, in Unix milliseconds.") long now,
+      @ApiDoc(
+              "The number of this scanner's scans that are stored, counting from its first. It"
+                  + " should send the rest.")
+          int kept,
+      @ApiDoc("Other scanners' scans that this scanner did not have yet.")
+          List<OtherScans> others) {}
+
+  /** Scans of another phone. */
+  @Json
+  @ResponseSchema
+  record OtherScans(
+      String phone,
+      String entrance,
+      @ApiDoc("The number of the other scanner's scans that precede these.") int from,
+      List<String> scans) {}
+
+  /** How the house fills. */
+  @Json
+  @ResponseSchema
+  record DoorFigures(
+      @ApiDoc("People who may be admitted.") int expected,
+      @ApiDoc("People who are inside.") int inside,
+      List<EntranceFigures> entrances,
+      @ApiDoc("Tickets used to enter while their holder was already inside.")
+          List<TwiceIn> twice) {}
+
+  /** An entrance. */
+  @Json
+  @ResponseSchema
+  record EntranceFigures(
+      @ApiDoc("The entrance's name.") String entrance,
+      @ApiDoc("The number of scanners used there.") int phones,
+      @ApiDoc("The number of entries.") int in,
+      @ApiDoc("The number of exits.") int out,
+      @ApiDoc("People admitted without a scan, or despite a rejection.") int byHand,
+      @ApiDoc("The time of the last entry or exit.") @Nullable String lastAt) {}
+
+  /** A ticket with which somebody came in who was in already. */
+  @Json
+  @ResponseSchema
+  record TwiceIn(
+      @ApiDoc("The seat or standing area.") String label, Entered first, Entered second) {}
+
+  /** When and where somebody came in. */
+  @Json
+  @ResponseSchema
+  record Entered(
+      String entrance,
+      String at,
+      @ApiDoc("Whether the scanner's clock was wrong.") boolean unsure) {}
+}

@@ -1,0 +1,320 @@
+package io.seatkeeper.server.api.shop.tickets;
+
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.DOOR;
+import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.SECRET;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+import static io.seatkeeper.server.route.RouteTrait.ALLOWED_IN_QUARANTINE;
+
+import io.avaje.jsonb.JsonType;
+import io.seatkeeper.core.chart.Venue;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.context.CompressedResponse;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
+import io.seatkeeper.server.api.inventory.shows.ShowTimeParser;
+import io.seatkeeper.server.api.shop.tickets.CheckInBodies.AskPlaces;
+import io.seatkeeper.server.api.shop.tickets.CheckInBodies.DoorEvent;
+import io.seatkeeper.server.api.shop.tickets.CheckInBodies.DoorFigures;
+import io.seatkeeper.server.api.shop.tickets.CheckInBodies.Entered;
+import io.seatkeeper.server.api.shop.tickets.CheckInBodies.EntranceFigures;
+import io.seatkeeper.server.api.shop.tickets.CheckInBodies.Heard;
+import io.seatkeeper.server.api.shop.tickets.CheckInBodies.House;
+import io.seatkeeper.server.api.shop.tickets.CheckInBodies.HouseSection;
+import io.seatkeeper.server.api.shop.tickets.CheckInBodies.MadeDoorPass;
+import io.seatkeeper.server.api.shop.tickets.CheckInBodies.NewDoorPass;
+import io.seatkeeper.server.api.shop.tickets.CheckInBodies.OpenDoor;
+import io.seatkeeper.server.api.shop.tickets.CheckInBodies.OpenedDoor;
+import io.seatkeeper.server.api.shop.tickets.CheckInBodies.OtherScans;
+import io.seatkeeper.server.api.shop.tickets.CheckInBodies.Places;
+import io.seatkeeper.server.api.shop.tickets.CheckInBodies.Scans;
+import io.seatkeeper.server.api.shop.tickets.CheckInBodies.SendScans;
+import io.seatkeeper.server.api.shop.tickets.CheckInBodies.TwiceIn;
+import io.seatkeeper.server.auth.ScannerToken;
+import io.seatkeeper.server.charts.SeatLabelRowSplitter;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.route.RouteAccess;
+import io.seatkeeper.server.ticketing.ticket.CheckInTally;
+import io.seatkeeper.server.ticketing.ticket.PhoneScans;
+import io.seatkeeper.server.ticketing.ticket.Scan;
+import io.seatkeeper.server.ticketing.ticket.TicketCode;
+import io.seatkeeper.server.ticketing.ticket.TicketQrCode;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/** The check-in routes for scanners and the box office. */
+public final class CheckInEndpoints {
+  private static final JsonType<Places> PLACES_ANSWER = Json.type(Places.class);
+  private static final Duration SCANS_TAKEN = Duration.ofDays(7);
+  private static final Pattern PHONE = Pattern.compile("[0-9a-f]{12}");
+
+  private final TimeSource time;
+  private final EventDirectory events;
+  private final EventDetailsStore shows;
+  private final ScanStore store;
+  private final ScannerKeys keys;
+  private final CheckInListCache cache;
+
+  CheckInEndpoints(
+      ScannerKeys keys,
+      EventDirectory events,
+      EventDetailsStore shows,
+      ScanStore store,
+      CheckInListCache lists,
+      TimeSource time) {
+    this.time = time;
+    this.events = events;
+    this.shows = shows;
+    this.store = store;
+    this.keys = keys;
+    this.cache = lists;
+  }
+
+  public List<Route> routes() {
+    return List.of(
+        Route.postUnkeyed("/v1/door-passes", WORKSPACE, SECRET)
+            .allowing(DOOR, BOX_OFFICE)
+            .with(ALLOWED_IN_QUARANTINE)
+            .accepting(NewDoorPass.class)
+            .returning(201, MadeDoorPass.class)
+            .handle(this::make),
+        Route.delete("/v1/events/{event}/door-passes", EVENT, SECRET)
+            .allowing(DOOR, BOX_OFFICE)
+            .with(ALLOWED_IN_QUARANTINE)
+            .returning(204)
+            .handle(this::endAll),
+        Route.postUnkeyed("/v1/door", WORKSPACE, RouteAccess.OPEN)
+            .with(ALLOWED_IN_QUARANTINE)
+            .accepting(OpenDoor.class)
+            .returning(200, OpenedDoor.class)
+            .handle(this::open),
+        Route.postUnkeyed("/v1/door/places", WORKSPACE, RouteAccess.OPEN)
+            .with(ALLOWED_IN_QUARANTINE)
+            .accepting(AskPlaces.class)
+            .returning(200, Places.class)
+            .handle(this::places),
+        Route.postUnkeyed("/v1/door/scans", WORKSPACE, RouteAccess.OPEN)
+            .with(ALLOWED_IN_QUARANTINE)
+            .accepting(SendScans.class)
+            .returning(200, Scans.class)
+            .handle(this::scans),
+        Route.read("/v1/events/{event}/door", EVENT, SECRET)
+            .allowing(READER, DOOR, BOX_OFFICE)
+            .returning(200, DoorFigures.class)
+            .handle(this::figures));
+  }
+
+  private ApiResponse make(Exchange exchange) throws InterruptedException {
+    NewDoorPass body = exchange.body(NewDoorPass.class);
+    List<ShowTimeParser> times = new ArrayList<>();
+    for (String key : body.events()) {
+      EventMetadata metadata = events.find(WorkspaceScope.of(exchange), key);
+      times.add(ShowTimeParser.of(shows.of(metadata.workspace(), metadata.key()).record()));
+    }
+    Instant until =
+        ScannerTokenExpiry.end(body.until(), times, time.instant()).truncatedTo(ChronoUnit.SECONDS);
+    ScannerToken token =
+        keys.make(exchange.credential(), body.events(), body.entrance().strip(), until);
+    // What follows the # stays in the browser: it is in no log.
+    String link = "/door#" + token.text();
+    TicketQrCode code = TicketQrCode.of(exchange.origin() + link);
+    MadeDoorPass made =
+        new MadeDoorPass(
+            token.text(),
+            token.entrance(),
+            token.until().toString(),
+            link,
+            exchange.origin() + link,
+            code.path(),
+            code.size());
+    return ApiResponse.json(201, made);
+  }
+
+  private ApiResponse endAll(Exchange exchange) throws InterruptedException {
+    EventMetadata metadata = events.find(exchange);
+    keys.endAll(metadata);
+    return ApiResponse.empty(204);
+  }
+
+  private ApiResponse open(Exchange exchange) {
+    ScannerToken token = keys.verified(exchange.body(OpenDoor.class).pass());
+    List<DoorEvent> found = new ArrayList<>();
+    for (String key : token.events()) {
+      EventMetadata metadata = event(token, key);
+      String name =
+          metadata
+              .shard()
+              .read(
+                  view -> {
+                    EventView seen = view.event(metadata.number());
+                    return seen == null ? "" : seen.name();
+                  });
+      String startsAt = shows.of(metadata.workspace(), key).record().startsAt();
+      found.add(new DoorEvent(key, name, TicketCode.eventNumber(key), startsAt));
+    }
+    byte[] key = keys.ticketKey(token.workspace()).publicKey().getEncoded();
+    OpenedDoor door =
+        new OpenedDoor(
+            token.entrance(),
+            token.until().toString(),
+            time.millis(),
+            Base64.getEncoder().encodeToString(key),
+            found);
+    return ApiResponse.json(200, door);
+  }
+
+  private ApiResponse places(Exchange exchange) {
+    AskPlaces body = exchange.body(AskPlaces.class);
+    EventMetadata metadata = event(keys.verified(body.pass()), body.event());
+    CheckInList list = cache.of(metadata);
+    boolean knowsHouse =
+        body.chartVersion() != null && body.chartVersion() == metadata.chartVersion();
+    Places places =
+        new Places(
+            list.seconds(),
+            list.people(),
+            list.ticketTypes(),
+            knowsHouse ? null : house(metadata),
+            list.changedSince(body.versions() == null ? List.of() : body.versions()),
+            list.namesUntil() == null ? null : list.namesUntil().toString());
+    return CompressedResponse.of(exchange, PLACES_ANSWER.toJsonBytes(places));
+  }
+
+  private static House house(EventMetadata metadata) {
+    Venue venue = metadata.venue();
+    List<String> labels = new ArrayList<>(venue.objectCount());
+    List<String> rows = new ArrayList<>(venue.objectCount());
+    List<Integer> sections = new ArrayList<>(venue.objectCount());
+    SeatLabelRowSplitter names = new SeatLabelRowSplitter(venue);
+    for (int object = 0; object < venue.objectCount(); object++) {
+      labels.add(SeatLabelRowSplitter.label(venue.object(object)));
+      rows.add(names.rowOf(object));
+      sections.add(venue.object(object).section());
+    }
+    return new House(
+        metadata.chartVersion(),
+        labels,
+        rows,
+        sections,
+        venue.sections().stream()
+            .map(
+                section ->
+                    new HouseSection(SeatLabelRowSplitter.label(section), section.entrance()))
+            .toList());
+  }
+
+  private ApiResponse scans(Exchange exchange) throws InterruptedException {
+    SendScans body = exchange.body(SendScans.class);
+    ScannerToken token = keys.verified(body.pass(), SCANS_TAKEN);
+    EventMetadata metadata = event(token, body.event());
+    if (!PHONE.matcher(body.phone()).matches()) {
+      throw Problems.invalidValue("/phone", "The phone id must be 12 characters of 0-9 and a-f.");
+    }
+    List<Scan> scans = new ArrayList<>(body.scans().size());
+    for (String text : body.scans()) {
+      Scan scan = Scan.of(text);
+      if (scan == null) {
+        throw Problems.invalidValue(
+            "/scans/" + scans.size(),
+            "A scan must be 20 characters of base64url, as described in"
+                + " docs/organisers/check-in.md.");
+      }
+      scans.add(scan);
+    }
+    int kept =
+        store.append(
+            metadata.workspace(),
+            metadata.key(),
+            body.phone(),
+            token.entrance(),
+            body.from(),
+            scans);
+    List<OtherScans> others = others(metadata, body);
+    return CompressedResponse.of(
+        exchange, Json.type(Scans.class).toJsonBytes(new Scans(time.millis(), kept, others)));
+  }
+
+  /** What the phone has not heard of the others. */
+  private List<OtherScans> others(EventMetadata metadata, SendScans body) {
+    Map<String, Integer> heard = new HashMap<>();
+    for (Heard each : body.heard()) {
+      heard.put(each.phone(), each.count());
+    }
+    heard.put(body.phone(), Integer.MAX_VALUE);
+    List<OtherScans> others = new ArrayList<>();
+    for (PhoneScans phone : store.after(metadata.workspace(), metadata.key(), heard)) {
+      if (!phone.scans().isEmpty()) {
+        List<String> more = phone.scans().stream().map(Scan::text).toList();
+        int from = heard.getOrDefault(phone.phone(), 0);
+        others.add(new OtherScans(phone.phone(), phone.entrance(), from, more));
+      }
+    }
+    return others;
+  }
+
+  private ApiResponse figures(Exchange exchange) {
+    EventMetadata metadata = events.find(exchange);
+    CheckInList list = cache.of(metadata);
+    CheckInTally tally =
+        CheckInTally.of(store.of(metadata.workspace(), metadata.key()), list.moved());
+    List<EntranceFigures> entrances =
+        tally.entrances().stream()
+            .map(
+                each ->
+                    new EntranceFigures(
+                        each.name(),
+                        each.phones(),
+                        each.in(),
+                        each.out(),
+                        each.byHand(),
+                        each.seconds() == 0 ? null : time(each.seconds())))
+            .toList();
+    List<TwiceIn> twice =
+        tally.twice().stream()
+            .map(
+                each ->
+                    new TwiceIn(
+                        label(metadata, each.ticket().object()),
+                        entered(each.first()),
+                        entered(each.second())))
+            .toList();
+    int expected = list.people();
+    return ApiResponse.json(200, new DoorFigures(expected, tally.inside(), entrances, twice));
+  }
+
+  private static String label(EventMetadata metadata, int object) {
+    Venue venue = metadata.venue();
+    return object < venue.objectCount() ? SeatLabelRowSplitter.label(venue.object(object)) : "";
+  }
+
+  private static Entered entered(CheckInTally.Entry entry) {
+    return new Entered(entry.entrance(), time(entry.scan().seconds()), entry.scan().unsure());
+  }
+
+  private static String time(long seconds) {
+    return Instant.ofEpochSecond(seconds).toString();
+  }
+
+  private EventMetadata event(ScannerToken token, String key) {
+    if (!token.events().contains(key)) {
+      throw Problems.eventUnknown(key).thrown();
+    }
+    return events.find(WorkspaceScope.of(token.workspace()), key);
+  }
+}

@@ -1,0 +1,377 @@
+package io.seatkeeper.server.api.shop.tickets;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.seatkeeper.core.command.OrderCommand.TicketAction;
+import io.seatkeeper.core.command.Prices.TicketType;
+import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.order.TicketChange;
+import io.seatkeeper.core.order.TicketHistory;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.EventView.AreaShareView;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.server.api.shop.tickets.CheckInBodies.FormerTicket;
+import io.seatkeeper.server.api.shop.tickets.CheckInBodies.ImportedBarcode;
+import io.seatkeeper.server.api.shop.tickets.CheckInBodies.PlacePart;
+import io.seatkeeper.server.api.shop.tickets.CheckInBodies.ResoldTicket;
+import io.seatkeeper.server.auth.WorkspaceKeys;
+import io.seatkeeper.server.ticketing.ticket.PhoneScans;
+import io.seatkeeper.server.ticketing.ticket.TicketCode;
+import io.seatkeeper.server.ticketing.ticket.TicketEligibility;
+import io.seatkeeper.server.ticketing.ticket.TicketPlace;
+import io.seatkeeper.server.ticketing.ticket.TicketPlaces;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A point-in-time list of an event's valid tickets, partitioned by order. A scanner that sends the
+ * versions of its parts receives only those that have changed.
+ *
+ * @param seconds the moment, in Unix time
+ * @param people how many may come in
+ * @param namesUntil until when phones may keep the buyers' names; null when there are none
+ * @param moved tickets of the event whose owners have others there now
+ */
+record CheckInList(
+    long seconds,
+    int people,
+    List<String> ticketTypes,
+    List<PlacePart> parts,
+    @Nullable Instant namesUntil,
+    Map<PhoneScans.Ticket, PhoneScans.Ticket> moved) {
+  /** How many parts there are; an order's number ends with its part's. */
+  static final int PARTS = 64;
+
+  private static final int VERSION_BYTES = 6;
+
+  private static final int COUNTED = -1;
+
+  /**
+   * Tickets of one order for one object, of one type.
+   *
+   * @param ordinal the first ticket's, the others follow it; {@link #COUNTED} where all tickets of
+   *     the order in the object are counted
+   * @param holder 0 for the buyer; an order's recipients are counted from 1
+   * @param name the recipient's
+   */
+  private record Booked(
+      String reference,
+      int object,
+      int ordinal,
+      int people,
+      int ticketType,
+      int holder,
+      String name) {
+    static Booked counted(String reference, int object, int people, int ticketType) {
+      return new Booked(reference, object, COUNTED, people, ticketType, 0, "");
+    }
+  }
+
+  /**
+   * What is read under the shard's lock; the rest is made of it outside.
+   *
+   * @param changed orders that have given something back: who has which of their tickets is found
+   *     outside
+   */
+  record Seen(
+      int event,
+      long wallMillis,
+      List<String> ticketTypes,
+      Map<String, Integer> types,
+      List<Booked> places,
+      List<OrderView> changed,
+      List<ResoldTicket> resold) {
+    /** Null when the event is not there. */
+    static @Nullable Seen of(ShardView view, int number) {
+      EventView event = view.event(number);
+      if (event == null) {
+        return null;
+      }
+      List<Booked> places = new ArrayList<>();
+      List<OrderView> changed = new ArrayList<>();
+      List<ResoldTicket> resold = new ArrayList<>();
+      Set<String> orders = new HashSet<>();
+      Map<String, Integer> types = new HashMap<>();
+      List<TicketType> known = new ArrayList<>(event.prices().ticketTypes());
+      known.forEach(type -> types.putIfAbsent(type.key(), types.size()));
+      for (OrderView order : view.orders(number)) {
+        orders.add(order.reference());
+        for (TicketChange resale : order.marks().tickets().of(TicketAction.RESELL)) {
+          if (resale.event() == number) {
+            resold.add(
+                new ResoldTicket(
+                    TicketCode.orderNumber(order.reference()), resale.object(), resale.ordinal()));
+          }
+        }
+        if (TicketEligibility.hasTickets(order)) {
+          addRemovedTypes(order, number, known, types);
+          if (TicketPlaceLookup.isChanged(order)) {
+            changed.add(order);
+          } else {
+            for (OrderLine line : order.lines()) {
+              if (line.event() == number) {
+                int type = types.getOrDefault(line.ticketType(), TicketCode.NO_TICKET_TYPE);
+                places.add(Booked.counted(order.reference(), line.object(), line.quantity(), type));
+              }
+            }
+          }
+        }
+      }
+      addBookings(event, orders, places);
+      return new Seen(
+          number,
+          view.wallMillis(),
+          known.stream().map(TicketType::name).toList(),
+          types,
+          places,
+          changed,
+          resold);
+    }
+
+    /** Tickets keep their type after the organiser has removed it from the prices. */
+    private static void addRemovedTypes(
+        OrderView order, int event, List<TicketType> known, Map<String, Integer> types) {
+      for (OrderLine line : order.lines()) {
+        if (line.event() == event
+            && !line.typeName().isEmpty()
+            && known.size() < TicketCode.NO_TICKET_TYPE
+            && types.putIfAbsent(line.ticketType(), known.size()) == null) {
+          known.add(new TicketType(line.ticketType(), line.typeName()));
+        }
+      }
+    }
+
+    /** The orders that the places belong to. */
+    Set<String> orders() {
+      return Stream.concat(
+              places.stream().map(Booked::reference), changed.stream().map(OrderView::reference))
+          .collect(Collectors.toSet());
+    }
+
+    /** The tickets of a changed order, one by one. */
+    private List<Booked> booked(OrderView order, List<HeldTicket> tickets) {
+      List<String> holders =
+          Stream.concat(Stream.of(""), tickets.stream().map(HeldTicket::holderKey))
+              .distinct()
+              .toList();
+      return tickets.stream()
+          .filter(ticket -> ticket.place().event() == event)
+          .map(
+              ticket ->
+                  new Booked(
+                      order.reference(),
+                      ticket.place().object(),
+                      ticket.place().ordinal(),
+                      1,
+                      types.getOrDefault(ticket.place().ticketType(), TicketCode.NO_TICKET_TYPE),
+                      holders.indexOf(ticket.holderKey()),
+                      ticket.recipientName()))
+          .toList();
+    }
+
+    /** Adds what was booked without an order: at the counter, or by a shop's server. */
+    private static void addBookings(EventView event, Set<String> orders, List<Booked> places) {
+      for (int object = 0; object < event.venue().objectCount(); object++) {
+        Map<String, Integer> people = new LinkedHashMap<>();
+        if (event.venue().areaOf(object) >= 0) {
+          for (AreaShareView share : event.areaShares(object)) {
+            if (share.token() == 0) {
+              people.merge(share.order(), share.quantity(), Integer::sum);
+            }
+          }
+        } else if (event.statusCode(object) == EventView.BOOKED) {
+          people.put(event.order(object), 1);
+        }
+        people.keySet().removeAll(orders);
+        for (Map.Entry<String, Integer> each : people.entrySet()) {
+          places.add(
+              Booked.counted(each.getKey(), object, each.getValue(), TicketCode.NO_TICKET_TYPE));
+        }
+      }
+    }
+  }
+
+  /**
+   * What buyers are called.
+   *
+   * @param until when that is to be forgotten; null for no names at all
+   */
+  record Names(Map<String, String> byOrder, @Nullable Instant until) {
+    static final Names NONE = new Names(Map.of(), null);
+  }
+
+  /**
+   * Makes the list.
+   *
+   * @param changed the places of orders that have given something back, by reference
+   */
+  static CheckInList of(
+      Seen seen,
+      Map<String, TicketPlaces> changed,
+      Function<OrderView, List<HeldTicket>> tickets,
+      Names names,
+      Map<String, List<ImportedBarcodeStore.Entry>> barcodes) {
+    List<Columns> parts = new ArrayList<>();
+    for (int part = 0; part < PARTS; part++) {
+      parts.add(new Columns());
+    }
+    List<Booked> places = new ArrayList<>(seen.places);
+    Map<PhoneScans.Ticket, PhoneScans.Ticket> moved = new HashMap<>();
+    for (OrderView order : seen.changed) {
+      TicketPlaces its = changed.getOrDefault(order.reference(), TicketPlaces.of(order.lines()));
+      places.addAll(seen.booked(order, tickets.apply(order)));
+      long number = TicketCode.orderNumber(order.reference());
+      for (TicketPlaces.Former former : its.former()) {
+        if (former.ticket().event() == seen.event) {
+          parts
+              .get((int) (number % PARTS))
+              .add(number, former, seen.event, order.marks().tickets());
+          if (former.now().event() == seen.event) {
+            moved.putIfAbsent(ticket(number, former.ticket()), ticket(number, former.now()));
+          }
+        }
+      }
+    }
+    int people = 0;
+    String reference = "";
+    long order = TicketCode.orderNumber(reference);
+    for (Booked place : places) {
+      if (!place.reference.equals(reference)) {
+        reference = place.reference;
+        order = TicketCode.orderNumber(reference);
+      }
+      String name =
+          names.until == null
+              ? ""
+              : place.holder == 0 ? names.byOrder.getOrDefault(reference, "") : place.name;
+      parts.get((int) (order % PARTS)).add(order, place, name);
+      people += place.people;
+    }
+    barcodes.forEach(
+        (its, entries) -> {
+          long number = TicketCode.orderNumber(its);
+          entries.forEach(
+              entry ->
+                  parts
+                      .get((int) (number % PARTS))
+                      .add(
+                          new ImportedBarcode(
+                              entry.hash(), number, entry.object(), entry.ordinal())));
+        });
+    seen.resold.forEach(ticket -> parts.get((int) (ticket.order() % PARTS)).add(ticket));
+    List<PlacePart> described = new ArrayList<>();
+    for (int part = 0; part < PARTS; part++) {
+      described.add(parts.get(part).described(part));
+    }
+    return new CheckInList(
+        seen.wallMillis / 1000, people, seen.ticketTypes, described, names.until, moved);
+  }
+
+  private static PhoneScans.Ticket ticket(long order, TicketPlace place) {
+    return new PhoneScans.Ticket(place.object(), place.ordinal(), order);
+  }
+
+  /** The parts that somebody does not have who has these versions, in the order of the parts. */
+  List<PlacePart> changedSince(List<String> versions) {
+    return parts.stream()
+        .filter(
+            part ->
+                part.part() >= versions.size() || !versions.get(part.part()).equals(part.version()))
+        .toList();
+  }
+
+  /** One part while it is made. */
+  private static final class Columns {
+    private final List<Long> orders = new ArrayList<>();
+    private final List<Integer> objects = new ArrayList<>();
+    private final List<Integer> people = new ArrayList<>();
+    private final List<Integer> types = new ArrayList<>();
+    private final List<String> names = new ArrayList<>();
+    private final List<Integer> ordinals = new ArrayList<>();
+    private final List<Integer> holders = new ArrayList<>();
+    private final List<ResoldTicket> resold = new ArrayList<>();
+    private final List<FormerTicket> former = new ArrayList<>();
+    private final List<ImportedBarcode> barcodes = new ArrayList<>();
+    private final Map<List<Long>, Integer> counted = new HashMap<>();
+    private boolean inTurn = true;
+    private final MessageDigest digest = WorkspaceKeys.sha256();
+    private final ByteBuffer row = ByteBuffer.allocate(28);
+
+    void add(long order, Booked place, String name) {
+      orders.add(order);
+      objects.add(place.object);
+      people.add(place.people);
+      types.add(place.ticketType);
+      names.add(name);
+      holders.add(place.holder);
+      int after = counted.merge(List.of(order, (long) place.object), place.people, Integer::sum);
+      int next = after - place.people;
+      int ordinal = place.ordinal == COUNTED ? next : place.ordinal;
+      ordinals.add(ordinal);
+      // Phones count by themselves where no ticket is missing.
+      inTurn &= ordinal == next;
+      row.clear();
+      row.putLong(order).putInt(place.object).putInt(ordinal);
+      row.putInt(place.people).putInt(place.ticketType).putInt(place.holder);
+      digest.update(row.array());
+      digest.update(name.getBytes(UTF_8));
+    }
+
+    void add(long order, TicketPlaces.Former ticket, int event, TicketHistory history) {
+      boolean here = ticket.now().event() == event;
+      FormerTicket added =
+          new FormerTicket(
+              order,
+              ticket.ticket().object(),
+              ticket.ticket().ordinal(),
+              here ? ticket.now().object() : null,
+              here ? ticket.now().ordinal() : null,
+              ticket.reusedWallMillis() / 1000,
+              ticket.isTransferred(history) ? true : null);
+      former.add(added);
+      digest.update(added.toString().getBytes(UTF_8));
+    }
+
+    void add(ResoldTicket ticket) {
+      resold.add(ticket);
+      digest.update(ticket.toString().getBytes(UTF_8));
+    }
+
+    void add(ImportedBarcode barcode) {
+      barcodes.add(barcode);
+      digest.update(barcode.toString().getBytes(UTF_8));
+    }
+
+    PlacePart described(int part) {
+      String version = HexFormat.of().formatHex(digest.digest(), 0, VERSION_BYTES);
+      boolean named = names.stream().anyMatch(name -> !name.isEmpty());
+      return new PlacePart(
+          part,
+          version,
+          orders,
+          objects,
+          people,
+          types,
+          named ? names : null,
+          inTurn ? null : ordinals,
+          former.isEmpty() ? null : former,
+          barcodes.isEmpty() ? null : barcodes,
+          holders.stream().allMatch(holder -> holder == 0) ? null : holders,
+          resold.isEmpty() ? null : resold);
+    }
+  }
+}

@@ -1,0 +1,81 @@
+package io.seatkeeper.server.api.shop.tickets;
+
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.problem.Problems;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Caches the check-in lists of events. Building a list reads all of an event's orders and many
+ * scanners request it, so it is rebuilt only occasionally and shared.
+ */
+final class CheckInListCache {
+  private static final long FRESH_NANOS = Duration.ofSeconds(2).toNanos();
+
+  private final TimeSource time;
+  private final EventDirectory events;
+  private final CheckInNames names;
+  private final TicketPlaceLookup places;
+  private final TicketHolders holders;
+  private final ImportedBarcodeStore barcodes;
+  private final Map<String, Made> made = new ConcurrentHashMap<>();
+
+  private record Made(int event, long nanos, CheckInList list) {
+    boolean isFresh(EventMetadata known, long nowNanos) {
+      return event == known.number() && nowNanos - nanos < FRESH_NANOS;
+    }
+  }
+
+  CheckInListCache(
+      EventDirectory events,
+      CheckInNames names,
+      TicketPlaceLookup places,
+      TicketHolders holders,
+      ImportedBarcodeStore barcodes,
+      TimeSource time) {
+    this.barcodes = barcodes;
+    this.time = time;
+    this.events = events;
+    this.names = names;
+    this.places = places;
+    this.holders = holders;
+  }
+
+  /**
+   * The list of an event, at most two seconds old. Not for event loops.
+   *
+   * @throws io.seatkeeper.server.problem.ProblemException when there is no such event
+   */
+  CheckInList of(EventMetadata event) {
+    made.values().removeIf(each -> time.nanos() - each.nanos > 10 * FRESH_NANOS);
+    return made.compute(
+            event.key(),
+            (_, before) ->
+                before != null && before.isFresh(event, time.nanos()) ? before : make(event))
+        .list;
+  }
+
+  private Made make(EventMetadata event) {
+    long nanos = time.nanos();
+    CheckInList.Seen seen = event.shard().read(view -> CheckInList.Seen.of(view, event.number()));
+    if (seen == null) {
+      // It has moved to another shard, or was deleted.
+      EventMetadata there = events.findAgain(event);
+      seen = there.shard().read(view -> CheckInList.Seen.of(view, there.number()));
+    }
+    if (seen == null) {
+      throw Problems.eventUnknown(event.key()).thrown();
+    }
+    CheckInList list =
+        CheckInList.of(
+            seen,
+            places.of(event.shard(), seen.changed()),
+            order -> holders.asKnown(event.shard(), order),
+            names.of(event, seen.orders()),
+            barcodes.of(event));
+    return new Made(event.number(), nanos, list);
+  }
+}

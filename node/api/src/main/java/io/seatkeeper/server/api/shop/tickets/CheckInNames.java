@@ -1,0 +1,53 @@
+package io.seatkeeper.server.api.shop.tickets;
+
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
+import io.seatkeeper.server.api.inventory.shows.ShowTimeParser;
+import io.seatkeeper.server.api.shop.tickets.CheckInList.Names;
+import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Set;
+
+/**
+ * Provides buyers' names to check-in staff, only on the days of the event. Check-in also works
+ * without names.
+ */
+public final class CheckInNames {
+  private static final Duration BEFORE = Duration.ofDays(1);
+
+  private final TimeSource time;
+  private final PersonalDataStore people;
+  private final EventDetailsStore shows;
+
+  public CheckInNames(PersonalDataStore people, EventDetailsStore shows, TimeSource time) {
+    this.time = time;
+    this.people = people;
+    this.shows = shows;
+  }
+
+  /**
+   * The names for some orders of an event; none while its show is far, or nobody said when it is.
+   */
+  Names of(EventMetadata metadata, Set<String> orders) {
+    ShowTimeParser show =
+        ShowTimeParser.of(shows.of(metadata.workspace(), metadata.key()).record());
+    Instant until = ScannerTokenExpiry.over(show);
+    Instant begins = show.starts() == null ? show.ends() : show.starts();
+    if (until == null || begins == null || !isNear(begins, until) || !people.isOpen()) {
+      return Names.NONE;
+    }
+    try {
+      return new Names(people.names(metadata.workspace(), metadata.group(), orders), until);
+    } catch (ProblemException _) {
+      return Names.NONE;
+    }
+  }
+
+  private boolean isNear(Instant begins, Instant until) {
+    Instant now = time.instant();
+    return now.isAfter(begins.minus(BEFORE)) && now.isBefore(until);
+  }
+}

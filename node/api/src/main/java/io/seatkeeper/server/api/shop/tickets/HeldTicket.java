@@ -1,0 +1,56 @@
+package io.seatkeeper.server.api.shop.tickets;
+
+import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore.Stored;
+import io.seatkeeper.server.ticketing.ticket.TicketPlace;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A ticket of an order, with its holder.
+ *
+ * @param number counts the order's tickets from 1, and never changes
+ * @param transferred whether somebody other than the buyer holds it
+ * @param recipient that person; null for the buyer, and once erased
+ * @param invitations the people who may accept it; usually one at most
+ */
+public record HeldTicket(
+    TicketPlace place,
+    int number,
+    OrderLine line,
+    boolean offered,
+    boolean transferred,
+    @Nullable Stored recipient,
+    List<Stored> invitations) {
+
+  /** The state as the API names it. */
+  public String state() {
+    return offered
+        ? "offered"
+        : !invitations.isEmpty() ? "sent" : transferred ? "received" : "none";
+  }
+
+  /** Equal for the tickets of one holder within an order; empty for the buyer. */
+  public String holderKey() {
+    return recipient != null
+        ? PersonalDataStore.normalised(recipient.recipient().mail())
+        : transferred ? Integer.toString(number) : "";
+  }
+
+  /** Empty unless a recipient holds it, and gave a name. */
+  public String recipientName() {
+    return recipient == null ? "" : recipient.recipient().nameOrEmpty();
+  }
+
+  public String recipientMail() {
+    return recipient == null ? "" : recipient.recipient().mail();
+  }
+
+  /** Whether a transfer has given it to its holder, or invites somebody to it. */
+  public boolean isOfTransfer(String id) {
+    return Stream.concat(Stream.ofNullable(recipient), invitations.stream())
+        .anyMatch(each -> each.recipient().id().equals(id));
+  }
+}

@@ -1,0 +1,226 @@
+package io.seatkeeper.server.api.shop.tickets;
+
+import io.avaje.jsonb.Json;
+import io.seatkeeper.core.command.ArchiveCommand.ArchiveDocuments;
+import io.seatkeeper.core.command.OrderCommand.TicketAction;
+import io.seatkeeper.core.order.TicketHistory;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore;
+import io.seatkeeper.server.api.inventory.documents.DocumentStores;
+import io.seatkeeper.server.auth.WorkspaceKeys;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.DocumentOwner.OnDeletion;
+import io.seatkeeper.server.lifecycle.DocumentOwner.OnNewDate;
+import io.seatkeeper.server.lifecycle.OnGoLive;
+import io.seatkeeper.server.ticketing.ticket.TicketPlace;
+import io.seatkeeper.server.ticketing.ticket.TicketPlaces;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Stores which tickets the barcodes of another system stand for. Only hashes are stored and sent to
+ * scanners. Not for event loops.
+ */
+public final class ImportedBarcodeStore {
+
+  public static final DocumentKind<Part> KIND =
+      new DocumentKind<>(
+          "barcodes/",
+          Part.class,
+          new Part(Map.of()),
+          new DocumentOwner.EventKey(OnNewDate.SKIP, OnDeletion.DELETE),
+          OnGoLive.SKIP_CHECK_IN,
+          OnRestore.ROLL_BACK,
+          Archiving.WITH_EVENT,
+          QuotaClass.NORMAL);
+
+  /** Each is one log entry; together they hold the tickets of the largest venue. */
+  private static final int PARTS = 16;
+
+  private static final int HASH_BYTES = 8;
+
+  private final DocumentStore<Part> documents;
+  private final TicketPlaceLookup places;
+
+  /** A barcode that is to admit one person of an order. */
+  public record Wanted(String order, int object, String barcode) {}
+
+  /**
+   * @param orders the entries of each order, as {@link Entry#text()}
+   */
+  @Json
+  record Part(Map<String, List<String>> orders) {}
+
+  /** A barcode and its ticket. */
+  record Entry(String hash, int object, int ordinal) {
+    static Entry of(String text) {
+      String[] parts = text.split(" ", -1);
+      return new Entry(parts[0], Integer.parseInt(parts[1]), Integer.parseInt(parts[2]));
+    }
+
+    String text() {
+      return hash + " " + object + " " + ordinal;
+    }
+
+    boolean isFor(TicketPlace ticket) {
+      return ticket.object() == object && ticket.ordinal() == ordinal;
+    }
+  }
+
+  ImportedBarcodeStore(DocumentStores stores, TicketPlaceLookup places) {
+    this.documents = stores.of(KIND);
+    this.places = places;
+  }
+
+  /** In upper case, because scanners that type may change the case. */
+  public static String hash(String barcode) {
+    byte[] digest =
+        WorkspaceKeys.sha256()
+            .digest(barcode.strip().toUpperCase(Locale.ROOT).getBytes(StandardCharsets.UTF_8));
+    return HexFormat.of().formatHex(digest, 0, HASH_BYTES);
+  }
+
+  private static String name(EventMetadata event, int part) {
+    return event.key() + ArchiveDocuments.PART + part;
+  }
+
+  /** An event's entries by order. */
+  Map<String, List<Entry>> of(EventMetadata event) {
+    Map<String, List<Entry>> all = new TreeMap<>();
+    for (int part = 0; part < PARTS; part++) {
+      documents
+          .of(event.workspace(), name(event, part))
+          .record()
+          .orders
+          .forEach((order, texts) -> all.put(order, texts.stream().map(Entry::of).toList()));
+    }
+    return all;
+  }
+
+  /** Adds barcodes, and removes those of cancelled rows and of their previous orders. */
+  public void update(EventMetadata event, List<Wanted> wanted, Set<String> ended)
+      throws InterruptedException {
+    Set<String> listed =
+        ended.stream()
+            .map(ImportedBarcodeStore::hash)
+            .collect(Collectors.toCollection(HashSet::new));
+    Map<String, List<Wanted>> byOrder =
+        wanted.stream().collect(Collectors.groupingBy(Wanted::order));
+    Set<String> kept = new HashSet<>();
+    for (Wanted each : wanted) {
+      listed.add(hash(each.barcode));
+      kept.add(each.order + " " + hash(each.barcode));
+    }
+    for (int part = 0; part < PARTS && !listed.isEmpty(); part++) {
+      DocumentStore.Kept<Part> before = documents.of(event.workspace(), name(event, part));
+      Map<String, List<String>> next = new TreeMap<>();
+      Set<String> orders = new TreeSet<>(before.record().orders.keySet());
+      int its = part;
+      byOrder.keySet().stream()
+          .filter(order -> Math.floorMod(order.hashCode(), PARTS) == its)
+          .forEach(orders::add);
+      for (String order : orders) {
+        List<Entry> entries =
+            before.record().orders.getOrDefault(order, List.of()).stream()
+                .map(Entry::of)
+                .filter(
+                    entry ->
+                        !listed.contains(entry.hash) || kept.contains(order + " " + entry.hash))
+                .collect(Collectors.toCollection(ArrayList::new));
+        assign(event, order, byOrder.getOrDefault(order, List.of()), entries);
+        if (!entries.isEmpty()) {
+          next.put(order, entries.stream().map(Entry::text).toList());
+        }
+      }
+      if (!next.equals(before.record().orders)) {
+        documents.store(event.workspace(), name(event, part), before.revision(), new Part(next));
+      }
+    }
+  }
+
+  /** A barcode keeps its ticket while that is valid. Otherwise it gets one that has no barcode. */
+  private void assign(
+      EventMetadata event, String reference, List<Wanted> wanted, List<Entry> entries) {
+    OrderView order =
+        wanted.isEmpty() ? null : event.shard().read(view -> view.order(event.number(), reference));
+    if (order == null) {
+      return;
+    }
+    TicketPlaces all = places.of(event.shard(), order);
+    TicketHistory history = order.marks().tickets();
+    // A transferred or resold ticket keeps its barcode, which is void with it.
+    List<TicketPlace> tickets =
+        Stream.concat(
+                all.places().stream(),
+                history.changes().stream()
+                    .filter(
+                        change ->
+                            change.action() == TicketAction.TRANSFER
+                                || change.action() == TicketAction.RESELL)
+                    .map(
+                        change ->
+                            new TicketPlace(
+                                change.event(),
+                                change.object(),
+                                change.ordinal(),
+                                change.ticketType())))
+            .filter(
+                ticket ->
+                    ticket.event() == event.number()
+                        && !history.isTransferOrdinal(ticket.ordinal()))
+            .toList();
+    List<Entry> unclaimed =
+        entries.stream()
+            .filter(entry -> tickets.stream().anyMatch(entry::isFor))
+            .collect(Collectors.toCollection(ArrayList::new));
+    List<Wanted> fresh = new ArrayList<>();
+    for (Wanted each : wanted) {
+      String hash = hash(each.barcode);
+      Optional<Entry> known =
+          unclaimed.stream()
+              .filter(entry -> entry.hash.equals(hash) && entry.object == each.object)
+              .findFirst();
+      known.ifPresentOrElse(unclaimed::remove, () -> fresh.add(each));
+    }
+    for (Wanted each : fresh) {
+      String hash = hash(each.barcode);
+      List<TicketPlace> there =
+          tickets.stream().filter(ticket -> ticket.object() == each.object).toList();
+      // The old system has issued a new barcode if every ticket has one that the list lacks.
+      there.stream()
+          .filter(ticket -> entries.stream().noneMatch(entry -> entry.isFor(ticket)))
+          .findFirst()
+          .or(
+              () ->
+                  there.stream()
+                      .filter(ticket -> unclaimed.stream().anyMatch(entry -> entry.isFor(ticket)))
+                      .findFirst())
+          .ifPresent(
+              ticket -> {
+                unclaimed.removeIf(entry -> entry.isFor(ticket));
+                entries.removeIf(
+                    entry ->
+                        entry.isFor(ticket)
+                            || (entry.hash.equals(hash)
+                                && tickets.stream().noneMatch(entry::isFor)));
+                entries.add(new Entry(hash, ticket.object(), ticket.ordinal()));
+              });
+    }
+  }
+}

@@ -1,0 +1,223 @@
+package io.seatkeeper.server.api.shop.tickets;
+
+import io.avaje.jsonb.Json;
+import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.workspace.WorkspaceKey;
+import io.seatkeeper.core.workspace.WorkspaceView;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore;
+import io.seatkeeper.server.api.inventory.documents.DocumentStores;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.quarantine.Restores;
+import io.seatkeeper.server.api.shop.tickets.CheckInBodies.DoorSeries;
+import io.seatkeeper.server.auth.Credential;
+import io.seatkeeper.server.auth.HoldTokenSigner;
+import io.seatkeeper.server.auth.RevokedSessions;
+import io.seatkeeper.server.auth.ScannerToken;
+import io.seatkeeper.server.auth.ScannerToken.Door;
+import io.seatkeeper.server.auth.ScannerTokenSigner;
+import io.seatkeeper.server.auth.SigningKey;
+import io.seatkeeper.server.auth.StaffGrants;
+import io.seatkeeper.server.auth.WorkspaceKeys;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.DocumentOwner.OnDeletion;
+import io.seatkeeper.server.lifecycle.DocumentOwner.OnNewDate;
+import io.seatkeeper.server.lifecycle.OnGoLive;
+import io.seatkeeper.server.problem.ProblemException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Issues each workspace's scanner tokens, and revokes them along with their API key or for a whole
+ * event.
+ */
+public final class ScannerKeys {
+
+  /** Survives a deletion: a revoked token must not open the next event with the key. */
+  public static final DocumentKind<DoorSeries> SERIES =
+      new DocumentKind<>(
+          "doors/",
+          DoorSeries.class,
+          new DoorSeries(0),
+          new DocumentOwner.EventKey(OnNewDate.SKIP, OnDeletion.KEEP),
+          OnGoLive.SKIP_CHECK_IN,
+          OnRestore.KEEP_LATEST,
+          Archiving.WITH_EVENT,
+          QuotaClass.NORMAL);
+
+  private static final String ISSUED = "scanners";
+  private static final int MAX_ISSUED = 1_000;
+
+  private final Restores restores;
+  private final DocumentStore<IssuedTokens> issued;
+  private final TimeSource time;
+  private final Shard catalogue;
+  private final DocumentStore<DoorSeries> series;
+  private final DocumentStore<StaffGrants> staff;
+  private final Map<String, Keys> workspaces = new ConcurrentHashMap<>();
+
+  /** When the latest tokens were issued, by a hash. A restore keeps this document's last state. */
+  @Json
+  record IssuedTokens(List<Issued> tokens) {}
+
+  @Json
+  record Issued(String hash, long wallMillis) {}
+
+  private record Keys(ScannerTokenSigner passes, SigningKey tickets) {
+    static @Nullable Keys of(ShardView view, String workspace) {
+      for (WorkspaceView each : view.workspaces()) {
+        if (each.workspace().equals(workspace)) {
+          byte[] secret = each.tokenSecret().toArray();
+          return new Keys(
+              new ScannerTokenSigner(workspace, secret),
+              SigningKey.ofTickets(new HoldTokenSigner(workspace, secret)));
+        }
+      }
+      return null;
+    }
+  }
+
+  public ScannerKeys(Shard catalogue, DocumentStores stores, Restores restores, TimeSource time) {
+    this.restores = restores;
+    this.issued =
+        stores.of(RevokedSessions.KIND.withType(IssuedTokens.class, new IssuedTokens(List.of())));
+    this.time = time;
+    this.catalogue = catalogue;
+    this.staff = stores.of(StaffGrants.KIND);
+    this.series = stores.of(SERIES);
+  }
+
+  /** A new pass, which ends with the key that asks for it. */
+  ScannerToken make(Credential asking, List<String> events, String entrance, Instant until)
+      throws InterruptedException {
+    String workspace = asking.workspace();
+    ScannerTokenSigner passes = keys(workspace).passes;
+    long maker = listed(workspace).contains(asking.keyHash()) ? passes.maker(asking.keyHash()) : 0;
+    List<Door> doors =
+        events.stream().distinct().map(event -> new Door(event, series(workspace, event))).toList();
+    ScannerToken token = passes.make(maker, doors, entrance, until);
+    // The same request gives the same token, which must not revive an abandoned one.
+    while (isAbandoned(token)) {
+      token = passes.make(maker, doors, entrance, token.until().plusSeconds(1));
+    }
+    if (issueOf(token).isEmpty()) {
+      Issued now = new Issued(hashOf(token), time.millis());
+      try {
+        issued.change(
+            workspace,
+            ISSUED,
+            known ->
+                new IssuedTokens(
+                    Stream.concat(Stream.of(now), known.tokens.stream())
+                        .limit(MAX_ISSUED)
+                        .toList()));
+      } catch (ProblemException _) {
+        // The doors must open while the catalogue is full or has no leader.
+      }
+    }
+    return token;
+  }
+
+  /** Whether a token was issued after the point of a restore. */
+  private boolean isAbandoned(ScannerToken token) {
+    return issueOf(token).filter(issue -> restores.isAbandoned(issue.wallMillis)).isPresent();
+  }
+
+  private Optional<Issued> issueOf(ScannerToken token) {
+    String hash = hashOf(token);
+    return issued.of(token.workspace(), ISSUED).record().tokens.stream()
+        .filter(each -> each.hash.equals(hash))
+        .findFirst();
+  }
+
+  /** Of its bytes, because base 64 has several spellings for them. */
+  private static String hashOf(ScannerToken token) {
+    return WorkspaceKeys.hash(HexFormat.of().formatHex(Base64.getUrlDecoder().decode(token.text())))
+        .substring(0, 16);
+  }
+
+  /** Ends all passes that open an event's door. */
+  void endAll(EventMetadata event) throws InterruptedException {
+    String workspace = event.workspace();
+    DoorSeries next = new DoorSeries(series(workspace, event.key()) + 1);
+    series.store(workspace, event.key(), PaperCommand.ANY_REVISION, next);
+  }
+
+  private int series(String workspace, String event) {
+    return series.of(workspace, event).record().series();
+  }
+
+  /** The hashes of the API keys and staff accounts that can be revoked. */
+  private List<String> listed(String workspace) {
+    WorkspaceView found =
+        catalogue.read(ShardView::workspaces).stream()
+            .filter(each -> each.workspace().equals(workspace))
+            .findFirst()
+            .orElseThrow();
+    return Stream.concat(
+            found.keys().stream().map(WorkspaceKey::hash),
+            staff.of(workspace, StaffGrants.NAME).record().grants().stream()
+                .map(grant -> grant.keyHash(found)))
+        .toList();
+  }
+
+  /**
+   * The pass behind a text.
+   *
+   * @throws io.seatkeeper.server.problem.ProblemException when it was not made here, or has ended
+   */
+  ScannerToken verified(String text) {
+    return verified(text, Duration.ZERO);
+  }
+
+  /**
+   * The same, where a pass is good for a while after its end: a phone that found no network that
+   * night still has something to tell.
+   */
+  ScannerToken verified(String text, Duration afterEnd) {
+    ScannerToken token = ScannerTokenSigner.claimed(text);
+    String workspace = token.workspace();
+    ScannerTokenSigner passes = keys(workspace).passes;
+    passes.verify(token, time.instant().minus(afterEnd));
+    boolean closed =
+        token.doors().stream().anyMatch(door -> door.series() != series(workspace, door.event()));
+    boolean revoked =
+        token.maker() != 0
+            && listed(workspace).stream().noneMatch(hash -> passes.maker(hash) == token.maker());
+    if (closed || revoked || isAbandoned(token)) {
+      throw ScannerTokenSigner.over();
+    }
+    return token;
+  }
+
+  /** What signs a workspace's tickets. */
+  SigningKey ticketKey(String workspace) {
+    return keys(workspace).tickets;
+  }
+
+  private Keys keys(String workspace) {
+    Keys known = workspaces.get(workspace);
+    if (known == null) {
+      known = catalogue.read(view -> Keys.of(view, workspace));
+      if (known == null) {
+        throw ScannerTokenSigner.invalid();
+      }
+      workspaces.put(workspace, known);
+    }
+    return known;
+  }
+}

@@ -1,0 +1,59 @@
+package io.seatkeeper.server.api.shop.tickets;
+
+import io.seatkeeper.server.api.inventory.salesrules.SaleScheduleBuilder;
+import io.seatkeeper.server.api.inventory.shows.ShowTimeParser;
+import io.seatkeeper.server.problem.Problems;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Computes when a scanner token expires. */
+public final class ScannerTokenExpiry {
+  /** Long enough for shows that end late, and over by the next morning. */
+  private static final Duration AFTER_BEGIN = Duration.ofHours(10);
+
+  private static final Duration AFTER_END = Duration.ofHours(4);
+  private static final Duration AT_LEAST = Duration.ofHours(24);
+  private static final Duration AT_MOST = Duration.ofDays(731);
+
+  private ScannerTokenExpiry() {}
+
+  /**
+   * The end of a pass.
+   *
+   * @param wanted null for some hours after the last show, or a day where nobody said when it is
+   * @throws io.seatkeeper.server.problem.ProblemException when it is past, or too far ahead
+   */
+  static Instant end(@Nullable String wanted, List<ShowTimeParser> shows, Instant now) {
+    if (wanted == null) {
+      Instant last =
+          shows.stream()
+              .map(ScannerTokenExpiry::over)
+              .filter(Objects::nonNull)
+              .max(Instant::compareTo)
+              .orElse(now);
+      return last.isAfter(now) ? last : now.plus(AT_LEAST);
+    }
+    Instant until = Instant.ofEpochMilli(SaleScheduleBuilder.millis(wanted, "/until"));
+    if (!until.isAfter(now) || until.isAfter(now.plus(AT_MOST))) {
+      throw Problems.invalidValue(
+          "/until", "A scanner token must expire in the future, within two years.");
+    }
+    return until;
+  }
+
+  /** When nobody is at the doors of a show any more; null when nobody said when it is. */
+  public static @Nullable Instant over(ShowTimeParser show) {
+    return Stream.of(after(show.starts(), AFTER_BEGIN), after(show.ends(), AFTER_END))
+        .filter(Objects::nonNull)
+        .max(Instant::compareTo)
+        .orElse(null);
+  }
+
+  private static @Nullable Instant after(@Nullable Instant time, Duration later) {
+    return time == null ? null : time.plus(later);
+  }
+}

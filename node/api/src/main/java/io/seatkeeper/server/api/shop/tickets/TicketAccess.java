@@ -1,0 +1,160 @@
+package io.seatkeeper.server.api.shop.tickets;
+
+import io.seatkeeper.core.command.OrderCommand.TicketAction;
+import io.seatkeeper.core.order.TicketChange;
+import io.seatkeeper.core.order.TicketHistory;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.shop.orders.ExternallyPaidOrders;
+import io.seatkeeper.server.api.shop.orders.OrderMapper;
+import io.seatkeeper.server.api.shop.orders.OrderService;
+import io.seatkeeper.server.auth.Secret;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.ticketing.ticket.TicketBodies.TicketResale;
+import io.seatkeeper.server.ticketing.ticket.TicketPlace;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides who may see a ticket, and what they can do with it. A transferred ticket is only its
+ * recipient's.
+ */
+public final class TicketAccess {
+  private final OrderService orders;
+  private final ResalePolicy policy;
+
+  TicketAccess(OrderService orders, ResalePolicy policy) {
+    this.orders = orders;
+    this.policy = policy;
+  }
+
+  /** The credential that a request has shown. */
+  public enum Holder {
+    TICKET_KEY,
+    ORDER_KEY,
+    STAFF
+  }
+
+  /**
+   * Checks a request's key.
+   *
+   * @param name the ticket that is asked for; null for all
+   * @throws io.seatkeeper.server.problem.ProblemException when it opens neither the ticket nor the
+   *     order
+   */
+  public Holder permit(
+      Exchange exchange,
+      EventMetadata event,
+      String reference,
+      @Nullable String name,
+      @Nullable String key) {
+    TicketPlace place = name == null ? null : TicketPlace.named(event.number(), name);
+    if (place != null && key != null) {
+      OrderView order = event.shard().read(view -> view.order(event.number(), reference));
+      if (orders
+          .keysOf(event)
+          .isTicketKey(event.group(), reference, subject(order, event.key(), place), key)) {
+        return Holder.TICKET_KEY;
+      }
+    }
+    return orders.permit(event, reference, exchange, key) && key == null
+        ? Holder.STAFF
+        : Holder.ORDER_KEY;
+  }
+
+  /** The path of a ticket's page, with its key. */
+  public String link(
+      EventMetadata near,
+      String reference,
+      @Nullable OrderView order,
+      String event,
+      TicketPlace place) {
+    String key =
+        orders.keysOf(near).ticketKey(near.group(), reference, subject(order, event, place));
+    return OrderMapper.keyed(
+        OrderMapper.link(event, reference) + "/" + place.name(), Secret.TICKET.shown(key));
+  }
+
+  /**
+   * A recipient's key is bound to the transfer: the sender cannot know it, and it survives a change
+   * of seats.
+   */
+  private static String subject(@Nullable OrderView order, String event, TicketPlace place) {
+    TicketChange transfer = transferOf(order, place);
+    return transfer == null ? event + "/" + place.name() : "transfer/" + transfer.transfer();
+  }
+
+  /** The transfer that issued a ticket; null for the buyer's own. */
+  public static @Nullable TicketChange transferOf(@Nullable OrderView order, TicketPlace place) {
+    TicketHistory history = order == null ? TicketHistory.NONE : order.marks().tickets();
+    return place.ordinal() <= TicketHistory.HIGHEST_ORDINAL
+            && history.isTransferOrdinal(place.ordinal())
+        ? history.transfers().get(TicketHistory.HIGHEST_ORDINAL - place.ordinal())
+        : null;
+  }
+
+  /** Whether a name in a link to an event means this ticket. */
+  public static boolean isNamed(
+      @Nullable OrderView order, TicketPlace place, int event, String name) {
+    return transferOf(order, place) == null
+        ? place.event() == event && place.name().equals(name)
+        : name.endsWith("-" + place.ordinal());
+  }
+
+  /** The state of a valid ticket; null if there is nothing to say or do. */
+  @Nullable TicketResale describe(OrderView order, String event, HeldTicket ticket, Holder holder) {
+    ResalePolicy.Current current = policy.of(order.workspace(), event);
+    boolean buyer = holder != Holder.TICKET_KEY;
+    Long refund = buyer ? refundFor(order, ticket.place()) : null;
+    if (ticket.offered()) {
+      return new TicketResale(ticket.state(), buyer, false, refund);
+    }
+    boolean own = buyer || ticket.transferred();
+    boolean returnable =
+        current.returns()
+            && buyer
+            && ticket.state().equals("none")
+            && !ExternallyPaidOrders.is(order);
+    return own && (returnable || current.transfers() || !ticket.state().equals("none"))
+        ? new TicketResale(
+            ticket.state(), returnable, current.transfers(), returnable ? refund : null)
+        : null;
+  }
+
+  /** The refund that becomes due if a ticket is resold now. */
+  private static long refundFor(OrderView order, TicketPlace ticket) {
+    if (order.lines().size() == 1 && order.lines().getFirst().quantity() == 1) {
+      return order.givenBack(0, 0).refundDue() - order.refundDue();
+    }
+    long price =
+        order.lines().stream()
+            .filter(
+                line ->
+                    line.event() == ticket.event()
+                        && line.object() == ticket.object()
+                        && line.ticketType().equals(ticket.ticketType()))
+            .mapToLong(line -> line.price() + line.fee())
+            .findFirst()
+            .orElse(0);
+    return Math.max(0, Math.min(price, order.amountIn(ticket.event())) - order.owed());
+  }
+
+  /** The reason why a ticket is void; null if it was simply cancelled. */
+  static @Nullable TicketResale describeVoid(@Nullable OrderView order, TicketPlace place) {
+    return Stream.ofNullable(order)
+        .flatMap(each -> each.marks().tickets().changes().reversed().stream())
+        .filter(
+            change ->
+                (change.action() == TicketAction.RESELL || change.action() == TicketAction.TRANSFER)
+                    && change.isOf(place.event(), place.object(), place.ordinal()))
+        .findFirst()
+        .map(
+            change ->
+                new TicketResale(
+                    change.action() == TicketAction.RESELL ? "resold" : "transferred",
+                    false,
+                    false,
+                    null))
+        .orElse(null);
+  }
+}

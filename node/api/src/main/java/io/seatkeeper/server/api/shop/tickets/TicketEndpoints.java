@@ -1,0 +1,109 @@
+package io.seatkeeper.server.api.shop.tickets;
+
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.OPTIONAL;
+import static io.seatkeeper.server.route.RouteAccess.PUBLIC;
+import static io.seatkeeper.server.route.RouteScope.ORDER;
+import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
+import static io.seatkeeper.server.route.RouteTrait.NEEDS_LINK_KEY;
+
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.route.Content;
+import io.seatkeeper.server.ticketing.page.PageTexts;
+import io.seatkeeper.server.ticketing.page.TicketTexts;
+import io.seatkeeper.server.ticketing.ticket.TicketBodies.PublicTicketKey;
+import io.seatkeeper.server.ticketing.ticket.TicketBodies.Tickets;
+import io.seatkeeper.server.ticketing.ticket.TicketPdf;
+import java.util.Base64;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Endpoints that serve tickets to holders of the order key or a ticket key, and the key that
+ * verifies them.
+ */
+public final class TicketEndpoints {
+  private static final String ALGORITHM = "ECDSA P-256 SHA-256";
+
+  private final TicketService service;
+  private final ShardRouter shards;
+  private final PageTexts texts;
+
+  /**
+   * @param texts what is printed on tickets besides names
+   */
+  public TicketEndpoints(TicketService service, ShardRouter shards, PageTexts texts) {
+    this.service = service;
+    this.shards = shards;
+    this.texts = texts;
+  }
+
+  public List<Route> routes() {
+    return List.of(
+        Route.read("/v1/events/{event}/orders/{order}/tickets", ORDER, OPTIONAL)
+            .allowing(READER, BOX_OFFICE)
+            .with(NEEDS_LINK_KEY)
+            .query("key", "ticket", Route.AFTER)
+            .returning(200, Tickets.class)
+            .handle(exchange -> ApiResponse.json(200, service.read(exchange))),
+        Route.read("/v1/events/{event}/orders/{order}/tickets.pdf", ORDER, OPTIONAL)
+            .allowing(BOX_OFFICE)
+            .with(NEEDS_LINK_KEY)
+            .query("key", "ticket", Route.AFTER, "lang", "paper")
+            .returning(200, Content.PDF)
+            .handle(this::print),
+        Route.get("/v1/ticket-key", WORKSPACE, PUBLIC)
+            .allowing(READER, BOX_OFFICE)
+            .returning(200, PublicTicketKey.class)
+            .handle(this::publicKey));
+  }
+
+  private ApiResponse print(Exchange exchange) {
+    Tickets tickets = service.read(exchange);
+    if (!tickets.state().equals("valid")) {
+      throw Problem.of(
+              ProblemCode.TICKETS_NOT_READY,
+              tickets.state().equals("unpaid")
+                  ? "Order %s is not paid yet. Tickets will be available once payment is received."
+                      .formatted(tickets.order())
+                  : "Nothing is booked under %s any more, so there is nothing to print."
+                      .formatted(tickets.order()))
+          .thrown();
+    }
+    if (tickets.tickets().isEmpty() && tickets.transferred() != null) {
+      throw Problem.of(Rejection.TICKET_TRANSFERRED, tickets.order()).thrown();
+    }
+    String language = Objects.requireNonNullElse(exchange.query("lang"), "en");
+    byte[] paper =
+        new TicketPdf(new TicketTexts(texts, language), service.letterhead(exchange))
+            .print(tickets.tickets(), service.buyerName(exchange, tickets), isForRoll(exchange));
+    return ApiResponse.of(200, "application/pdf", paper)
+        .with("content-disposition", "inline; filename=\"tickets.pdf\"");
+  }
+
+  private ApiResponse publicKey(Exchange exchange) {
+    byte[] key =
+        service
+            .keyOf(shards.catalogue(), exchange.credential().workspace())
+            .publicKey()
+            .getEncoded();
+    return ApiResponse.json(
+        200, new PublicTicketKey(ALGORITHM, Base64.getEncoder().encodeToString(key)));
+  }
+
+  private static boolean isForRoll(Exchange exchange) {
+    String paper = Objects.requireNonNullElse(exchange.query("paper"), "a4");
+    if (!paper.equals("a4") && !paper.equals("roll")) {
+      throw Problems.invalidQuery("paper", "The parameter paper must be a4 or roll.");
+    }
+    return paper.equals("roll");
+  }
+}

@@ -1,0 +1,100 @@
+package io.seatkeeper.server.api.shop.tickets;
+
+import io.seatkeeper.core.chart.Section;
+import io.seatkeeper.core.chart.Venue;
+import io.seatkeeper.core.chart.VenueObject;
+import io.seatkeeper.core.command.Prices;
+import io.seatkeeper.core.command.Prices.TicketType;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.server.api.inventory.salesrules.SaleBodies;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Place;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
+import io.seatkeeper.server.charts.SeatLabelRowSplitter;
+import io.seatkeeper.server.ticketing.ticket.TicketBodies.TicketShow;
+import io.seatkeeper.server.ticketing.ticket.TicketCode;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** A copy of the event's details that tickets show. */
+record TicketEventDetails(
+    String key,
+    String name,
+    Venue venue,
+    SeatLabelRowSplitter rows,
+    Prices prices,
+    String timeZone) {
+  static TicketEventDetails of(EventView event) {
+    Venue venue = event.venue();
+    return new TicketEventDetails(
+        event.key(),
+        event.name(),
+        venue,
+        new SeatLabelRowSplitter(venue),
+        event.prices(),
+        SaleBodies.timeZone(event.sale().schedule()));
+  }
+
+  /** What people call an object, and how they get there. */
+  record Named(
+      String label, String kind, String entrance, String section, String row, String seat) {}
+
+  Named named(int object) {
+    VenueObject drawn = venue.object(object);
+    Section section = venue.sections().get(drawn.section());
+    String sectionName = SeatLabelRowSplitter.label(section);
+    String row = rows.rowOf(object);
+    String seat = without(sectionName, SeatLabelRowSplitter.label(drawn));
+    return new Named(
+        drawn.label(),
+        drawn.kind().name().toLowerCase(Locale.ROOT),
+        section.entrance(),
+        sectionName,
+        row,
+        without(row, seat));
+  }
+
+  private static String without(String beginning, String label) {
+    boolean begins = !beginning.isEmpty() && label.startsWith(beginning + "-");
+    return begins ? label.substring(beginning.length() + 1) : label;
+  }
+
+  String categoryName(int object) {
+    return venue.categories().get(venue.object(object).category()).label();
+  }
+
+  String ticketTypeName(String type) {
+    int place = ticketType(type);
+    return place == TicketCode.NO_TICKET_TYPE ? type : prices.ticketTypes().get(place).name();
+  }
+
+  /** The place of a ticket type in the event's list, as codes have it. */
+  int ticketType(String type) {
+    List<String> types = prices.ticketTypes().stream().map(TicketType::key).toList();
+    int place = types.indexOf(type);
+    return place < 0 || place > TicketCode.NO_TICKET_TYPE ? TicketCode.NO_TICKET_TYPE : place;
+  }
+
+  /**
+   * What is told of the show. Its own time zone goes before that of the sale, and the place's name
+   * before that of the drawing.
+   */
+  TicketShow show(Show told) {
+    Place place = told.place();
+    String zone = text(told.timeZone());
+    return new TicketShow(
+        text(told.subtitle()),
+        told.startsAt(),
+        told.doorsAt(),
+        zone.isEmpty() ? timeZone : zone,
+        place == null ? venue.name() : place.name(),
+        place == null ? "" : text(place.street()),
+        place == null ? "" : text(place.town()),
+        told.ageLimit() == null || told.ageLimit() == 0 ? null : told.ageLimit());
+  }
+
+  private static String text(@Nullable String text) {
+    return Objects.requireNonNullElse(text, "");
+  }
+}

@@ -1,0 +1,110 @@
+package io.seatkeeper.server.api.shop.tickets;
+
+import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.order.TicketHistory;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.api.inventory.context.EventArchive;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore;
+import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore.Recipient;
+import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore.Stored;
+import io.seatkeeper.server.ticketing.ticket.TicketPlace;
+import io.seatkeeper.server.ticketing.ticket.TicketPlaces;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Says who holds each ticket of an order. Check-in, exports, emails and the ticket pages all ask
+ * here. Not for event loops.
+ */
+public final class TicketHolders {
+
+  private final TicketPlaceLookup lookup;
+  private final EventArchive events;
+  private final PersonalDataStore people;
+
+  TicketHolders(TicketPlaceLookup lookup, EventArchive events, PersonalDataStore people) {
+    this.lookup = lookup;
+    this.events = events;
+    this.people = people;
+  }
+
+  /** The tickets in the order of the lines, whatever the order's state. */
+  public List<HeldTicket> of(Shard home, OrderView order) {
+    return of(home, order, recipients(order));
+  }
+
+  /**
+   * The same for tickets and check-in, which work without names while personal data is unavailable.
+   */
+  List<HeldTicket> asKnown(Shard home, OrderView order) {
+    return of(home, order, people.isOpen() ? recipients(order) : List.of());
+  }
+
+  private List<Stored> recipients(OrderView order) {
+    return new TicketRecipientStore(people)
+        .ofOrder(order.workspace(), order.group(), order.reference());
+  }
+
+  private List<HeldTicket> of(Shard home, OrderView order, List<Stored> recipients) {
+    TicketPlaces places = lookup.of(home, order);
+    TicketHistory history = order.marks().tickets();
+    Map<Integer, Stored> byOrdinal = new HashMap<>();
+    Map<Integer, List<Stored>> invitedByNumber = new HashMap<>();
+    for (Stored stored : recipients) {
+      int ordinal = history.ordinalAfter(stored.recipient().transfer());
+      if (ordinal >= 0) {
+        byOrdinal.put(ordinal, stored);
+      } else {
+        invitedByNumber
+            .computeIfAbsent(
+                numberOf(stored.recipient(), home, places, history), _ -> new ArrayList<>())
+            .add(stored);
+      }
+    }
+    List<HeldTicket> tickets = new ArrayList<>();
+    for (OrderLine line : order.lines()) {
+      for (int count = 0; count < line.quantity(); count++) {
+        TicketPlace place = places.places().get(tickets.size());
+        int number = places.numbers().get(tickets.size());
+        tickets.add(
+            new HeldTicket(
+                place,
+                number,
+                line,
+                history.offerOf(place.event(), place.object(), place.ordinal()) != null,
+                history.isTransferOrdinal(place.ordinal()),
+                byOrdinal.get(place.ordinal()),
+                invitedByNumber.getOrDefault(number, List.of())));
+      }
+    }
+    return tickets;
+  }
+
+  /** An invitation without a number names the place that its ticket had then; 0 if that is gone. */
+  private int numberOf(Recipient invited, Shard home, TicketPlaces places, TicketHistory history) {
+    if (invited.number() != null) {
+      return invited.number();
+    }
+    Predicate<TicketPlace> named =
+        place ->
+            place.name().equals(invited.ticket())
+                && invited.event().equals(events.living(home, place.event(), EventView::key));
+    return Stream.concat(
+            places.places().stream().filter(named),
+            places.former().stream()
+                .filter(former -> named.test(former.ticket()) && !former.isTransferred(history))
+                .map(TicketPlaces.Former::now))
+        .mapToInt(places.places()::indexOf)
+        .filter(at -> at >= 0)
+        .map(places.numbers()::get)
+        .findFirst()
+        .orElse(0);
+  }
+}

@@ -1,0 +1,119 @@
+package io.seatkeeper.server.api.shop.tickets;
+
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.api.inventory.context.EventArchive;
+import io.seatkeeper.server.api.inventory.context.EventAuditLog;
+import io.seatkeeper.server.api.inventory.quarantine.Restores;
+import io.seatkeeper.server.api.shop.receipts.PaidOrderHistory;
+import io.seatkeeper.server.ticketing.receipt.OrderRevision;
+import io.seatkeeper.server.ticketing.receipt.OrderRevisions;
+import io.seatkeeper.server.ticketing.ticket.TicketPlaces;
+import io.seatkeeper.server.ticketing.ticket.TicketPlaces.Areas;
+import io.seatkeeper.server.ticketing.ticket.TicketPlaces.Exchange;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Looks up the places of orders with their ticket identifiers. For the few orders that were
+ * changed, previous places come from the audit log. Not for event loops.
+ */
+public final class TicketPlaceLookup {
+  /** So many orders are remembered: the doors ask for the same ones every few seconds. */
+  private static final int MAX_KNOWN = 20_000;
+
+  private final EventArchive archive;
+  private final PaidOrderHistory trail;
+  private final Map<Version, TicketPlaces> known = new ConcurrentHashMap<>();
+
+  public TicketPlaceLookup(EventArchive archive, EventAuditLog auditLog, Restores restores) {
+    this.archive = archive;
+    this.trail =
+        new PaidOrderHistory(auditLog, restores, OrderState.CAPTURED, OrderState.CONFIRMED);
+  }
+
+  /** An order as it was after its last change. */
+  private record Version(
+      String group, String reference, long openedWallMillis, int corrections, int transfers) {
+    static Version of(OrderView order) {
+      return new Version(
+          order.group(),
+          order.reference(),
+          order.openedWallMillis(),
+          order.corrections().count(),
+          order.marks().tickets().transfers().size());
+    }
+  }
+
+  /**
+   * The places of an order.
+   *
+   * @param home where it is
+   */
+  public TicketPlaces of(Shard home, OrderView order) {
+    if (!isChanged(order)) {
+      return TicketPlaces.of(order.lines());
+    }
+    TicketPlaces before = known.get(Version.of(order));
+    return before == null ? keep(home, order, trail.of(order)) : before;
+  }
+
+  /** The places of many orders that were changed, by reference: their trail is read once. */
+  public Map<String, TicketPlaces> of(Shard home, List<OrderView> changed) {
+    Map<String, TicketPlaces> places = new HashMap<>();
+    List<OrderView> unknown = new ArrayList<>();
+    for (OrderView order : changed) {
+      TicketPlaces its = known.get(Version.of(order));
+      if (its == null) {
+        unknown.add(order);
+      } else {
+        places.put(order.reference(), its);
+      }
+    }
+    if (!unknown.isEmpty()) {
+      Map<String, List<OrderRevision>> turns = trail.of(unknown);
+      for (OrderView order : unknown) {
+        places.put(
+            order.reference(), keep(home, order, turns.getOrDefault(order.reference(), List.of())));
+      }
+    }
+    return places;
+  }
+
+  /** Whether a ticket was given back, added or transferred since an order was booked. */
+  public static boolean isChanged(OrderView order) {
+    return order.corrections().count() > 0 || !order.marks().tickets().transfers().isEmpty();
+  }
+
+  private TicketPlaces keep(Shard home, OrderView order, List<OrderRevision> turns) {
+    TicketPlaces places = made(home, order, turns);
+    if (known.size() >= MAX_KNOWN) {
+      known.clear();
+    }
+    known.put(Version.of(order), places);
+    return places;
+  }
+
+  private TicketPlaces made(Shard home, OrderView order, List<OrderRevision> turns) {
+    OrderRevisions its =
+        turns.isEmpty()
+            ? new OrderRevisions(0, order.lines(), 0, List.of())
+            : OrderRevisions.of(order, turns);
+    List<Exchange> exchanges =
+        its.corrections().stream()
+            .map(each -> new Exchange(each.wallMillis(), each.returned(), each.taken()))
+            .toList();
+    Areas areas =
+        (event, object) ->
+            Boolean.TRUE.equals(
+                archive.living(home, event, view -> view.venue().areaOf(object) >= 0));
+    // The correction that ends an order is no exchange.
+    int corrections = order.state().isBooked() ? order.corrections().count() : exchanges.size();
+    return TicketPlaces.of(
+        its.first(), exchanges, order.lines(), areas, order.marks().tickets(), corrections);
+  }
+}

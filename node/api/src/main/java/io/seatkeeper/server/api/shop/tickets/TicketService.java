@@ -1,0 +1,421 @@
+package io.seatkeeper.server.api.shop.tickets;
+
+import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.core.command.OrderCommand.TicketAction;
+import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.order.TicketChange;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.workspace.WorkspaceView;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.context.EventArchive;
+import io.seatkeeper.server.api.inventory.context.EventAuditLog;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
+import io.seatkeeper.server.api.shop.orders.DirectBookings;
+import io.seatkeeper.server.api.shop.orders.OrderMapper;
+import io.seatkeeper.server.api.shop.orders.OrderService;
+import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
+import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
+import io.seatkeeper.server.api.shop.tickets.TicketAccess.Holder;
+import io.seatkeeper.server.api.shop.tickets.TicketEventDetails.Named;
+import io.seatkeeper.server.auth.HoldTokenSigner;
+import io.seatkeeper.server.auth.OrderKeys;
+import io.seatkeeper.server.auth.Secret;
+import io.seatkeeper.server.auth.SigningKey;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.text.Letterhead;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+import io.seatkeeper.server.ticketing.ticket.TicketBodies.Ticket;
+import io.seatkeeper.server.ticketing.ticket.TicketBodies.TicketPrice;
+import io.seatkeeper.server.ticketing.ticket.TicketBodies.TicketShow;
+import io.seatkeeper.server.ticketing.ticket.TicketBodies.Tickets;
+import io.seatkeeper.server.ticketing.ticket.TicketCode;
+import io.seatkeeper.server.ticketing.ticket.TicketEligibility;
+import io.seatkeeper.server.ticketing.ticket.TicketPlace;
+import io.seatkeeper.server.ticketing.ticket.TicketQrCode;
+import io.seatkeeper.server.ticketing.ticket.TicketSigner;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** Generates the tickets of orders on demand. Not for event loops. */
+public final class TicketService {
+  /** So many are made for one request at most: each is signed. */
+  static final int MOST = 500;
+
+  private final TimeSource time;
+  private final OrderService orders;
+  private final EventArchive archive;
+  private final EventDetailsStore shows;
+  private final OrganiserProfileStore profiles;
+  private final DirectBookings booked;
+  private final TicketHolders holders;
+  private final PersonalDataStore people;
+  private final TicketAccess access;
+  private final Map<String, SigningKey> keys = new ConcurrentHashMap<>();
+  private final TicketSigner signer = new TicketSigner();
+
+  public TicketService(
+      OrderService orders,
+      EventArchive archive,
+      EventDetailsStore shows,
+      OrganiserProfileStore profiles,
+      EventAuditLog auditLog,
+      TicketHolders holders,
+      TicketAccess access,
+      PersonalDataStore people,
+      TimeSource time) {
+    this.access = access;
+    this.people = people;
+    this.time = time;
+    this.orders = orders;
+    this.archive = archive;
+    this.shows = shows;
+    this.profiles = profiles;
+    this.booked = new DirectBookings(auditLog);
+    this.holders = holders;
+  }
+
+  /** Whether there are tickets. */
+  private enum State {
+    VALID,
+    UNPAID,
+    CANCELLED
+  }
+
+  /**
+   * What was booked under a reference.
+   *
+   * @param order null for places that were booked without an order
+   * @param held the same places with their holders; none without an order
+   */
+  private record Booking(
+      EventMetadata event,
+      String reference,
+      State state,
+      @Nullable OrderView order,
+      List<TicketPlace> places,
+      List<HeldTicket> held) {
+    boolean isNamed(TicketPlace place, String ticket) {
+      return TicketAccess.isNamed(order, place, event.number(), ticket);
+    }
+
+    boolean isTransferred(TicketPlace place) {
+      return TicketAccess.transferOf(order, place) != null;
+    }
+
+    boolean hasTicket(String ticket) {
+      return places.stream().anyMatch(place -> isNamed(place, ticket));
+    }
+  }
+
+  /** The signer of a workspace's hold tokens. */
+  public static HoldTokenSigner signerOf(Shard shard, String workspace) {
+    return new HoldTokenSigner(workspace, shard.read(view -> secret(view, workspace)));
+  }
+
+  /** The key that signs the tickets of a workspace that a shard knows. */
+  SigningKey keyOf(Shard shard, String workspace) {
+    return keys.computeIfAbsent(workspace, name -> SigningKey.ofTickets(signerOf(shard, name)));
+  }
+
+  private static byte[] secret(ShardView view, String workspace) {
+    for (WorkspaceView each : view.workspaces()) {
+      if (each.workspace().equals(workspace)) {
+        return each.tokenSecret().toArray();
+      }
+    }
+    throw new IllegalStateException("no such workspace: " + workspace);
+  }
+
+  /**
+   * The tickets that a request asks for: all of an order, or the one that it names.
+   *
+   * @throws ProblemException when there is no such order, or it is not the caller's
+   */
+  Tickets read(Exchange exchange) {
+    EventMetadata event = orders.events().find(exchange);
+    String reference = reference(event, exchange.param("order"));
+    String name = exchange.query("ticket");
+    String shown = exchange.query("key");
+    Holder holder = access.permit(exchange, event, reference, name, shown);
+    Booking booking = find(event, reference, shown != null);
+    TicketPlace named = name == null ? null : TicketPlace.named(event.number(), name);
+    if (named != null && holder == Holder.ORDER_KEY && booking.isTransferred(named)) {
+      throw unknown(named.name());
+    }
+    int after = (int) exchange.query("after", 0, Integer.MAX_VALUE, 0);
+    return document(booking, exchange.buyersOrigin(), name, after, holder, true);
+  }
+
+  /**
+   * All tickets of an order, for an email to its buyer. They have no SVG paths.
+   *
+   * @param origin where buyers reach the pages
+   * @throws ProblemException when there is no such order
+   */
+  public Tickets of(EventMetadata event, String reference, String origin) {
+    return document(find(event, reference, false), origin, null, 0, Holder.ORDER_KEY, false);
+  }
+
+  /**
+   * The tickets of a booking.
+   *
+   * @param name the only one that is asked for; null for all
+   * @param after how many to leave out
+   * @param paths whether tickets have their QR codes as SVG paths
+   */
+  private Tickets document(
+      Booking booking,
+      String origin,
+      @Nullable String name,
+      int after,
+      Holder holder,
+      boolean paths) {
+    EventMetadata event = booking.event;
+    List<Ticket> tickets = new Maker(booking, origin, holder, paths).tickets(name, after);
+    boolean more = name == null && booking.places.size() - MOST > after;
+    State state =
+        name != null && booking.state == State.VALID && !booking.hasTicket(name)
+            ? State.CANCELLED
+            : booking.state;
+    int transferred =
+        holder == Holder.TICKET_KEY
+            ? 0
+            : (int) booking.places.stream().filter(booking::isTransferred).count();
+    String key =
+        holder != Holder.TICKET_KEY
+            ? Secret.ORDER_KEY.shown(orders.keysOf(event).key(event.group(), booking.reference))
+            : null;
+    String link = key == null ? null : OrderMapper.link(event.key(), booking.reference, key);
+    int resold =
+        key == null || booking.order == null
+            ? 0
+            : booking.order.marks().tickets().of(TicketAction.RESELL).size();
+    Letterhead house = letterhead(event);
+    return new Tickets(
+        booking.reference,
+        event.key(),
+        facts(event, event.number()).map(TicketEventDetails::name).orElse(""),
+        state.name().toLowerCase(Locale.ROOT),
+        tickets,
+        key,
+        link,
+        link == null ? null : origin + link,
+        more ? Integer.toString(after + MOST) : null,
+        house.name().isEmpty() ? null : house.name(),
+        house.logo().isEmpty() ? null : house.logo(),
+        transferred == 0 ? null : transferred,
+        resold == 0 ? null : resold);
+  }
+
+  /** Whose an event's tickets are. */
+  public Letterhead letterhead(EventMetadata event) {
+    return profiles.letterhead(event.workspace());
+  }
+
+  /** The buyer's name, for a caller who may see the whole order; otherwise empty. */
+  String buyerName(Exchange exchange, Tickets tickets) {
+    EventMetadata event =
+        orders.events().findKept(WorkspaceScope.of(exchange), exchange.param("event"));
+    PersonalDataStore.Kept kept =
+        tickets.key() == null || !people.isOpen()
+            ? null
+            : people.buyer(event.workspace(), event.group(), tickets.order());
+    return kept == null ? "" : kept.buyer().name();
+  }
+
+  Letterhead letterhead(Exchange exchange) {
+    return letterhead(
+        orders.events().findKept(WorkspaceScope.of(exchange), exchange.param("event")));
+  }
+
+  /** Orders that were opened here have references of one form; others keep their own. */
+  private static String reference(EventMetadata event, String typed) {
+    String folded = OrderKeys.reference(typed);
+    return event.shard().read(view -> view.order(event.number(), folded) != null) ? folded : typed;
+  }
+
+  private Booking find(EventMetadata event, String reference, boolean keyed) {
+    try {
+      OrderService.Found found = orders.find(event, reference);
+      OrderView order = found.order();
+      State state =
+          TicketEligibility.hasTickets(order)
+              ? State.VALID
+              : TicketEligibility.isAwaited(order) ? State.UNPAID : State.CANCELLED;
+      if (EventDirectory.isDeleted(found.event())) {
+        // Whoever has its key now opens the doors to others.
+        state = State.CANCELLED;
+      }
+      List<HeldTicket> held = holders.asKnown(found.event().shard(), order);
+      return new Booking(
+          found.event(),
+          reference,
+          state,
+          order,
+          held.stream().map(HeldTicket::place).toList(),
+          held);
+    } catch (ProblemException e) {
+      if (!e.problem().is(Rejection.ORDER_UNKNOWN)) {
+        throw e;
+      }
+      List<TicketPlace> there = DirectBookings.of(event, reference);
+      if (there.isEmpty() && !keyed) {
+        throw e;
+      }
+      // A key is given out with tickets only.
+      State state = there.isEmpty() ? State.CANCELLED : State.VALID;
+      return new Booking(event, reference, state, null, there, List.of());
+    }
+  }
+
+  private Optional<TicketEventDetails> facts(EventMetadata near, int event) {
+    return Optional.ofNullable(archive.living(near.shard(), event, TicketEventDetails::of));
+  }
+
+  /** The error for a ticket that an order does not have. */
+  public static ProblemException unknown(String name) {
+    return Problem.of(ProblemCode.TICKET_UNKNOWN, "There is no ticket " + name + " in this order.")
+        .about("ticket")
+        .thrown();
+  }
+
+  /** Makes the tickets of one booking. */
+  private final class Maker {
+    private final Booking booking;
+    private final String origin;
+    private final boolean paths;
+    private final SigningKey signingKey;
+    private final Holder holder;
+    private final Map<Integer, Optional<TicketEventDetails>> events = new HashMap<>();
+    private final Map<String, TicketShow> told = new HashMap<>();
+    private final Map<Integer, Long> bookedAt;
+    private final long now = time.millis();
+
+    Maker(Booking booking, String origin, Holder holder, boolean paths) {
+      EventMetadata event = booking.event;
+      this.booking = booking;
+      this.origin = origin;
+      this.paths = paths;
+      this.signingKey = keyOf(event.shard(), event.workspace());
+      this.holder = holder;
+      this.bookedAt =
+          booking.order == null ? booked.times(event, booking.reference, booking.places) : Map.of();
+    }
+
+    /**
+     * The tickets there are; for one that is named and is not there any more, what it was.
+     *
+     * @param after how many to leave out
+     */
+    List<Ticket> tickets(@Nullable String name, int after) {
+      List<Ticket> tickets = new ArrayList<>();
+      int count = 0;
+      for (TicketPlace place :
+          booking.state == State.VALID ? booking.places : List.<TicketPlace>of()) {
+        count++;
+        boolean wanted =
+            name == null
+                ? count > after && count - MOST <= after && !booking.isTransferred(place)
+                : booking.isNamed(place, name);
+        if (wanted) {
+          int number = count;
+          event(place).ifPresent(event -> tickets.add(ticket(event, place, number, true)));
+        }
+      }
+      if (name != null && tickets.isEmpty()) {
+        tickets.add(past(name));
+      }
+      return tickets;
+    }
+
+    private Ticket past(String name) {
+      TicketPlace place = TicketPlace.named(booking.event.number(), name);
+      TicketEventDetails event = place == null ? null : event(place).orElse(null);
+      if (place == null || event == null || place.object() >= event.venue().objectCount()) {
+        throw unknown(name);
+      }
+      return ticket(event, place, 0, false);
+    }
+
+    private Optional<TicketEventDetails> event(TicketPlace place) {
+      return events.computeIfAbsent(place.event(), number -> facts(booking.event, number));
+    }
+
+    private Ticket ticket(TicketEventDetails event, TicketPlace place, int count, boolean valid) {
+      String code =
+          valid && Secret.TICKET.isShown() ? signer.sign(code(event, place), signingKey) : null;
+      Named named = event.named(place.object());
+      HeldTicket held = valid && booking.order != null ? booking.held.get(count - 1) : null;
+      OrderLine line = held == null ? null : held.line();
+      EventMetadata about = booking.event;
+      OrderView order = booking.order;
+      String link = access.link(about, booking.reference, order, event.key(), place);
+      return new Ticket(
+          place.name(),
+          count == 0
+              ? booking.reference
+              : booking.reference + "-" + (held == null ? count : held.number()),
+          event.key(),
+          event.name(),
+          told.computeIfAbsent(
+              event.key(), show -> event.show(shows.of(about.workspace(), show).record())),
+          named.label(),
+          named.kind(),
+          named.entrance(),
+          named.section(),
+          named.row(),
+          named.seat(),
+          event.categoryName(place.object()),
+          place.ticketType(),
+          line == null ? event.ticketTypeName(place.ticketType()) : line.typeNameIn(event.prices()),
+          about.mode() == Mode.TEST,
+          code,
+          code == null || !paths ? null : TicketQrCode.of(code).path(),
+          link,
+          origin + link,
+          price(line),
+          held != null && order != null
+              ? access.describe(order, event.key(), held, holder)
+              : TicketAccess.describeVoid(order, place));
+    }
+
+    private @Nullable TicketPrice price(@Nullable OrderLine line) {
+      OrderView order = booking.order;
+      return line == null || order == null || line.amount() == 0
+          ? null
+          : new TicketPrice(
+              line.price() + line.fee(), order.currency(), PriceBodies.digits(order.currency()));
+    }
+
+    private TicketCode code(TicketEventDetails event, TicketPlace place) {
+      OrderView order = booking.order;
+      long since =
+          order == null ? bookedAt.getOrDefault(place.object(), now) : order.changedWallMillis();
+      TicketChange transfer = TicketAccess.transferOf(order, place);
+      // An offline scanner admits an unlisted code only if it is newer than its list.
+      since = transfer == null ? since : Math.max(since, transfer.wallMillis());
+      return new TicketCode(
+          TicketCode.eventNumber(event.key()),
+          place.object(),
+          place.ordinal(),
+          TicketCode.orderNumber(booking.reference),
+          event.ticketType(place.ticketType()),
+          since / 1000);
+    }
+  }
+}

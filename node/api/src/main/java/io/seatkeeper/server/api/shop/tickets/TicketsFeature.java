@@ -1,0 +1,95 @@
+package io.seatkeeper.server.api.shop.tickets;
+
+import io.seatkeeper.server.api.inventory.context.EventAuditLog;
+import io.seatkeeper.server.api.shop.orders.OrderService;
+import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
+import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
+import io.seatkeeper.server.api.inventory.wiring.ApiContext;
+import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
+import io.seatkeeper.server.ticketing.page.PageTexts;
+
+/** Tickets and check-in. */
+public final class TicketsFeature extends ApiFeature {
+  private final TicketPlaceLookup places;
+  private final ScanStore scans;
+  private final ImportedBarcodeStore barcodes;
+  private final TicketService tickets;
+  private final ResalePolicy resalePolicy;
+  private final TicketAccess ticketAccess;
+  private final TicketHolders holders;
+
+  public TicketsFeature(
+      ApiContext context,
+      EventDetailsStore eventDetails,
+      EventCancellationStore cancellations,
+      OrganiserProfileStore profiles,
+      PageTexts texts,
+      OrderService orders) {
+    EventAuditLog auditLog = context.auditLog();
+    places = new TicketPlaceLookup(context.archive(), context.auditLog(), context.restores());
+    scans = new ScanStore(context.shards(), context.dispatcher());
+    resalePolicy = new ResalePolicy(context.stores(), context.time(), eventDetails, cancellations);
+    ticketAccess = new TicketAccess(orders, resalePolicy);
+    holders = new TicketHolders(places, context.archive(), context.personalData());
+    addRoutes(
+        new TicketHolderEndpoint(orders, context.archive(), places, holders, ticketAccess).route());
+    tickets =
+        new TicketService(
+            orders,
+            context.archive(),
+            eventDetails,
+            profiles,
+            auditLog,
+            holders,
+            ticketAccess,
+            context.personalData(),
+            context.time());
+    barcodes = new ImportedBarcodeStore(context.stores(), places);
+    addRoutes(
+        new CheckInEndpoints(
+                new ScannerKeys(
+                    context.catalogue(), context.stores(), context.restores(), context.time()),
+                context.events(),
+                eventDetails,
+                scans,
+                new CheckInListCache(
+                    context.events(),
+                    new CheckInNames(context.personalData(), eventDetails, context.time()),
+                    places,
+                    holders,
+                    barcodes,
+                    context.time()),
+                context.time())
+            .routes());
+    addRoutes(new TicketEndpoints(tickets, context.shards(), texts).routes());
+  }
+
+  public TicketPlaceLookup places() {
+    return places;
+  }
+
+  public ScanStore scans() {
+    return scans;
+  }
+
+  public ImportedBarcodeStore barcodes() {
+    return barcodes;
+  }
+
+  public TicketService tickets() {
+    return tickets;
+  }
+
+  public ResalePolicy resalePolicy() {
+    return resalePolicy;
+  }
+
+  public TicketAccess ticketAccess() {
+    return ticketAccess;
+  }
+
+  public TicketHolders holders() {
+    return holders;
+  }
+}

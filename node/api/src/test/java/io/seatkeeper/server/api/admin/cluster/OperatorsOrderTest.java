@@ -1,0 +1,36 @@
+package io.seatkeeper.server.api.admin.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerUnreachableException;
+import io.seatkeeper.server.problem.ProblemException;
+import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.Test;
+
+class OperatorsOrderTest {
+  @Test
+  void shouldNotKnowWhatBecameOfAnOrderThatNobodyAnswered() {
+    Runnable order =
+        () -> {
+          throw new PeerUnreachableException("n2 does not answer.", new TimeoutException());
+        };
+
+    assertThatExceptionOfType(ProblemException.class)
+        .isThrownBy(() -> ClusterEndpoints.carryOut(order))
+        .satisfies(refusal -> assertThat(refusal.problem().status()).isEqualTo(504));
+  }
+
+  @Test
+  void shouldSayThatAnOrderWasRefused() {
+    Runnable order =
+        () -> {
+          throw new PeerRefusedException("n2 is behind.");
+        };
+
+    assertThatExceptionOfType(ProblemException.class)
+        .isThrownBy(() -> ClusterEndpoints.carryOut(order))
+        .satisfies(refusal -> assertThat(refusal.problem().status()).isEqualTo(409));
+  }
+}

@@ -1,0 +1,63 @@
+package io.seatkeeper.server.api.admin.kinds;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.PersonalDataKind;
+import io.seatkeeper.testsupport.Repository;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class StoredDataTest {
+
+  @Test
+  void shouldRegisterEachDeclaredKindOfDocumentOnce() throws IOException {
+    assertThat(StoredData.KINDS.documents())
+        .extracting(DocumentKind::prefix)
+        .doesNotHaveDuplicates()
+        .containsExactlyInAnyOrderElementsOf(declared("DocumentKind"));
+  }
+
+  @Test
+  void shouldRegisterEachDeclaredKindOfPersonalDataOnce() throws IOException {
+    assertThat(StoredData.KINDS.personalData())
+        .extracting(PersonalDataKind::name)
+        .doesNotHaveDuplicates()
+        .containsExactlyInAnyOrderElementsOf(declared("PersonalDataKind"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "show/gala, gala, true",
+    "scan/gala.P4f1c09ab37de, gala, true",
+    "show/gala.second, gala, false",
+    "chartdetails/gala, gala, false",
+    "drawing/gala, gala, false",
+    "text/it, it, false",
+    "seller/workspace, workspace, false",
+    "staff/grants, grants, false",
+    "taxes/1984, 1984, false"
+  })
+  void shouldTellAnEventsDocumentsFromThoseNamedLikeIt(String document, String event, boolean own) {
+    assertThat(StoredData.KINDS.belongsToEvent(document, event)).isEqualTo(own);
+  }
+
+  private static List<String> declared(String type) throws IOException {
+    Pattern declaration = Pattern.compile("new " + type + "<>\\(\\s*\"(.+?)\"");
+    List<String> names = new ArrayList<>();
+    for (Path source : Repository.mainSources("node")) {
+      declaration
+          .matcher(Files.readString(source))
+          .results()
+          .forEach(each -> names.add(each.group(1)));
+    }
+    return names;
+  }
+}

@@ -1,0 +1,111 @@
+package io.seatkeeper.server.api.inventory.charts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.seatkeeper.replication.time.AdjustableTime;
+import io.seatkeeper.server.problem.ProblemException;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+class HeapGuardTest {
+  private static final long MIB = 1 << 20;
+
+  private final KnownHeap heap = new KnownHeap();
+  private final AdjustableTime time = new AdjustableTime();
+  private final HeapGuard guard = new HeapGuard(heap, time);
+
+  /** A heap of 256 MiB. */
+  private static final class KnownHeap implements HeapGuard.Heap {
+    private long used;
+    private long needed;
+    private long lastNeeded;
+    private int cleared;
+
+    @Override
+    public long most() {
+      return 256 * MIB;
+    }
+
+    @Override
+    public long used() {
+      return used;
+    }
+
+    @Override
+    public long lastNeeded() {
+      return lastNeeded;
+    }
+
+    @Override
+    public void clear() {
+      cleared++;
+      used = needed;
+    }
+  }
+
+  @Test
+  void shouldTakeWhatHasRoom() {
+    heap.used = 100 * MIB;
+
+    assertThatCode(() -> guard.require(100 * MIB)).doesNotThrowAnyException();
+    assertThat(heap.cleared).isZero();
+  }
+
+  @Test
+  void shouldNotClearAHeapOfWhichLittleWasNeeded() {
+    heap.used = 250 * MIB;
+    heap.lastNeeded = 50 * MIB;
+
+    assertThatCode(() -> guard.require(100 * MIB)).doesNotThrowAnyException();
+    assertThat(heap.cleared).isZero();
+  }
+
+  @Test
+  void shouldClearTheHeapBeforeItRefuses() {
+    heap.used = 250 * MIB;
+    heap.lastNeeded = 250 * MIB;
+    heap.needed = 60 * MIB;
+
+    assertThatCode(() -> guard.require(100 * MIB)).doesNotThrowAnyException();
+  }
+
+  @Test
+  void shouldRefuseWhatHasNoRoom() {
+    heap.used = 250 * MIB;
+    heap.lastNeeded = 250 * MIB;
+    heap.needed = 200 * MIB;
+
+    assertThatThrownBy(() -> guard.require(100 * MIB))
+        .isInstanceOf(ProblemException.class)
+        .hasMessageContaining("100 MiB")
+        .hasMessageContaining("56 MiB");
+  }
+
+  @Test
+  void shouldRefuseTheSmallestImportWhenNearlyFull() {
+    fillTo(230 * MIB);
+
+    assertThatThrownBy(() -> guard.require(1)).hasMessageContaining("needs 89 % of its memory");
+  }
+
+  @Test
+  void shouldCollectOnceAMinuteWhileNearlyFull() {
+    fillTo(230 * MIB);
+
+    assertThatThrownBy(() -> guard.require(1)).isInstanceOf(ProblemException.class);
+    heap.needed = 100 * MIB;
+    assertThatThrownBy(() -> guard.require(1)).isInstanceOf(ProblemException.class);
+    time.advance(Duration.ofMinutes(1));
+    guard.require(1);
+
+    assertThat(heap.cleared).isEqualTo(2);
+  }
+
+  private void fillTo(long bytes) {
+    heap.used = bytes;
+    heap.needed = bytes;
+    heap.lastNeeded = bytes;
+  }
+}

@@ -1,0 +1,39 @@
+package io.seatkeeper.server.api.inventory.charts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.metrics.HeapUsage;
+import io.seatkeeper.server.problem.ProblemException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ImportLimiterTest {
+  @Test
+  void shouldReadOutsideOfTheThreadsThatRequestsShare() throws Exception {
+    assertThat(ImportLimiter.<Boolean>compute(() -> Thread.currentThread().isVirtual())).isFalse();
+  }
+
+  @Test
+  void shouldHaveOnlySmallBodiesWaitForTheirTurn() {
+    assertThat(ImportLimiter.patienceMillis(30_000)).isPositive();
+    assertThat(ImportLimiter.patienceMillis(60 << 20)).isZero();
+  }
+
+  @Test
+  void shouldReadOneAtATimeInASmallHeap() throws InterruptedException {
+    ImportLimiter importLimiter =
+        new ImportLimiter(
+            256L << 20,
+            new HeapGuard(new HeapUsage(new ShardRouter(List.of())), TimeSource.SYSTEM));
+    importLimiter.begin(0, 0);
+
+    assertThatThrownBy(() -> importLimiter.begin(0, 0)).isInstanceOf(ProblemException.class);
+
+    importLimiter.end();
+    assertThatCode(() -> importLimiter.begin(0, 0)).doesNotThrowAnyException();
+  }
+}

@@ -1,0 +1,33 @@
+package io.seatkeeper.server.api.shop.mails;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.replication.time.AdjustableTime;
+import io.seatkeeper.server.api.shop.mails.MailBackoff.Delay;
+import io.seatkeeper.server.ticketing.personaldata.MailOutbox.Waiting;
+import io.seatkeeper.server.ticketing.personaldata.QueuedEmail;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class MailBackoffTest {
+  private final MailBackoff backoff = new MailBackoff(new AdjustableTime());
+
+  @Test
+  void shouldHoldBackTheEmailsOfAnOrderWhileOneIsInFlight() {
+    Waiting tickets = queued("A1", NotificationService.TICKETS);
+    Waiting reminder = queued("A1", NotificationService.REMINDER);
+    Waiting other = queued("B2", NotificationService.TICKETS);
+    List<Waiting> all = List.of(tickets, reminder, other);
+
+    backoff.begin(tickets);
+    backoff.retain(List.of());
+    assertThat(all).filteredOn(backoff::isDue).containsExactly(other);
+
+    backoff.end(tickets, Delay.NONE);
+    assertThat(all).allMatch(backoff::isDue);
+  }
+
+  private static Waiting queued(String order, String kind) {
+    return new Waiting("test", "gala", 1, new QueuedEmail("gala", order, kind, 1, 1, false));
+  }
+}

@@ -1,0 +1,78 @@
+package io.seatkeeper.server.api.shop.mails;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.server.ticketing.personaldata.Buyer;
+import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class MailRateLimiterTest {
+  private static final long NOW = Instant.parse("2027-03-05T19:30:00Z").toEpochMilli();
+  private static final long HOUR = Duration.ofHours(1).toMillis();
+  private static final List<String> ADA = List.of(MailRateLimiter.ofAddress("ada@example.org"));
+
+  private final MailRateLimiter limiter = new MailRateLimiter();
+
+  private void send(int mails) {
+    for (int mail = 1; mail <= mails; mail++) {
+      assertThat(limiter.permits(ADA, String.valueOf(mail), NOW)).isTrue();
+    }
+  }
+
+  @Test
+  void shouldLetAnAddressHaveMailsAgainAfterAnHour() {
+    send(MailRateLimiter.MAX_AN_HOUR);
+
+    assertThat(limiter.permits(ADA, "100", NOW + HOUR - 1)).isFalse();
+    assertThat(limiter.permits(ADA, "100", NOW + HOUR)).isTrue();
+  }
+
+  @Test
+  void shouldCountAMailOnceHoweverOftenItIsTried() {
+    send(MailRateLimiter.MAX_AN_HOUR - 1);
+    send(MailRateLimiter.MAX_AN_HOUR - 1);
+
+    assertThat(limiter.permits(ADA, "100", NOW)).isTrue();
+    assertThat(limiter.permits(ADA, "101", NOW)).isFalse();
+    assertThat(limiter.permits(ADA, "100", NOW)).isTrue();
+  }
+
+  @Test
+  void shouldNotCountMailsWithoutALimit() {
+    send(MailRateLimiter.MAX_AN_HOUR);
+
+    assertThat(limiter.permits(List.of(), "100", NOW)).isTrue();
+  }
+
+  @Test
+  void shouldCountWhatAnotherNodeHasSent() {
+    BuyerMail sent =
+        new BuyerMail(
+            NotificationService.CONFIRMATION,
+            1,
+            BuyerMail.SENT,
+            Instant.ofEpochMilli(NOW).toString(),
+            "");
+    for (int order = 1; order <= MailRateLimiter.MAX_AN_HOUR; order++) {
+      limiter.learn(
+          "gala",
+          new Buyer(
+              "gala",
+              "o-" + order,
+              "",
+              "Ada@example.org",
+              "",
+              true,
+              List.of(sent),
+              true,
+              null,
+              null,
+              null));
+    }
+
+    assertThat(limiter.permits(ADA, "100", NOW)).isFalse();
+  }
+}

@@ -1,0 +1,51 @@
+package io.seatkeeper.server.api.shop.mails;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.replication.time.AdjustableTime;
+import io.seatkeeper.server.metrics.MetricRegistry;
+import io.seatkeeper.server.scheduling.BackgroundBudget;
+import io.seatkeeper.server.ticketing.personaldata.MailOutbox.Waiting;
+import io.seatkeeper.server.ticketing.personaldata.QueuedEmail;
+import java.time.Duration;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+class OutboxListingTest {
+  private final AdjustableTime time = new AdjustableTime();
+  @AutoClose private final MetricRegistry metrics = new MetricRegistry(time);
+  private final MailBackoff backoff = new MailBackoff(time);
+  private final OutboxListing listing =
+      new OutboxListing(backoff, new BackgroundBudget(time, metrics).share("mail"), time);
+
+  @Test
+  void shouldListTicketsBeforeRequestedEmailsAndRemindersLast() {
+    Waiting reminder = queued(NotificationService.REMINDER, 4);
+    Waiting older = queued(NotificationService.TICKETS, 3);
+    Waiting newer = queued(NotificationService.UPDATED, 2);
+    Waiting requested = queued(NotificationService.ORDERS, 5);
+
+    listing.refresh(Stream.of(reminder, newer, older, requested));
+
+    assertThat(listing.undispatched()).containsExactly(older, newer, requested, reminder);
+  }
+
+  @Test
+  void shouldLeaveDeferredEmailsOutOfTheWaitingTime() {
+    Waiting deferred = queued(NotificationService.TICKETS, 5);
+    backoff.end(deferred, backoff.begin(deferred).afterDeferral(time.nanos()));
+
+    listing.refresh(Stream.of(deferred, queued(NotificationService.TICKETS, 1)));
+
+    assertThat(listing.waiting()).isEqualTo(2);
+    assertThat(listing.deferred()).isOne();
+    assertThat(listing.waitingSeconds()).isBetween(3600L, 2 * 3600L);
+  }
+
+  private Waiting queued(String kind, int hoursAgo) {
+    long since = time.millis() - Duration.ofHours(hoursAgo).toMillis();
+    return new Waiting(
+        "test", "gala", 1, new QueuedEmail("gala", "A" + hoursAgo, kind, 1, since, false));
+  }
+}

@@ -1,0 +1,35 @@
+package io.seatkeeper.server.api.shop.orders;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** A new entry point calls {@link OrderOperations}, and does not make order commands itself. */
+class OneImplementationTest {
+  private static final Pattern COMMAND =
+      Pattern.compile(
+          "OrderCommand\\.((Confirm|Fail|Void|Cancel|Correct)Order|Record(Payment|Refund))\\b");
+
+  @Test
+  void shouldMakeOrderCommandsInOnePlace() throws IOException {
+    List<String> making = new ArrayList<>();
+    try (Stream<Path> files = Files.walk(Path.of("src/main/java/io/seatkeeper/server/api"))) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        if (COMMAND.matcher(Files.readString(file)).find()) {
+          making.add(file.getFileName().toString());
+        }
+      }
+    }
+
+    // CommandVersionGuard only adapts a command to a shard of an older version.
+    assertThat(making)
+        .containsExactlyInAnyOrder("OrderOperations.java", "CommandVersionGuard.java");
+  }
+}

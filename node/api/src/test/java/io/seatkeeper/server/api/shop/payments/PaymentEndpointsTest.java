@@ -1,0 +1,18 @@
+package io.seatkeeper.server.api.shop.payments;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.Problems;
+import org.junit.jupiter.api.Test;
+
+class PaymentEndpointsTest {
+  @Test
+  void shouldNotSayThatNothingWasExecutedWhenAPaymentStopsHalfWay() {
+    Problem told = PaymentEndpoints.halfWay(Problems.overloaded(1).thrown());
+
+    assertThat(told.status()).isEqualTo(504);
+    assertThat(told.code()).isEqualTo("OUTCOME_UNKNOWN");
+    assertThat(told.detail()).doesNotContain("Nothing was executed");
+  }
+}

@@ -1,0 +1,249 @@
+package io.seatkeeper.server.api.admin.archive;
+
+import static io.seatkeeper.server.http.TestShop.sound;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.SoftAssertions.assertSoftly;
+
+import io.seatkeeper.core.state.StoredDocument;
+import io.seatkeeper.replication.storage.DurableFiles;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.http.TestArchives;
+import io.seatkeeper.server.http.TestServer;
+import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.server.http.TestShop;
+import io.seatkeeper.server.http.TestShop.Opened;
+import io.seatkeeper.server.payment.PaymentSettings;
+import io.seatkeeper.server.payment.TestProvider.TestCard;
+import io.seatkeeper.server.ticketing.ticket.Scan;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An archived event answers and changes as it did in memory. */
+@Tag("integration")
+class ArchivedEventTest {
+  private static final Duration PAST = Duration.ofDays(40);
+
+  /** Streams, files that say when they were made, and the node's own state. */
+  private static final Pattern VARYING =
+      Pattern.compile(".*(/stream|}/changes|\\.xlsx|\\.pdf|\\.sqlite)|/v1/cluster.*");
+
+  /** A request's id, the clock, log positions and the last minutes' sales. */
+  private static final Pattern OF_THE_MOMENT =
+      Pattern.compile(
+          "\"(requestId|now|cursor|token)\":\"[^\"]*\"|\"ageMillis\":\\d+|\"series\":\\{[^}]*}");
+
+  @TempDir private Path directory;
+  private TestServer server;
+  private TestShop shop;
+  private Opened order;
+  private String picture;
+
+  @BeforeEach
+  void sell() {
+    server = TestServer.start(TestServer.adjustableConfig(directory));
+    server.awaitPeople();
+    shop = TestShop.open(server, "gala");
+    picture = server.sendPicture("RIFF    WEBPVP8 poster".getBytes(UTF_8));
+    String starts = server.time().instant().truncatedTo(ChronoUnit.HOURS).toString();
+    sound(
+        server.put(
+            shop.path("/show"), JsonObject.of("startsAt", starts, "picture", picture).encode()));
+    sound(server.put(shop.path("/taxes"), "{\"included\":true,\"tickets\":{\"percent\":\"7\"}}"));
+    order = shop.order("Stalls-A-1", "Stalls-A-2");
+    sound(shop.pay(order, TestCard.SUCCEEDS));
+    sound(server.put(orderPath("/buyer"), "{\"name\":\"Ada\",\"mail\":\"ada@example.org\"}"));
+    sound(server.patch(shop.path(""), "{\"name\":\"Renamed\"}"));
+    scan();
+  }
+
+  @AfterEach
+  void stop() {
+    server.close();
+  }
+
+  private String orderPath(String rest) {
+    return shop.path("/orders/" + order.order() + rest);
+  }
+
+  private void scan() {
+    Object pass =
+        server
+            .post("/v1/door-passes", "{\"events\":[\"gala\"],\"entrance\":\"North\"}")
+            .json("pass");
+    String scan = new Scan(0, 0, 7, 1_800_000_000L, Scan.Step.IN, false, false).text();
+    JsonObject body =
+        JsonObject.of("pass", pass, "event", "gala", "phone", "4f1c09ab37de", "from", 0)
+            .put("scans", List.of(scan))
+            .put("heard", List.of());
+    sound(server.send("POST", "/v1/door/scans", null, body.encode(), Map.of()));
+  }
+
+  /** The response of every route that reads something of this event, by path. */
+  private Map<String, String> answers() {
+    LocalDate day = LocalDate.ofInstant(server.time().instant(), ZoneOffset.UTC);
+    Map<String, String> answers = new TreeMap<>();
+    for (Route route : server.allRoutes()) {
+      String path =
+          route
+              .template()
+              .replace("{event}", "gala")
+              .replace("{order}", order.order())
+              .replace("{label}", "Stalls-A-1")
+              .replace("{picture}", picture)
+              .replace("{chart}", "house")
+              .replace("/v1/settlement", "/v1/settlement?from=2020-01-01&until=" + day.plusDays(1));
+      if (route.method().equals(HttpMethod.GET)
+          && path.matches("/(v1|seatsio)/[^{]*")
+          && !VARYING.matcher(route.template()).matches()) {
+        answers.put(path, answer(path));
+      }
+    }
+    return answers;
+  }
+
+  private String answer(String path) {
+    Response response = server.get(path);
+    String body = response.body().replace("localhost:" + server.port(), "");
+    return response.status() + " " + OF_THE_MOMENT.matcher(body).replaceAll("");
+  }
+
+  private void assertSame(String when, Map<String, String> before) {
+    assertSoftly(
+        all ->
+            answers()
+                .forEach(
+                    (path, answer) ->
+                        all.assertThat(answer)
+                            .as("%s: %s", when, path)
+                            .isEqualTo(before.get(path))));
+  }
+
+  private void restart() {
+    server = server.restarted(PaymentSettings.builtIn(server.time()));
+    server.awaitPeople();
+    shop = shop.on(server);
+  }
+
+  @Test
+  void shouldAnswerEveryReadAsBefore() throws IOException {
+    Map<String, String> before = answers();
+    assertThat(before.values())
+        .filteredOn(answer -> answer.startsWith("200"))
+        .hasSizeGreaterThan(50);
+
+    TestArchives.all(server, "gala");
+    assertSame("archived", before);
+    restart();
+    assertSame("restarted", before);
+    server.close();
+    DurableFiles.deleteTree(server.readModel());
+    restart();
+
+    assertSame("with a new read model", before);
+    assertThat(TestArchives.isArchived(server, "gala")).isTrue();
+  }
+
+  @Test
+  void shouldRefundAnOrderAfterItsEventWasArchived() {
+    server.advance(PAST);
+    assertThat(TestArchives.isArchived(server, "gala")).isTrue();
+
+    sound(shop.step(order, "cancellation", "{}"));
+    sound(shop.step(order, "refund", "{}"));
+    server.advance(Duration.ofDays(2));
+
+    assertThat(TestArchives.isArchived(server, "gala")).isTrue();
+    assertThat(shop.state(order)).isEqualTo("refunded");
+    assertThat(server.get(orderPath("/receipt")).body()).contains("GALA-000001-1");
+  }
+
+  @Test
+  void shouldEraseABuyerWithoutTouchingTheArchive() throws IOException {
+    TestArchives.all(server, "gala");
+
+    sound(server.delete(orderPath("/buyer")));
+
+    assertThat(server.post("/v1/people/search", "{\"text\":\"ada\"}").list("items")).isEmpty();
+    assertThat(TestArchives.isArchived(server, "gala")).isTrue();
+  }
+
+  @Test
+  void shouldCancelTheOrdersOfAnArchivedEventThatIsCalledOff() {
+    sound(server.put(shop.path("/sale/state"), "{\"state\":\"closed\"}"));
+    TestArchives.all(server, "gala");
+
+    sound(server.put(shop.path("/calling-off"), "{\"note\":\"Storm.\",\"returnMoney\":true}"));
+
+    server.advanceUntil(
+        "it is refunded", Duration.ofSeconds(1), () -> shop.state(order).equals("refunded"));
+  }
+
+  @Test
+  void shouldKeepItsKeyTaken() {
+    TestArchives.all(server, "gala");
+
+    Response again =
+        server.post("/v1/events", "{\"key\":\"gala\",\"chart\":\"house\",\"name\":\"X\"}");
+
+    assertThat(again.code()).isEqualTo("EVENT_EXISTS");
+  }
+
+  @Test
+  void shouldKeepThePosterOfAnArchivedEventAsAFile() {
+    server.advance(PAST);
+    server.advance(Duration.ofDays(2));
+
+    assertThat(
+            server
+                .shard()
+                .<List<StoredDocument>>read(view -> view.indexes().residentDocuments("main", "")))
+        .extracting(StoredDocument::name)
+        .noneMatch(name -> name.matches("(picture|show|scan|taxes|wording)/.*"));
+    assertThat(server.get("/v1/pictures/" + picture).body()).endsWith("poster");
+  }
+
+  @Test
+  void shouldFailOnlyWhatNeedsADamagedArchive() throws IOException {
+    String sold = LocalDate.ofInstant(server.time().instant(), ZoneOffset.UTC).toString();
+    server.advance(PAST);
+    server.close();
+    DurableFiles.deleteTree(server.readModel());
+    Path archives = directory.resolve("audit/archive");
+    Path aside = Files.move(archives, directory.resolve("audit/aside"));
+    restart();
+    TestShop next = TestShop.open(server, "next");
+    sound(next.pay(next.order("Stalls-A-1"), TestCard.SUCCEEDS));
+    String today = LocalDate.ofInstant(server.time().instant(), ZoneOffset.UTC).toString();
+    String ofTheSale = "/v1/settlement?from=2020-01-01&until=" + sold;
+
+    assertThat(server.get(orderPath("")).body()).contains("group/gala", "backup");
+    assertThat(server.get(ofTheSale).status()).isEqualTo(503);
+    assertThat(server.get("/v1/settlement?from=%1$s&until=%1$s".formatted(today)).status())
+        .isEqualTo(200);
+    assertThat(server.get("/v1/orders").list("items")).hasSize(1);
+    assertThat(server.get("/metrics").body())
+        .containsPattern("seatkeeper_archives_damaged\\{shard=\"main\"} [1-9]");
+
+    Files.move(aside, archives);
+    assertThat(server.get("/v1/orders").list("items")).hasSize(2);
+    assertThat(sound(server.get(ofTheSale)).body()).contains("gala");
+    assertThat(server.get("/v1/past-events").body()).contains("gala");
+  }
+}

@@ -1,0 +1,266 @@
+package io.seatkeeper.server.api.admin.events;
+
+import static io.seatkeeper.server.http.TestShop.sound;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.server.http.TestServer;
+import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.server.http.TestShop;
+import io.seatkeeper.server.http.TestShop.Opened;
+import io.seatkeeper.server.payment.TestProvider.TestCard;
+import io.seatkeeper.testsupport.Until;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Nobody deletes an event in mid-sale, and what was deleted by mistake comes back. */
+@Tag("integration")
+class BroughtBackTest {
+  @TempDir static Path directory;
+
+  private static TestServer server;
+
+  @BeforeAll
+  static void start() {
+    server = TestServer.start(directory);
+  }
+
+  @AfterAll
+  static void stop() {
+    server.close();
+  }
+
+  private static Opened paid(TestShop shop, String... seats) {
+    Opened order = shop.order(seats);
+    sound(shop.pay(order, TestCard.SUCCEEDS));
+    return order;
+  }
+
+  private static Response put(String path, String body) {
+    return server.send("PUT", path, server.secretKey(), body, Map.of());
+  }
+
+  private static void show(TestShop shop, Instant begins) {
+    sound(put(shop.path("/show"), "{\"startsAt\":\"%s\",\"text\":\"Own\"}".formatted(begins)));
+  }
+
+  /** The events that can come back and had a key, the last deleted one first. */
+  private static List<Map<?, ?>> deleted(String key) {
+    return server.get("/v1/deleted-events").list("items").stream()
+        .<Map<?, ?>>map(item -> (Map<?, ?>) item)
+        .filter(item -> key.equals(item.get("key")))
+        .toList();
+  }
+
+  private static Response deleteStrictly(TestServer node, String path) {
+    return node.send(
+        "DELETE", path + "?over=true", node.secretKey(), null, Map.of("Seatkeeper-Strict", "true"));
+  }
+
+  private static Response bringBack(String event) {
+    return put("/v1/deleted-events/" + event, "{\"deleted\":false}");
+  }
+
+  @Test
+  void shouldDeleteAnEventWhoseSaleWasNeverClosed() {
+    TestShop shop = TestShop.open(server, "unclosed");
+    paid(shop, "Stalls-A-1");
+    show(shop, Instant.now().plus(Duration.ofDays(1)));
+
+    assertThat(server.delete(shop.path("?over=true")).status()).isEqualTo(204);
+
+    sound(bringBack("unclosed"));
+    assertThat(server.get(shop.path("")).json("saleState")).isEqualTo("paused");
+    assertThat(shop.status("Stalls-A-1")).isEqualTo("booked");
+  }
+
+  @Test
+  void shouldKeepSellingAfterARefusedDeletion() {
+    TestShop shop = TestShop.open(server, "refused");
+    paid(shop, "Stalls-A-1");
+
+    assertThat(server.delete(shop.path("")).code()).isEqualTo("ORDERS_PAID");
+
+    assertThat(server.get(shop.path("")).json("saleState")).isEqualTo("on-sale");
+  }
+
+  @Test
+  void shouldReleaseTheHoldsOfALiveEventToDeleteIt(@TempDir Path other) {
+    try (TestServer live =
+        TestServer.start(TestServer.config(other).withWorkspace("main", Mode.LIVE))) {
+      live.createEvent("gala");
+      String hold =
+          "{'holdToken':'%s','objects':['Stalls-A-1',{'label':'Floor','quantity':3}]}"
+              .formatted(live.token());
+      sound(live.post("/v1/events/gala/holds", hold.replace('\'', '"')));
+      assertThat(deleteStrictly(live, "/v1/events/gala").code()).isEqualTo("PLACES_HELD");
+
+      assertThat(live.delete("/v1/events/gala?over=true").status()).isEqualTo(204);
+    }
+  }
+
+  @Test
+  void shouldRefuseAStrictDeletionInMidSale() {
+    TestShop shop = TestShop.open(server, "selling");
+    paid(shop, "Stalls-A-1");
+
+    Response refused = deleteStrictly(server, shop.path(""));
+
+    assertThat(refused.code()).isEqualTo("EVENT_SELLS");
+    assertThat(refused.status()).isEqualTo(409);
+  }
+
+  @Test
+  void shouldRefuseAStrictDeletionOfAShowThatPeopleHavePaidForAndNotSeen() {
+    TestShop shop = TestShop.open(server, "tomorrow");
+    paid(shop, "Stalls-A-1");
+    show(shop, Instant.now().plus(Duration.ofDays(1)));
+    shop.pause();
+
+    assertThat(deleteStrictly(server, shop.path("")).code()).isEqualTo("SHOW_TO_COME");
+  }
+
+  @Test
+  void shouldDeleteAnEventWhoseShowIsOver() {
+    TestShop shop = TestShop.open(server, "yesterday");
+    paid(shop, "Stalls-A-1");
+    show(shop, Instant.now().minus(Duration.ofDays(1)));
+
+    sound(deleteStrictly(server, shop.path("")));
+
+    assertThat(server.get(shop.path("")).code()).isEqualTo("EVENT_UNKNOWN");
+  }
+
+  @Test
+  void shouldBringAnEventBackWithItsOrdersAndWhatIsToldOfIt() {
+    TestShop shop = TestShop.open(server, "mistaken");
+    Opened order = paid(shop, "Stalls-A-1");
+    show(shop, Instant.now().minus(Duration.ofDays(1)));
+    String document = shop.seen(order).body();
+    shop.delete();
+    assertThat(server.get(shop.path("/show")).code()).isEqualTo("EVENT_UNKNOWN");
+
+    assertThat(deleted("mistaken").getFirst().get("booked")).isEqualTo(1L);
+    sound(bringBack("mistaken"));
+
+    assertThat(shop.seen(order).body()).isEqualTo(document);
+    assertThat(shop.status("Stalls-A-1")).isEqualTo("booked");
+    assertThat(server.get(shop.path("/show")).body()).contains("\"text\":\"Own\"");
+    assertThat(server.get(shop.path("/sale")).json("state")).isEqualTo("paused");
+    assertThat(deleted("mistaken")).isEmpty();
+  }
+
+  @Test
+  void shouldListADeletedShowNowhereUntilItIsBack() {
+    TestShop shop = TestShop.open(server, "listed");
+    String begins = Instant.now().plus(Duration.ofDays(3)).toString();
+    sound(put(shop.path("/show"), "{\"startsAt\":\"%s\",\"listed\":true}".formatted(begins)));
+    Until.holds("it is listed", BroughtBackTest::isListed);
+
+    sound(server.delete(shop.path("")));
+    Until.holds("it is not listed", () -> !isListed());
+    sound(bringBack("listed"));
+
+    Until.holds("it is listed again", BroughtBackTest::isListed);
+  }
+
+  /** Whether the feed and the calendar of coming shows have it; both are some seconds old. */
+  private static boolean isListed() {
+    return Stream.of("/shows.atom", "/shows.ics")
+        .map(path -> server.send("GET", path, null, null, Map.of()).body())
+        .allMatch(told -> told.contains("/e/listed"));
+  }
+
+  @Test
+  void shouldSayWhenAnotherEventHasTheKey() {
+    TestShop first = TestShop.open(server, "taken");
+    Opened order = paid(first, "Stalls-A-1");
+    show(first, Instant.now().minus(Duration.ofDays(1)));
+    first.delete();
+    TestShop second = TestShop.open(server, "taken");
+    String name = String.valueOf(deleted("taken").getFirst().get("event"));
+
+    assertThat(server.get(second.path("/show")).body()).doesNotContain("Own");
+    assertThat(deleted("taken").getFirst().get("keyTaken")).isEqualTo(true);
+    assertThat(bringBack(name).code()).isEqualTo("EVENT_KEY_TAKEN");
+    assertThat(first.state(order)).isEqualTo("captured");
+    sound(server.delete(second.path("")));
+    sound(bringBack(name));
+    sound(bringBack(name));
+
+    assertThat(server.get(first.path("/show")).body()).contains("\"text\":\"Own\"");
+    assertThat(first.state(order)).isEqualTo("captured");
+  }
+
+  @Test
+  void shouldReturnMoneyForAnEventThatIsDeleted() {
+    TestShop shop = TestShop.open(server, "returned");
+    Opened order = paid(shop, "Stalls-A-1");
+    shop.delete();
+
+    sound(shop.step(order, "cancellation", "{}"));
+    sound(shop.step(order, "refund", "{}"));
+
+    assertThat(shop.state(order)).isEqualTo("refunded");
+  }
+
+  @Test
+  void shouldReturnMoneyThatComesAfterTheDeletion() {
+    TestShop shop = TestShop.open(server, "late");
+    Opened order = paid(shop, "Stalls-A-1");
+    shop.delete();
+
+    sound(shop.step(order, "payments", "{\"payment\":\"second\"}"));
+
+    assertThat(server.get("/v1/refunds-due?limit=1000").body()).contains(order.order());
+  }
+
+  @Test
+  void shouldFindADeletedEventWhoseKeyIsTakenByItsOwnName() {
+    TestShop shop = TestShop.open(server, "renamed");
+    Opened order = paid(shop, "Stalls-A-1");
+    shop.delete();
+    TestShop.open(server, "renamed");
+    String path = "/v1/events/" + deleted("renamed").getFirst().get("event");
+
+    assertThat(server.get(shop.path("/orders")).list("items")).isEmpty();
+    assertThat(server.get(path + "/orders").body()).contains(order.order());
+    assertThat(server.get(path + "/orders/" + order.order()).json("state")).isEqualTo("captured");
+    assertThat(server.get(path + "/audit").list("items")).isNotEmpty();
+    assertThat(server.get(path).code()).isEqualTo("EVENT_UNKNOWN");
+  }
+
+  @Test
+  void shouldShowTheHistoryOfADeletedEvent() {
+    TestShop shop = TestShop.open(server, "history");
+    paid(shop, "Stalls-A-1");
+    shop.delete();
+
+    Response history = server.get(shop.path("/audit?direction=newest"));
+
+    assertThat(history.list("items").getFirst().toString()).contains("deleted");
+    assertThat(server.get(shop.path("/figures")).status()).isEqualTo(200);
+  }
+
+  @Test
+  void shouldForgetADeletedEventAtOnceWhenAsked() {
+    TestShop shop = TestShop.open(server, "forgotten");
+    Opened order = paid(shop, "Stalls-A-1");
+    shop.delete();
+
+    sound(server.delete("/v1/deleted-events/forgotten"));
+
+    assertThat(deleted("forgotten")).isEmpty();
+    assertThat(bringBack("forgotten").code()).isEqualTo("EVENT_UNKNOWN");
+    assertThat(shop.state(order)).isEqualTo("captured");
+  }
+}

@@ -1,0 +1,111 @@
+package io.seatkeeper.server.api.admin.events;
+
+import static io.seatkeeper.server.http.TestShop.sound;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.server.http.TestServer;
+import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.server.http.TestShop;
+import io.seatkeeper.server.http.TestShop.Opened;
+import io.seatkeeper.server.payment.TestProvider.TestCard;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Events go, orders stay. */
+class DeletedEventTest {
+  @TempDir static Path directory;
+
+  private static TestServer server;
+
+  @BeforeAll
+  static void start() {
+    server = TestServer.start(directory);
+  }
+
+  @AfterAll
+  static void stop() {
+    server.close();
+  }
+
+  private static Opened paid(TestShop shop, String... seats) {
+    Opened order = shop.order(seats);
+    sound(shop.pay(order, TestCard.SUCCEEDS));
+    return order;
+  }
+
+  @Test
+  void shouldKeepAnEventWithPaidOrdersUntilItIsOver() {
+    TestShop shop = TestShop.open(server, "cancelled");
+    Opened order = paid(shop, "Stalls-A-1");
+
+    Response refused = server.delete(shop.path(""));
+    Response unclear = server.delete(shop.path("?over=perhaps"));
+
+    assertThat(refused.code()).isEqualTo("ORDERS_PAID");
+    assertThat(unclear.code()).isEqualTo("QUERY_INVALID");
+    assertThat(shop.state(order)).isEqualTo("captured");
+    shop.delete();
+    assertThat(server.get(shop.path("")).code()).isEqualTo("EVENT_UNKNOWN");
+  }
+
+  @Test
+  void shouldShowOrdersAndTablesOfAnEventThatIsOver() {
+    TestShop shop = TestShop.open(server, "over");
+    Opened order = paid(shop, "Stalls-A-1", "Stalls-B-1");
+    String document = shop.seen(order).body();
+    String list = server.get(shop.path("/orders")).body();
+    String table = server.get(shop.path("/orders.csv")).body();
+    String report = server.get(shop.path("/report.csv")).body();
+
+    shop.delete();
+
+    assertThat(shop.seen(order).body()).isEqualTo(document);
+    assertThat(server.get(shop.path("/orders")).body()).isEqualTo(list);
+    assertThat(server.get(shop.path("/orders.csv")).body()).isEqualTo(table);
+    assertThat(server.get(shop.path("/report.csv")).body()).isEqualTo(report);
+    assertThat(server.get(shop.path("/orders.xlsx")).status()).isEqualTo(200);
+  }
+
+  @Test
+  void shouldShowAnOrderOfADeletedEventToWhoHasItsKeyOnly() {
+    TestShop shop = TestShop.open(server, "private");
+    Opened order = paid(shop, "Stalls-A-1");
+    shop.delete();
+    String path = shop.path("/orders/" + order.order());
+
+    assertThat(server.send("GET", path, null, null, Map.of()).status()).isEqualTo(404);
+    assertThat(server.send("GET", path + "?key=wrong", null, null, Map.of()).status())
+        .isEqualTo(404);
+  }
+
+  @Test
+  void shouldNameBothEveningsOfAPassWhenOneIsOver() {
+    TestShop friday = TestShop.open(server, "pass.friday");
+    TestShop saturday = TestShop.open(server, "pass.saturday");
+    String token = friday.holding("Stalls-A-1");
+    sound(saturday.hold(token, "Stalls-A-2"));
+    Opened order = TestShop.opened(token, sound(friday.ask(token)));
+    sound(friday.pay(order, TestCard.SUCCEEDS));
+
+    friday.delete();
+    assertThat(TestShop.labels(friday.seen(order))).containsExactly("Stalls-A-1", "Stalls-A-2");
+    sound(saturday.step(order, "cancellation", "{}"));
+
+    assertThat(friday.state(order)).isEqualTo("refund-due");
+    assertThat(TestShop.labels(saturday.seen(order)))
+        .containsExactlyInAnyOrder("Stalls-A-1", "Stalls-A-2");
+  }
+
+  @Test
+  void shouldDeleteAnEventWithoutMoneyAsBefore() {
+    TestShop shop = TestShop.open(server, "unsold");
+
+    sound(server.delete(shop.path("")));
+
+    assertThat(server.get(shop.path("")).code()).isEqualTo("EVENT_UNKNOWN");
+  }
+}

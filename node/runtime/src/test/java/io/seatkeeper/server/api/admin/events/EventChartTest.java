@@ -1,0 +1,251 @@
+package io.seatkeeper.server.api.admin.events;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.server.http.MovingNode;
+import io.seatkeeper.server.http.TestHouse;
+import io.seatkeeper.server.http.TestServer;
+import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.server.http.Watching;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An event takes a newer version of its chart while people buy. */
+@Timeout(180)
+class EventChartTest {
+  private static final int BUYERS = 8;
+  private static final int CHARTS = 8;
+
+  @TempDir static Path directory;
+
+  private static TestServer server;
+
+  @BeforeAll
+  static void start() {
+    server = TestServer.start(directory);
+  }
+
+  @AfterAll
+  static void stop() {
+    server.close();
+  }
+
+  private static void draw(TestServer node, String chart, int rows, int seats) {
+    String drawing = new String(new TestHouse(rows, seats, 1, 0, 20).drawing(), UTF_8);
+    Response stored = node.post("/v1/charts/" + chart, drawing);
+    assertThat(stored.status()).as(stored.body()).isEqualTo(201);
+  }
+
+  private static void create(TestServer node, String event, String chart) {
+    String body = "{\"key\":\"" + event + "\",\"chart\":\"" + chart + "\"}";
+    assertThat(node.post("/v1/events", body).status()).isEqualTo(201);
+  }
+
+  private static Response change(TestServer node, String event, int version) {
+    return node.patch("/v1/events/" + event, "{\"chartVersion\":" + version + "}");
+  }
+
+  private static Response hold(TestServer node, String event, String token, String label) {
+    return node.post(
+        "/v1/events/" + event + "/holds",
+        "{\"holdToken\":\"" + token + "\",\"objects\":[\"" + label + "\"]}",
+        node.publicKey());
+  }
+
+  private static Object status(TestServer node, String event, String label) {
+    return node.get("/v1/events/" + event + "/objects/" + label).json("status");
+  }
+
+  @Test
+  void shouldSellNewPlacesBesideWhatIsHeld() {
+    draw(server, "grown", 2, 4);
+    create(server, "grown", "grown");
+    String token = server.token();
+    hold(server, "grown", token, "R1-4");
+    draw(server, "grown", 3, 6);
+
+    Response changed = change(server, "grown", 0);
+
+    assertThat(changed.status()).as(changed.body()).isEqualTo(200);
+    assertThat(changed.number("objects")).isEqualTo(18 + 1 + 2);
+    assertThat(status(server, "grown", "R1-4")).isEqualTo("held");
+    assertThat(hold(server, "grown", token, "R1-5").status()).isEqualTo(201);
+    assertThat(hold(server, "grown", token, "R3-1").status()).isEqualTo(201);
+    assertThat(server.get("/v1/events/grown/chart").number("version"))
+        .isEqualTo(changed.number("chartVersion"));
+  }
+
+  @Test
+  void shouldNameThePlacesThatSomebodyHas() {
+    draw(server, "shrunk", 2, 4);
+    create(server, "shrunk", "shrunk");
+    hold(server, "shrunk", server.token(), "R2-3");
+    hold(server, "shrunk", server.token(), "R2-4");
+    draw(server, "shrunk", 2, 2);
+
+    Response refused = change(server, "shrunk", 2);
+
+    assertThat(refused.status()).isEqualTo(409);
+    assertThat(refused.code()).isEqualTo("PLACES_IN_USE");
+    assertThat(refused.list("objects")).containsExactly("R2-3", "R2-4");
+  }
+
+  @Test
+  void shouldStoreADrawingOnlyOnceForSeveralEvents() {
+    draw(server, "season", 2, 4);
+    create(server, "one", "season");
+    create(server, "other", "season");
+    draw(server, "season", 2, 5);
+
+    long version = change(server, "one", 2).number("chartVersion");
+
+    assertThat(change(server, "other", 2).number("chartVersion")).isEqualTo(version);
+    assertThat(change(server, "one", 2).number("chartVersion")).isEqualTo(version);
+    assertThat(server.get("/v1/charts/season").number("version")).isEqualTo(version);
+  }
+
+  @Test
+  void shouldRefuseAPatchThatCannotBe() {
+    draw(server, "plain", 1, 4);
+    create(server, "plain", "plain");
+
+    assertThat(change(server, "plain", 7).code()).isEqualTo("CHART_UNKNOWN");
+    assertThat(server.patch("/v1/events/plain", "{\"chartVersion\":1,\"name\":\"X\"}").status())
+        .isEqualTo(400);
+  }
+
+  @Test
+  void shouldLoseNothingWhileACrowdBuysAndPlacesAreAdded() throws Exception {
+    draw(server, "crowd", 6, 10);
+    create(server, "crowd", "crowd");
+    Map<String, String> sold = new ConcurrentHashMap<>();
+    List<String> twice = new ArrayList<>();
+    AtomicBoolean open = new AtomicBoolean(true);
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+        Watching watching = new Watching(server, "crowd")) {
+      watching.next("snapshot");
+      List<CompletableFuture<Void>> buyers = new ArrayList<>();
+      for (int buyer = 0; buyer < BUYERS; buyer++) {
+        String name = "buyer-" + buyer;
+        buyers.add(
+            CompletableFuture.runAsync(
+                () -> {
+                  for (int order = 0; open.get(); order++) {
+                    buy(name + "-" + order, sold, twice);
+                  }
+                },
+                threads));
+      }
+
+      try {
+        for (int chart = 1; chart <= CHARTS; chart++) {
+          draw(server, "crowd", 6 + 2 * chart, 10 + chart);
+          Response changed = change(server, "crowd", 0);
+          assertThat(changed.status()).as(changed.body()).isEqualTo(200);
+          Object version = changed.json("chartVersion");
+          while (!version.equals(watching.next("snapshot").get("chartVersion"))) {
+            // It was on its way when the chart changed.
+          }
+        }
+      } finally {
+        open.set(false);
+      }
+      buyers.forEach(CompletableFuture::join);
+    }
+
+    assertThat(twice).isEmpty();
+    assertThat(sold).hasSizeGreaterThan(CHARTS);
+    assertThat(booked("crowd")).isEqualTo(new TreeMap<>(sold));
+  }
+
+  /** Holds the best two seats and books them; tells what was sold. */
+  private static void buy(String order, Map<String, String> sold, List<String> twice) {
+    String token = (String) ask("/v1/hold-tokens", "{}", server.publicKey()).json("holdToken");
+    Response held =
+        ask(
+            "/v1/events/crowd/holds",
+            "{\"holdToken\":\"" + token + "\",\"bestAvailable\":{\"count\":2}}",
+            server.publicKey());
+    if (held.code().equals("NO_BEST_AVAILABLE")) {
+      return;
+    }
+    List<String> labels =
+        held.list("objects").stream()
+            .map(seat -> (String) ((Map<?, ?>) seat).get("label"))
+            .toList();
+    Response booked =
+        ask(
+            "/v1/events/crowd/bookings",
+            "{\"holdToken\":\"%s\",\"order\":\"%s\",\"objects\":[\"%s\",\"%s\"]}"
+                .formatted(token, order, labels.getFirst(), labels.getLast()),
+            server.secretKey());
+    assertThat(booked.status() / 100).as(booked.body()).isEqualTo(2);
+    for (String label : labels) {
+      String before = sold.put(label, order);
+      if (before != null) {
+        synchronized (twice) {
+          twice.add(label + " to " + before + " and " + order);
+        }
+      }
+    }
+  }
+
+  /** Asks under one key until there is time for an answer. */
+  private static Response ask(String path, String body, String key) {
+    Map<String, String> once = TestServer.freshKey();
+    Response answer = server.send("POST", path, key, body, once);
+    while (answer.status() == 503) {
+      answer = server.send("POST", path, key, body, once);
+    }
+    return answer;
+  }
+
+  /** The orders of all booked seats, by their labels. */
+  private static Map<String, String> booked(String event) {
+    Map<String, String> orders = new TreeMap<>();
+    Response owners = server.get("/v1/events/" + event + "/owners?limit=1000");
+    for (Object owner : owners.list("items")) {
+      Map<?, ?> one = (Map<?, ?>) owner;
+      if ("booked".equals(one.get("status"))) {
+        orders.put((String) one.get("label"), (String) one.get("order"));
+      }
+    }
+    return orders;
+  }
+
+  @Test
+  void shouldChangeAnEventThatMovedToAnotherShard(@TempDir Path other) throws Exception {
+    try (MovingNode node = new MovingNode(other)) {
+      TestServer moving = node.server();
+      draw(moving, "tour", 2, 4);
+      create(moving, "tour", "tour");
+      String token = moving.token();
+      hold(moving, "tour", token, "R1-1");
+      draw(moving, "tour", 2, 6);
+      assertThat(change(moving, "tour", 0).status()).isEqualTo(200);
+      String from = node.placement("tour").shard();
+
+      node.move("tour", from.equals("s1") ? "s2" : "s1");
+      draw(moving, "tour", 3, 6);
+      Response changed = change(moving, "tour", 0);
+
+      assertThat(changed.status()).as(changed.body()).isEqualTo(200);
+      assertThat(status(moving, "tour", "R1-1")).isEqualTo("held");
+      assertThat(hold(moving, "tour", token, "R3-6").status()).isEqualTo(201);
+    }
+  }
+}

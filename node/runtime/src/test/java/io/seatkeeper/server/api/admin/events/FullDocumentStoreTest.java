@@ -1,0 +1,157 @@
+package io.seatkeeper.server.api.admin.events;
+
+import static io.seatkeeper.server.http.TestShop.sound;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpServer;
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.engine.Limits;
+import io.seatkeeper.server.http.TestArchives;
+import io.seatkeeper.server.http.TestServer;
+import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.server.http.TestShop;
+import io.seatkeeper.server.payment.TestProvider.TestCard;
+import io.seatkeeper.server.ticketing.ticket.Scan;
+import io.seatkeeper.testsupport.Until;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The order in which a filling document store refuses things, and the ways out of it. */
+@Tag("slow")
+class FullDocumentStoreTest {
+  @TempDir private Path directory;
+  private TestServer server;
+  private TestShop shop;
+  private int fillers;
+
+  @BeforeEach
+  void start() {
+    server = TestServer.start(TestServer.adjustableConfig(directory));
+    shop = TestShop.open(server, "gala");
+  }
+
+  @AfterEach
+  void stop() {
+    server.close();
+  }
+
+  private long usedBytes() {
+    return server.shard().read(view -> view.indexes().usage().documentBytes());
+  }
+
+  private void fillTo(long bytes) {
+    for (long left = bytes - usedBytes(); left > 0; left = bytes - usedBytes()) {
+      Bytes filler = Bytes.copyOf(new byte[(int) Math.min(left, 1_000_000)]);
+      server
+          .shard()
+          .submit(Request.unkeyed(new StorePaper("main", "filler/" + fillers++, 0, filler)))
+          .join();
+    }
+  }
+
+  private Response scan(int from) {
+    String pass =
+        (String)
+            sound(server.post("/v1/door-passes", "{\"events\":[\"gala\"],\"entrance\":\"N\"}"))
+                .json("pass");
+    String scan = new Scan(0, 0, 7, 1_800_000_000L, Scan.Step.IN, false, false).text();
+    JsonObject body =
+        JsonObject.of(
+            "pass",
+            pass,
+            "event",
+            "gala",
+            "phone",
+            "4f1c09ab37de",
+            "from",
+            from,
+            "scans",
+            Collections.nCopies(100, scan),
+            "heard",
+            List.of());
+    return server.send("POST", "/v1/door/scans", null, body.encode(), Map.of());
+  }
+
+  private Response uploadPicture() {
+    return server.sendBytes(
+        "POST",
+        "/v1/pictures",
+        server.secretKey(),
+        "RIFF    WEBPVP8 ".getBytes(UTF_8),
+        Map.of("Content-Type", "image/webp"));
+  }
+
+  @Test
+  void shouldArchiveEarlyWhenFull() {
+    String start = server.time().instant().truncatedTo(ChronoUnit.MINUTES).toString();
+    sound(server.put(shop.path("/show"), JsonObject.of("startsAt", start).encode()));
+    sound(scan(0));
+    server.advance(Duration.ofDays(3));
+    assertThat(TestArchives.isArchived(server, "gala")).isFalse();
+    fillTo(Limits.ALL_DOCUMENT_BYTES);
+
+    server.advance(Duration.ofHours(1));
+
+    assertThat(TestArchives.isArchived(server, "gala")).isTrue();
+    assertThat(Limits.ALL_DOCUMENT_BYTES - usedBytes()).isGreaterThan(100L * Scan.BYTES);
+  }
+
+  @Test
+  void shouldRefusePicturesFirstAndStayRecoverableWhenFull() throws IOException {
+    AtomicInteger calls = new AtomicInteger();
+    HttpServer receiver =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    receiver.createContext(
+        "/",
+        exchange -> {
+          calls.incrementAndGet();
+          exchange.sendResponseHeaders(204, -1);
+          exchange.close();
+        });
+    receiver.start();
+    try {
+      String url = "http://127.0.0.1:" + receiver.getAddress().getPort();
+      sound(
+          server.put(
+              "/v1/webhooks/shop",
+              JsonObject.of("url", url, "types", List.of("order.paid")).encode()));
+      fillTo(Limits.ALL_PAPER_BYTES);
+      assertThat(uploadPicture().body()).contains("TOO_MUCH_STATE", "pictures");
+      sound(scan(0));
+      sound(server.post("/v1/tills", "{\"name\":\"Foyer\",\"currency\":\"EUR\",\"change\":0}"));
+
+      fillTo(Limits.ALL_DOCUMENT_BYTES - (8 << 20));
+      assertThat(scan(100).code()).isEqualTo("TOO_MUCH_STATE");
+      sound(shop.pay(shop.order("Stalls-A-1"), TestCard.SUCCEEDS));
+      server.advanceUntil("the webhook is called", Duration.ofMillis(250), () -> calls.get() > 0);
+      Until.holds(
+          "its delivery is stored",
+          () -> server.get("/v1/webhooks").body().contains("\"delivered\""));
+      shop.delete();
+      long before = usedBytes();
+      sound(server.delete("/v1/deleted-events/gala"));
+
+      assertThat(before - usedBytes()).isGreaterThan(100L * Scan.BYTES);
+      assertThat(calls).hasValue(1);
+    } finally {
+      receiver.stop(0);
+    }
+  }
+}

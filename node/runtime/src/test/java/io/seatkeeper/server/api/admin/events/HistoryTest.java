@@ -1,0 +1,90 @@
+package io.seatkeeper.server.api.admin.events;
+
+import static io.seatkeeper.server.http.TestShop.sound;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.server.http.TestServer;
+import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.server.http.TestShop;
+import io.seatkeeper.server.http.TestShop.Opened;
+import io.seatkeeper.server.payment.TestProvider.TestCard;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The history says with which key something was done. */
+class HistoryTest {
+  @TempDir static Path directory;
+
+  private static TestServer server;
+  private static String till;
+
+  @BeforeAll
+  static void start() {
+    server = TestServer.start(directory);
+    String wanted = "{\"name\":\"till-2\",\"role\":\"box-office\"}";
+    till = String.valueOf(sound(server.post("/v1/keys", wanted)).json("key"));
+  }
+
+  @AfterAll
+  static void stop() {
+    server.close();
+  }
+
+  private static List<String> history(TestShop shop, String query) {
+    return sound(server.get(shop.path("/audit?limit=1000&" + query))).list("items").stream()
+        .map(item -> (Map<?, ?>) item)
+        .map(item -> item.get("what") + " " + item.get("key"))
+        .toList();
+  }
+
+  @Test
+  void shouldNameTheKeyOfAClerkButNoBuyer() {
+    TestShop shop = TestShop.open(server, "named");
+    Opened order = shop.order("Stalls-A-1");
+    sound(shop.pay(order, TestCard.SUCCEEDS));
+
+    sound(server.post(shop.path("/orders/" + order.order() + "/cancellation"), "{}", till));
+
+    assertThat(history(shop, "order=" + order.order()))
+        .contains("booked null", "order-captured null")
+        .endsWith("released till-2", "order-refund_due till-2");
+    assertThat(history(shop, "object=Stalls-A-1")).endsWith("released till-2");
+    assertThat(history(shop, "direction=oldest")).startsWith("event-created secret");
+  }
+
+  @Test
+  void shouldKeepTheNameOfAKeyThatWasRevoked() {
+    TestShop shop = TestShop.open(server, "kept");
+    String wanted = "{\"name\":\"summer-till\"}";
+    String key = String.valueOf(sound(server.post("/v1/keys", wanted)).json("key"));
+    String book = "{\"order\":\"own-1\",\"objects\":[\"Stalls-A-1\"]}";
+    sound(server.post(shop.path("/bookings"), book, key));
+
+    sound(server.delete("/v1/keys/summer-till"));
+
+    assertThat(history(shop, "object=Stalls-A-1")).containsExactly("booked summer-till");
+  }
+
+  @Test
+  void shouldHaveTheKeyInTables() {
+    TestShop shop = TestShop.open(server, "tables");
+    String book = "{\"order\":\"=1+1\",\"objects\":[\"Stalls-A-1\"]}";
+    sound(server.post(shop.path("/bookings"), book, till));
+
+    Response csv = sound(server.get(shop.path("/audit.csv?object=Stalls-A-1")));
+    Response sheet = sound(server.get(shop.path("/audit.xlsx?direction=newest")));
+
+    assertThat(csv.body().lines().toList())
+        .hasSize(2)
+        .first()
+        .asString()
+        .isEqualTo("time,what,place,quantity,before,after,blocked,order,key,detail,version");
+    assertThat(csv.body()).contains(",booked,Stalls-A-1,1,free,booked,,'=1+1,till-2,,");
+    assertThat(sheet.headers().toString()).contains("history-tables.xlsx");
+  }
+}

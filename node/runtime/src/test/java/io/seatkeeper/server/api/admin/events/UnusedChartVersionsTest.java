@@ -1,0 +1,88 @@
+package io.seatkeeper.server.api.admin.events;
+
+import static io.seatkeeper.server.http.TestShop.sound;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.core.state.ChartView;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.http.MovingNode;
+import io.seatkeeper.server.http.TestArchives;
+import io.seatkeeper.server.http.TestServer;
+import io.seatkeeper.server.http.TestShop;
+import io.seatkeeper.server.http.TestVenue;
+import io.seatkeeper.server.payment.TestProvider.TestCard;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class UnusedChartVersionsTest {
+  private static final String UNUSED = "/v1/charts/house/unused-versions";
+
+  @TempDir private Path directory;
+  private MovingNode node;
+  private TestServer server;
+
+  @BeforeEach
+  void start() throws IOException {
+    node = new MovingNode(directory);
+    server = node.server();
+  }
+
+  @AfterEach
+  void stop() {
+    node.close();
+  }
+
+  private void storeVersion() {
+    sound(server.post("/v1/charts/house", TestVenue.DRAWING));
+  }
+
+  private List<Integer> versions(Shard shard) {
+    return shard.read(view -> view.chartVersions("main", "house")).stream()
+        .map(ChartView::version)
+        .toList();
+  }
+
+  @Test
+  void shouldKeepTheNewestVersionAndThoseOfEventsAndReceipts() {
+    TestShop sold = TestShop.open(server, "sold");
+    sound(sold.pay(sold.order("Stalls-A-1"), TestCard.SUCCEEDS));
+    storeVersion();
+    server.createEvent("archived");
+    storeVersion();
+    server.createEvent("deleted");
+    storeVersion();
+    storeVersion();
+    storeVersion();
+    sound(server.patch(sold.path(""), "{\"chartVersion\":5}"));
+    sound(server.delete("/v1/events/deleted"));
+    TestArchives.all(server, "sold");
+    TestArchives.all(server, "archived");
+
+    sound(server.delete(UNUSED));
+
+    assertThat(versions(server.shard())).containsExactly(1, 2, 3, 5, 6);
+  }
+
+  @Test
+  void shouldRemoveTheCopiesOfAShardToo() {
+    server.createEvent("gala");
+    storeVersion();
+    sound(server.patch("/v1/events/gala", "{\"chartVersion\":0}"));
+
+    sound(server.delete(UNUSED));
+
+    assertThat(versions(Objects.requireNonNull(server.router().having("gala")))).containsExactly(2);
+    assertThat(server.post("/v1/charts/house", TestVenue.DRAWING).number("version")).isEqualTo(3);
+  }
+
+  @Test
+  void shouldRefuseAnUnknownChart() {
+    assertThat(server.delete(UNUSED).code()).isEqualTo("CHART_UNKNOWN");
+  }
+}

@@ -1,0 +1,307 @@
+package io.seatkeeper.server.api.admin.imports;
+
+import static io.seatkeeper.server.api.admin.imports.BroughtLists.faults;
+import static io.seatkeeper.server.http.TestShop.sound;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.server.http.TestPost;
+import io.seatkeeper.server.http.TestServer;
+import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.server.http.TestShop;
+import io.seatkeeper.testsupport.Until;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Guests, and the buyers of another system, come in a list with their seats. */
+class GuestListTest {
+  private static final String TWO =
+      "Order,Name,Mail,Section,Row,Seat|71,First"
+          + " buyer,%1$s-1@example.org,Stalls,A,1|71,,,Stalls,A,2|72,Second"
+          + " buyer,%1$s-2@example.org,Stalls,B,5";
+  private static final AtomicInteger EVENTS = new AtomicInteger();
+
+  @TempDir static Path directory;
+  private static TestPost post;
+  private static TestServer server;
+
+  private final String event = "show" + EVENTS.incrementAndGet();
+  private TestShop shop;
+
+  @BeforeAll
+  static void start() {
+    post = TestPost.open();
+    server =
+        TestServer.start(
+            TestServer.config(directory).withMail(post.settings("https://tickets.example")));
+  }
+
+  @BeforeEach
+  void openTheShow() {
+    shop = TestShop.open(server, event);
+  }
+
+  @AfterAll
+  static void stop() {
+    server.close();
+    post.close();
+  }
+
+  private Response bring(String query, String list) {
+    return BroughtLists.send(
+        shop,
+        "POST",
+        "/guest-lists" + query,
+        list.formatted(event).replace('|', '\n').getBytes(UTF_8));
+  }
+
+  private String pathOf(String seat) {
+    return shop.path("/orders/" + shop.orderOf(seat));
+  }
+
+  private List<String> mailed() {
+    return post.letters().stream()
+        .map(letter -> letter.header("To"))
+        .filter(to -> to.startsWith(event + "-"))
+        .sorted()
+        .toList();
+  }
+
+  @Test
+  void shouldBookAnOrderWithTicketsForEachParty() {
+    Response brought = sound(bring("", TWO));
+
+    assertThat(brought.body())
+        .startsWith("{\"orders\":2,\"people\":3,\"known\":0,\"mails\":0,\"failed\":0");
+    Response order = server.get(pathOf("Stalls-A-1"));
+    assertThat(TestShop.labels(order)).containsExactly("Stalls-A-1", "Stalls-A-2");
+    assertThat(order.json("reference")).isEqualTo("71");
+    assertThat(server.get(pathOf("Stalls-A-1") + "/buyer").json("name")).isEqualTo("First buyer");
+    assertThat(sound(server.get(pathOf("Stalls-A-1") + "/tickets")).body())
+        .contains("Stalls-A-1", "Stalls-A-2");
+    assertThat(shop.status("Stalls-B-5")).isEqualTo("booked");
+  }
+
+  @Test
+  void shouldNameJsonThatComesAsAList() {
+    Response brought = bring("", "[{\"name\":\"A guest\",\"seat\":\"Stalls-A-1\"}]");
+
+    assertThat(brought.status()).isEqualTo(422);
+    assertThat(brought.body()).contains("JSON, not a table");
+  }
+
+  @Test
+  void shouldCountNeitherMoneyNorADiscount() {
+    sound(bring("", TWO));
+
+    Response order = server.get(pathOf("Stalls-A-1"));
+    assertThat(order.number("total")).isZero();
+    assertThat(order.json()).doesNotContainKeys("code", "saved");
+    assertThat(server.get(shop.path("/orders.csv")).body())
+        .contains("Stalls-A-1")
+        .doesNotContain("65.00", "130.00");
+  }
+
+  @Test
+  void shouldSendTicketsOnlyWhenAskedAndOnce() {
+    sound(bring("", TWO));
+    sound(bring("?mails=true", "Name,Mail,Seat|A guest,%s-3@example.org,Stalls-A-8"));
+    Until.holds("the guest has tickets", () -> !mailed().isEmpty());
+    assertThat(mailed()).containsExactly(event + "-3@example.org");
+
+    assertThat(sound(bring("?mails=true", TWO)).number("mails")).isEqualTo(2);
+    assertThat(sound(bring("?mails=true", TWO)).number("mails")).isZero();
+
+    Until.holds("all have tickets", () -> mailed().size() >= 3);
+    assertThat(mailed()).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void shouldKeepTheLanguageOfALineOrElseThatOfTheList() {
+    sound(bring("?language=de", "Name,Seat,Language|One,A1,Français|Two,A2,"));
+
+    assertThat(server.get(pathOf("Stalls-A-1") + "/buyer").json("language")).isEqualTo("fr");
+    assertThat(server.get(pathOf("Stalls-A-2") + "/buyer").json("language")).isEqualTo("de");
+  }
+
+  @Test
+  void shouldTellOfACancellationThoughNoTicketsWereSent() {
+    sound(bring("", TWO));
+
+    sound(server.post(pathOf("Stalls-B-5") + "/cancellation", "{}"));
+
+    Until.holds("the buyer hears of it", () -> mailed().contains(event + "-2@example.org"));
+  }
+
+  @Test
+  void shouldGiveAPartyAnotherSeatAtThePriceOfBefore() {
+    sound(bring("", TWO));
+    String order = shop.orderOf("Stalls-B-5");
+
+    sound(
+        server.post(
+            pathOf("Stalls-B-5") + "/corrections",
+            "{\"returned\":[{\"label\":\"Stalls-B-5\"}],\"taken\":[{\"label\":\"Stalls-B-6\",\"price\":0}]}"));
+
+    assertThat(shop.orderOf("Stalls-B-6")).isEqualTo(order);
+    assertThat(sound(bring("", TWO)).number("orders")).isZero();
+  }
+
+  @Test
+  void shouldBookOnlyWhatIsNewWhenAListComesAgain() {
+    sound(bring("", TWO));
+    sound(server.post(pathOf("Stalls-B-5") + "/cancellation", "{}"));
+
+    Response again = sound(bring("", TWO + "|73,Third buyer,,Stalls,B,1"));
+
+    assertThat(again.body()).startsWith("{\"orders\":1,\"people\":1,\"known\":2");
+    assertThat(again.list("notes"))
+        .containsExactly("These orders were cancelled here and are not booked again: line 4.");
+    assertThat(shop.status("Stalls-B-5")).isEqualTo("free");
+  }
+
+  @Test
+  void shouldNotBookStandingPlacesTwiceWhenTheirNumberChanges() {
+    sound(bring("", "Name,Section,Quantity|A class,Floor,4"));
+
+    Response again = sound(bring("", "Name,Section,Quantity|A class,Floor,5"));
+
+    assertThat(again.number("orders")).isZero();
+    assertThat(again.list("notes"))
+        .containsExactly(
+            "These orders already exist with other places, names or addresses and were not changed:"
+                + " line 2.");
+  }
+
+  @Test
+  void shouldNotTakeTheNumberOfACustomerForTheName() {
+    sound(bring("", "Customer no.,Customer,Seat|4711,A buyer,A1"));
+
+    assertThat(server.get(pathOf("Stalls-A-1") + "/buyer").json("name")).isEqualTo("A buyer");
+  }
+
+  @Test
+  void shouldOnlyCheckWhenAsked() {
+    assertThat(sound(bring("?check=true", TWO)).number("people")).isEqualTo(3);
+    assertThat(shop.status("Stalls-A-1")).isEqualTo("free");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ':',
+      textBlock =
+          """
+          Guest;Seats|A guest;Stalls-A-1, Stalls-A-2 : Stalls-A-1 Stalls-A-2
+          Guest;Seats|A guest;A1-A2 : Stalls-A-1 Stalls-A-2
+          Guest;Seats|A guest;A1 and B3 : Stalls-A-1 Stalls-B-3
+          Guest;Seat name|A guest;Stalls, Row A, Seat 1 : Stalls-A-1
+          Vorname;Name;Reihe;Platz|Ein;Gast;a;1-3 : Stalls-A-1 Stalls-A-2 Stalls-A-3
+          Attendee name;Seat zone;Seat row;Seat number|A guest;STALLS;A;1 : Stalls-A-1
+          Guest list|Name;Row;Seat|A guest;A;1|;A;2|Total;;2 : Stalls-A-1 Stalls-A-2
+          Name;Section;Row;Seat;Qty|A guest;Stalls;A;1;1|A guest;Floor;;;3 : Stalls-A-1 Floor
+          Name;Table;Row;Seat|A guest;;;Stalls A1|A guest;T1;; : Stalls-A-1 T1
+          """)
+  void shouldFindPlacesHoweverTheyAreWritten(String list, String labels) {
+    sound(bring("", list));
+
+    assertThat(TestShop.labels(server.get(pathOf("Stalls-A-1"))))
+        .containsExactlyInAnyOrder((Object[]) labels.split(" ", -1));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          Other,,Stalls-Z-1, ; This matches no seat in the venue
+          Other,,Stalls-A-1, ; Line 2 has the same seat
+          Other,,Stalls-B-1, ; Someone is holding this place
+          Other,,, ; This row has no seat
+          Other,,Stalls-A-2,2 ; This row is for 2 people but has seats for 1
+          Other,,Floor,11 ; This area has room for 10 more
+          Other,nobody,Stalls-A-2, ; Enter a single email address
+          Other,,01-Feb, ; The spreadsheet has turned this line's seat into a date
+          """)
+  void shouldBookNothingOfAListWithAFault(String line, String fault) {
+    shop.holding("Stalls-B-1");
+
+    Response refused = bring("", "Name,Mail,Seat,Quantity|A guest,,Stalls-A-1,|" + line);
+
+    assertThat(faults(refused)).singleElement().asString().startsWith("line 3: " + fault);
+    assertThat(shop.status("Stalls-A-1")).isEqualTo("free");
+  }
+
+  @Test
+  void shouldSayWhatItLeavesOutOrGuesses() {
+    Response brought =
+        sound(
+            bring(
+                "",
+                "Name,Seat,Status,Ticket"
+                    + " type,Barcode|One,A1,Paid,Child,1|Two,A2,Canceled,,2|Three,A3,pending,Senior,3"));
+
+    assertThat(brought.list("notes"))
+        .containsExactly(
+            "Skipped because they were cancelled: line 3.",
+            "Booked although their status is not paid: line 4 (pending).",
+            "The event does not offer these ticket types for those seats, so the first one offered"
+                + " was used: Senior.",
+            "These columns were not read: Barcode.");
+    assertThat(TestShop.line(server.get(pathOf("Stalls-A-1"))))
+        .containsEntry("ticketType", "child");
+    assertThat(shop.status("Stalls-A-2")).isEqualTo("free");
+  }
+
+  @Test
+  void shouldAskWhichShowOfASeasonIsMeant() {
+    String season = "Event,Name,Seat|Hamlet,One,A1|Faust,Two,A1|Faust,Two,A2";
+
+    assertThat(bring("", season).body()).contains("\"code\":\"SHOW\"", "\"value\":\"Faust\"");
+    assertThat(sound(bring("?show=Faust", season)).number("people")).isEqualTo(2);
+  }
+
+  @Test
+  void shouldBookPastWhatOnlyBuyersMustHeed() {
+    sound(
+        server.patch(
+            shop.path(""),
+            "{\"settings\":{\"objectsPerToken\":2,\"purchaseLimit\":2,\"refuseLoneSeats\":true}}"));
+    sound(
+        server.send(
+            "PUT",
+            shop.path("/sale/state"),
+            server.secretKey(),
+            "{\"state\":\"paused\"}",
+            Map.of()));
+    String list = "Name,Seat,Quantity|A class,Floor,5|A guest,A2,";
+
+    assertThat(sound(bring("", list)).body())
+        .startsWith("{\"orders\":4,\"people\":6,\"known\":0,\"mails\":0,\"failed\":0");
+    assertThat(sound(bring("", list)).number("known")).isEqualTo(4);
+  }
+
+  @Test
+  void shouldSayWhoWasNotBookedWhenTheSaleIsStopped() {
+    sound(
+        server.send(
+            "PUT",
+            shop.path("/sale/state"),
+            server.secretKey(),
+            "{\"state\":\"stopped\"}",
+            Map.of()));
+
+    Response brought = sound(bring("", TWO));
+
+    assertThat(brought.number("failed")).isEqualTo(2);
+    assertThat(brought.list("notes").getLast()).asString().contains("line 2", "line 4", "stopped");
+  }
+}

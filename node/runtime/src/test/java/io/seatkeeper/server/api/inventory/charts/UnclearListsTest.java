@@ -1,0 +1,100 @@
+package io.seatkeeper.server.api.inventory.charts;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.server.http.TestServer;
+import io.seatkeeper.server.http.TestServer.Response;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Seat lists that need an answer, over the API. */
+class UnclearListsTest {
+  private static final String WITHOUT_HEADERS = "Stalls;A;1\nStalls;A;2\nBalcony;A;1\n";
+  private static final String RANG = "Rang;Platz\n1;1-3\n2;1-4\n";
+
+  @TempDir static Path directory;
+
+  private static TestServer server;
+
+  @BeforeAll
+  static void start() {
+    server = TestServer.start(directory);
+  }
+
+  @AfterAll
+  static void stop() {
+    server.close();
+  }
+
+  private static Response send(String path, String list, String idempotencyKey) {
+    return server.sendBytes(
+        "POST",
+        path,
+        server.secretKey(),
+        list.getBytes(UTF_8),
+        Map.of("Content-Type", "text/csv", "Idempotency-Key", idempotencyKey));
+  }
+
+  @Test
+  void shouldTakeAListAgainWithTheAnswerToItsQuestion() {
+    Response refused = send("/v1/charts/plain", WITHOUT_HEADERS, "plain-1");
+    Response taken = send("/v1/charts/plain?columns=section,row,seat", WITHOUT_HEADERS, "plain-1");
+
+    assertThat(refused.status()).isEqualTo(422);
+    assertThat(refused.body())
+        .contains(
+            "\"code\":\"MISSING_FIELD\"",
+            "\"code\":\"NO_HEADERS\",\"option\":\"columns\",\"proposal\":\"section,row,seat\"",
+            "{\"number\":3,\"cells\":[\"Balcony\",\"A\",\"1\"]}");
+    assertThat(taken.status()).isEqualTo(201);
+    assertThat(taken.body()).contains("\"seats\":3");
+  }
+
+  @Test
+  void shouldGuessWithANoteUnlessItIsToAsk() {
+    assertThat(send("/v1/charts/rang?ask=true", RANG, "rang-1").status()).isEqualTo(422);
+
+    Response taken = send("/v1/charts/rang", RANG, "rang-2");
+
+    assertThat(taken.status()).isEqualTo(201);
+    assertThat(taken.body()).contains("column 1 (Rang)", "It was read as the row.");
+  }
+
+  @Test
+  void shouldNotTakeAnotherAnswerForARepeatedRequest() {
+    assertThat(send("/v1/charts/other?columns=row,seat", RANG, "other").status()).isEqualTo(201);
+
+    Response other = send("/v1/charts/other?columns=section,seat", RANG, "other");
+
+    assertThat(other.body()).contains("REQUEST_KEY_REUSED");
+  }
+
+  @Test
+  void shouldStoreNothingForAPreview() {
+    Response preview = send("/v1/drawings/preview?columns=row,seat", RANG, "preview");
+
+    assertThat(preview.status()).isEqualTo(200);
+    assertThat(preview.body())
+        .startsWith("{\"drawing\":{\"seatkeeperDrawing\":1")
+        .contains("\"list\":{\"columns\":[\"row\",\"seat\"]");
+    assertThat(server.get("/v1/charts/preview").status()).isEqualTo(404);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"columns=row,chair", "columns=seat,seat", "encoding=klingon", "ask=perhaps"})
+  void shouldSayWhichAnswersThereAre(String query) {
+    Response refused = send("/v1/charts/wrong?" + query, RANG, "wrong");
+
+    assertThat(refused.status()).isEqualTo(400);
+    assertThat(refused.body())
+        .contains("QUERY_INVALID", "\"field\":\"" + query.split("=", 2)[0] + "\"");
+  }
+}

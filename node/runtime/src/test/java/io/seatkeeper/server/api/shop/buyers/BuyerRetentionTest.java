@@ -1,0 +1,71 @@
+package io.seatkeeper.server.api.shop.buyers;
+
+import static io.seatkeeper.server.http.TestShop.sound;
+
+import io.seatkeeper.server.http.TestServer;
+import io.seatkeeper.server.http.TestShop;
+import io.seatkeeper.server.http.TestShop.Opened;
+import io.seatkeeper.server.payment.TestProvider.TestCard;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The retention period of a stored buyer follows later changes. */
+class BuyerRetentionTest {
+  private static final Duration ROUND = Duration.ofSeconds(61);
+
+  @TempDir Path directory;
+
+  private TestServer server;
+  private TestShop shop;
+  private String buyer;
+
+  @BeforeEach
+  void start() {
+    server = TestServer.start(TestServer.adjustableConfig(directory));
+    shop = TestShop.open(server, "gala");
+    put(shop.path("/show"), "{\"startsAt\":\"2099-03-05T19:30:00Z\"}");
+    Opened order = shop.order("Stalls-A-1");
+    buyer = shop.path("/orders/" + order.order() + "/buyer");
+    put(buyer, "{\"name\":\"Ada\",\"mail\":\"\"}");
+    sound(shop.pay(order, TestCard.SUCCEEDS));
+    awaitKeptUntil("2099-04-04T19:30:00Z");
+    // After these rounds the buyer no longer counts as newly stored.
+    server.advance(ROUND);
+    server.advance(ROUND);
+  }
+
+  @AfterEach
+  void stop() {
+    server.close();
+  }
+
+  @Test
+  void shouldFollowARescheduledEvent() {
+    put(shop.path("/show"), "{\"startsAt\":\"2099-06-01T19:30:00Z\"}");
+
+    awaitKeptUntil("2099-07-01T19:30:00Z");
+  }
+
+  @Test
+  void shouldFollowAChangedRetentionPeriod() {
+    put("/v1/people/rule", "{\"days\":5}");
+
+    awaitKeptUntil("2099-03-10T19:30:00Z");
+  }
+
+  private void put(String path, String body) {
+    sound(server.send("PUT", path, server.secretKey(), body, Map.of()));
+  }
+
+  private void awaitKeptUntil(String end) {
+    server.advanceUntil(
+        "the buyer is kept until " + end,
+        ROUND,
+        () -> end.equals(sound(server.get(buyer)).json("keptUntil")));
+  }
+}

@@ -1,0 +1,276 @@
+package io.seatkeeper.server.api.shop.buyers;
+
+import static io.seatkeeper.server.http.TestShop.sound;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.server.http.TestPost;
+import io.seatkeeper.server.http.TestServer;
+import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.server.http.TestShop;
+import io.seatkeeper.server.http.TestShop.Opened;
+import io.seatkeeper.server.payment.TestProvider.TestCard;
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What an event's checkout asks of buyers, records and enforces. */
+class CheckoutTest {
+  private static final String CONSENTS = "/v1/marketing-consents.csv";
+  private static final String DIET =
+      "{'questions':[{'key':'diet','label':'Diet','type':'text','required':true}]}";
+
+  @TempDir static Path directory;
+  @AutoClose private static TestPost post;
+  @AutoClose private static TestServer server;
+
+  @BeforeAll
+  static void start() {
+    post = TestPost.open();
+    server =
+        TestServer.start(
+            TestServer.adjustableConfig(directory)
+                .withMail(post.settings("https://tickets.example")));
+    sound(put("/v1/seller", "{'name':'Club Ltd','terms':'https://club.example/terms'}"));
+  }
+
+  private static Response put(String path, String body) {
+    return server.send("PUT", path, server.secretKey(), body.replace('\'', '"'), Map.of());
+  }
+
+  private static TestShop open(String event, String checkout) {
+    TestShop shop = TestShop.open(server, event);
+    sound(put(shop.path("/checkout"), checkout));
+    return shop;
+  }
+
+  private static String buyerOf(TestShop shop, Opened order) {
+    return shop.path("/orders/" + order.order() + "/buyer");
+  }
+
+  private static Response pay(TestShop shop, Opened order, String buyer) {
+    String body = new JsonObject(buyer.replace('\'', '"')).put("key", order.key()).encode();
+    sound(server.send("PUT", buyerOf(shop, order), server.publicKey(), body, Map.of()));
+    return shop.pay(order, TestCard.SUCCEEDS);
+  }
+
+  private static TestShop limitedToTwo(String event) {
+    TestShop shop = open(event, "{'limitByMail':true}");
+    sound(server.patch(shop.path(""), "{\"settings\":{\"purchaseLimit\":2}}"));
+    return shop;
+  }
+
+  @Test
+  void shouldCountTheLimitAcrossSpellingsOfOneAddress() {
+    TestShop shop = limitedToTwo("limit");
+    sound(pay(shop, shop.order("Stalls-A-1", "Stalls-A-2"), "{'mail':'ada@example.org'}"));
+
+    assertThat(pay(shop, shop.order("Stalls-A-3"), "{'mail':'Ada+2@example.org'}").code())
+        .isEqualTo("PURCHASE_LIMIT_EXCEEDED");
+  }
+
+  @Test
+  void shouldKeepCountingAnOrderWhoseBuyerRemovesTheAddress() {
+    TestShop shop = limitedToTwo("emptied");
+    Opened first = shop.order("Stalls-A-1", "Stalls-A-2");
+    sound(pay(shop, first, "{'mail':'ada@example.org'}"));
+
+    String body = JsonObject.of("key", first.key(), "name", "Ada", "mail", "").encode();
+    sound(server.send("PUT", buyerOf(shop, first), server.publicKey(), body, Map.of()));
+
+    assertThat(pay(shop, shop.order("Stalls-A-3"), "{'mail':'ada@example.org'}").code())
+        .isEqualTo("PURCHASE_LIMIT_EXCEEDED");
+  }
+
+  @Test
+  void shouldForgetARemovedAddressOnceItIsCorrected() {
+    TestShop shop = limitedToTwo("replaced");
+    Opened first = shop.order("Stalls-A-1", "Stalls-A-2");
+    sound(pay(shop, first, "{'mail':'removed@example.org'}"));
+    JsonObject body = JsonObject.of("key", first.key(), "name", "Ada", "mail", "");
+    sound(server.send("PUT", buyerOf(shop, first), server.publicKey(), body.encode(), Map.of()));
+
+    sound(server.put(buyerOf(shop, first), body.put("mail", "new@example.org").encode()));
+
+    assertThat(pay(shop, shop.order("Stalls-A-3"), "{'mail':'removed@example.org'}").status())
+        .isEqualTo(200);
+  }
+
+  @Test
+  void shouldNotCountACancelledOrderTowardsTheLimit() {
+    TestShop shop = limitedToTwo("again");
+    Opened first = shop.order("Stalls-A-1", "Stalls-A-2");
+    sound(pay(shop, first, "{'mail':'ada@example.org'}"));
+    sound(shop.step(first, "cancellation", "{}"));
+
+    assertThat(pay(shop, shop.order("Stalls-A-3"), "{'mail':'ada@example.org'}").status())
+        .isEqualTo(200);
+  }
+
+  @Test
+  void shouldLetOnlyOneOfConcurrentOrdersReachTheLimit() {
+    TestShop shop = limitedToTwo("tabs");
+    List<Opened> tabs =
+        IntStream.of(1, 3, 5, 7)
+            .mapToObj(seat -> shop.order("Stalls-A-" + seat, "Stalls-A-" + (seat + 1)))
+            .toList();
+
+    List<Integer> statuses =
+        tabs.stream()
+            .gather(
+                Gatherers.mapConcurrent(
+                    4, order -> pay(shop, order, "{'mail':'ada@example.org'}").status()))
+            .toList();
+
+    assertThat(statuses).containsOnlyOnce(200);
+  }
+
+  @Test
+  void shouldSaveABuyerWhoseRecordChangesMeanwhile() {
+    TestShop shop = open("concurrent", "{}");
+    String path = buyerOf(shop, shop.order("Stalls-A-1"));
+
+    List<Integer> statuses =
+        IntStream.range(0, 8)
+            .boxed()
+            .gather(
+                Gatherers.mapConcurrent(
+                    8, each -> put(path, "{'name':'Ada " + each + "'}").status()))
+            .toList();
+
+    assertThat(statuses).containsOnly(200);
+  }
+
+  @Test
+  void shouldRequireAnAddressWhereTheLimitCountsByIt() {
+    TestShop shop = limitedToTwo("nameless");
+
+    assertThat(shop.pay(shop.order("Stalls-A-1"), TestCard.SUCCEEDS).code())
+        .isEqualTo("CHECKOUT_INCOMPLETE");
+  }
+
+  @Test
+  void shouldTakePaymentOnlyOnceTheTermsAreAcceptedAndRecorded() {
+    TestShop shop = open("terms", "{'requiresTerms':true}");
+    Opened order = shop.order("Stalls-A-1");
+
+    assertThat(pay(shop, order, "{'name':'Ada'}").code()).isEqualTo("CHECKOUT_INCOMPLETE");
+    sound(pay(shop, order, "{'name':'Ada','acceptsTerms':true}"));
+    assertThat(server.get(buyerOf(shop, order)).body())
+        .contains("https://club.example/terms", "termsAcceptedAt");
+  }
+
+  @Test
+  void shouldRequireAnAnswerToARequiredQuestion() {
+    TestShop shop = open("required", DIET);
+
+    assertThat(pay(shop, shop.order("Stalls-A-1"), "{'name':'Ada'}").code())
+        .isEqualTo("CHECKOUT_INCOMPLETE");
+  }
+
+  @Test
+  void shouldExportAnswersAsTextUntilTheBuyerIsErased() {
+    TestShop shop = open("answers", DIET);
+    Opened order = shop.order("Stalls-A-1");
+    sound(pay(shop, order, "{'mail':'bea@example.org','answers':{'diet':'=No nuts'}}"));
+    assertThat(server.get(shop.path("/attendees.csv")).body())
+        .contains("bea@example.org", "Diet", "'=No nuts");
+
+    sound(server.delete(buyerOf(shop, order)));
+
+    assertThat(server.get(shop.path("/attendees.csv")).body())
+        .contains(order.order())
+        .doesNotContain("bea@example.org", "nuts");
+  }
+
+  @Test
+  void shouldExportOnlyConsentsThatBuyersOfPaidOrdersGave() {
+    TestShop shop = open("consent", "{'asksMarketingConsent':true}");
+    sound(
+        pay(shop, shop.order("Stalls-A-1"), "{'mail':'yes@example.org','marketingConsent':true}"));
+    sound(pay(shop, shop.order("Stalls-A-2"), "{'mail':'silent@example.org'}"));
+    sound(
+        put(
+            buyerOf(shop, shop.order("Stalls-A-3")),
+            "{'mail':'left@example.org','marketingConsent':true}"));
+
+    assertThat(server.get(CONSENTS).body())
+        .contains("yes@example.org", "I can unsubscribe")
+        .doesNotContain("silent@", "left@");
+  }
+
+  @Test
+  void shouldKeepAConsentLongerThanTheBuyer() {
+    TestShop shop = open("lasting", "{}");
+    sound(
+        put(
+            shop.path("/show"),
+            "{'startsAt':'"
+                + server.time().instant().plusSeconds(3600).truncatedTo(ChronoUnit.MINUTES)
+                + "'}"));
+    Opened order = shop.order("Stalls-A-1");
+    sound(pay(shop, order, "{'mail':'fan@example.org','marketingConsent':true}"));
+    sound(server.get(CONSENTS));
+
+    server.advanceUntil(
+        "the buyer is deleted",
+        Duration.ofDays(5),
+        () -> !server.get(buyerOf(shop, order)).body().contains("fan@"));
+
+    assertThat(server.get(CONSENTS).body()).contains("fan@example.org");
+  }
+
+  @Test
+  void shouldNotSellYesterdaysEventUntilItsDateIsCorrected() {
+    TestShop shop = open("yesterday", "{'closesAfterEvent':true}");
+    sound(put(shop.path("/show"), "{'startsAt':'2020-03-05T19:30:00Z'}"));
+    assertThat(shop.hold(server.token(), "Stalls-A-1").code()).isEqualTo("ONLINE_BOOKING_CLOSED");
+
+    sound(put(shop.path("/show"), "{'startsAt':'2099-03-05T19:30:00Z'}"));
+
+    assertThat(shop.hold(server.token(), "Stalls-A-1").status()).isLessThan(300);
+  }
+
+  @Test
+  void shouldKeepSellingAPastEventThatHasNoCheckoutSettings() {
+    TestShop shop = TestShop.open(server, "stored");
+    sound(put(shop.path("/show"), "{'startsAt':'2020-03-05T19:30:00Z'}"));
+
+    assertThat(shop.hold(server.token(), "Stalls-A-1").status()).isLessThan(300);
+  }
+
+  @Test
+  void shouldNumberReceiptsShortlyAndNeverRenumberThem() {
+    TestShop shop = open("a-christmas-carol.2027-01-15", "{'shortReceiptNumbers':true}");
+    Opened order = shop.order("Stalls-A-1");
+    sound(shop.pay(order, TestCard.SUCCEEDS));
+
+    assertThat(put(shop.path("/checkout"), "{'shortReceiptNumbers':false}").code())
+        .isEqualTo("VALUE_INVALID");
+    assertThat(server.get(shop.path("/orders/" + order.order() + "/receipt")).body())
+        .containsPattern("\"E\\d+/0001\"");
+  }
+
+  @Test
+  void shouldNotExportTheConsentOfAnUnconfirmedAddress() {
+    TestShop shop = open("stranger", "{'asksMarketingConsent':true}");
+    sound(
+        put(shop.path("/prices"), TestShop.PRICES.replaceAll("\"amount\": ?\\d+", "\"amount\":0")));
+
+    sound(
+        pay(
+            shop,
+            shop.order("Stalls-A-1"),
+            "{'mail':'stranger@example.org','marketingConsent':true}"));
+
+    assertThat(server.get(CONSENTS).body()).doesNotContain("stranger@");
+  }
+}

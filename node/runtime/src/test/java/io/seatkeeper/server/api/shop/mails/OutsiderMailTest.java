@@ -1,0 +1,131 @@
+package io.seatkeeper.server.api.shop.mails;
+
+import static io.seatkeeper.server.http.TestShop.sound;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.server.http.HinderedPost;
+import io.seatkeeper.server.http.TestPost;
+import io.seatkeeper.server.http.TestResale;
+import io.seatkeeper.server.http.TestServer;
+import io.seatkeeper.server.http.TestShop;
+import io.seatkeeper.server.http.TestStaff;
+import io.seatkeeper.testsupport.Until;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Emails that anybody can cause on a live node. */
+@Tag("integration")
+class OutsiderMailTest {
+  private static final String FAILURES = "/v1/mails/failures";
+
+  private final TestPost post = TestPost.open();
+  private HinderedPost hindered;
+  private TestServer server;
+  private TestShop shop;
+
+  @BeforeEach
+  void start(@TempDir Path directory) throws IOException {
+    hindered = new HinderedPost(post);
+    server =
+        TestServer.start(
+            TestServer.adjustableConfig(directory)
+                .withWorkspace("main", Mode.LIVE)
+                .withMail(TestPost.settings(hindered.port(), "https://t.example")));
+    server.awaitPeople();
+    shop = TestResale.open(server, "gala", 2).shop();
+  }
+
+  @AfterEach
+  void stop() throws IOException {
+    server.close();
+    hindered.close();
+    post.close();
+  }
+
+  @Test
+  void shouldShareOneLimitBetweenRoutesAndExemptSecretKeys() {
+    useUpTheLimit();
+
+    assertThat(join("one.more", null).status()).isEqualTo(429);
+    for (String path : List.of("/v1/mails/orders", "/admin/password-resets")) {
+      assertThat(server.post(path, "{\"mail\":\"a@example.org\"}", null).status()).isEqualTo(429);
+    }
+    assertThat(join("one.more", server.secretKey()).status()).isEqualTo(204);
+  }
+
+  @Test
+  void shouldAcceptAFreeOrderAboveTheLimitAndSendItsEmailLater() {
+    useUpTheLimit();
+    sound(
+        server.put(
+            shop.path("/prices"),
+            """
+            {"currency":"EUR","feePerTicket":0,"feePerOrder":0,
+             "ticketTypes":[{"key":"adult","name":"Adult"}],
+             "prices":[{"category":"1","ticketType":"adult","amount":0}]}\
+            """));
+    TestShop.Opened order = shop.order("A-1");
+    String buyer = shop.path("/orders/" + order.order() + "/buyer");
+    String body = JsonObject.of("mail", "ada@example.org", "key", order.key()).encode();
+    sound(server.send("PUT", buyer, server.publicKey(), body, Map.of()));
+
+    sound(shop.step(order, "payment", "{}"));
+
+    Until.holds("it is held back", () -> server.get(buyer).body().contains("Too many emails"));
+    assertThat(post.lettersTo("ada@example.org")).isEmpty();
+    server.advanceUntil(
+        "it has come", Duration.ofMinutes(20), () -> !post.lettersTo("ada@example.org").isEmpty());
+  }
+
+  @Test
+  void shouldListFailuresToFansAndStaffAndResendTheFans() {
+    hindered.refuse("@example.org", "550 5.1.1 No such user here");
+    sound(join("fan", null));
+    TestStaff.invite(server, "staff@example.org", "door");
+    Until.holds("both are listed", () -> server.get(FAILURES).number("total") == 2);
+    hindered.refuse("nobody", "");
+
+    sound(server.post(FAILURES + "/retries", "{}"));
+
+    Until.holds("it has come", () -> post.lettersTo("fan@example.org").size() == 1);
+    assertThat(server.get(FAILURES).body()).contains("staff@").doesNotContain("fan@");
+  }
+
+  @Test
+  void shouldEraseTheFailuresOfAFanWhoLeaves() {
+    hindered.refuse("@example.org", "550 5.1.1 No such user here");
+    sound(join("fan", null));
+    Until.holds("it is listed", () -> server.get(FAILURES).number("total") == 1);
+    shop.order("A-1", "A-2");
+    String entries = shop.path("/waiting-list/entries");
+    Object entry =
+        sound(server.post(entries, "{\"mail\":\"fan@example.org\",\"quantity\":1}")).json("entry");
+
+    sound(server.delete(entries + "/" + entry));
+
+    assertThat(server.get(FAILURES).list("items")).isEmpty();
+  }
+
+  private void useUpTheLimit() {
+    IntStream.range(0, 100).forEach(fan -> sound(join("fan" + fan, null)));
+  }
+
+  private TestServer.Response join(String name, @Nullable String key) {
+    return server.post(
+        shop.path("/waiting-list/requests"),
+        JsonObject.of("mail", name + "@example.org", "quantity", 1).encode(),
+        key);
+  }
+}

@@ -1,0 +1,202 @@
+package io.seatkeeper.server.api.shop.orders;
+
+import static io.seatkeeper.server.http.TestShop.sound;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.server.http.MovingNode;
+import io.seatkeeper.server.http.TestServer;
+import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.server.http.TestShop;
+import io.seatkeeper.server.http.TestShop.Opened;
+import io.seatkeeper.testsupport.Until;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** One basket over shows in several logs, and what a shop says of its orders. */
+@Tag("integration")
+class BasketTest {
+  private static final String PAID = "{\"payment\":\"pay-1\"}";
+
+  @TempDir private Path directory;
+  private MovingNode node;
+  private TestServer server;
+
+  /** Three placement groups on two shards: two of them share a log. */
+  private List<TestShop> shows;
+
+  private String token;
+
+  @BeforeEach
+  void start() throws IOException {
+    node = new MovingNode(directory);
+    server = node.server();
+    shows = Stream.of("a", "b", "c").map(event -> TestShop.open(server, event)).toList();
+    token = server.token();
+    shows.forEach(show -> sound(show.hold(token, "Stalls-A-1")));
+  }
+
+  @AfterEach
+  void stop() {
+    node.close();
+  }
+
+  private Response open(String more) {
+    return server.post("/v1/baskets", "{\"holdToken\":\"" + token + "\"" + more + "}");
+  }
+
+  private Response step(Response basket, String step, String body) {
+    return server.post("/v1/baskets/" + basket.json("basket") + "/" + step, body);
+  }
+
+  private List<String> seats() {
+    return shows.stream().map(show -> show.status("Stalls-A-1")).toList();
+  }
+
+  private void endLastOrder(Response basket) {
+    JsonObject last = new JsonObject(basket.body()).getJsonArray("orders").getJsonObject(2);
+    sound(server.post("/v1/events/c/orders/" + last.getString("order") + "/cancellation", "{}"));
+  }
+
+  private List<String> found(String query) {
+    return new JsonObject(sound(server.get("/v1/orders?" + query)).body())
+        .getJsonArray("items").stream()
+            .map(order -> ((JsonObject) order).getString("event"))
+            .toList();
+  }
+
+  @Test
+  void shouldOpenPayAndGiveBackAllAsOne() {
+    Response basket = sound(open(",\"reference\":\"cart-17\""));
+    assertThat(basket.number("total")).isEqualTo(3 * 6750);
+
+    assertThat(sound(step(basket, "payments", PAID)).json("state")).isEqualTo("captured");
+    assertThat(sound(step(basket, "payments", PAID)).number("refundDue")).isZero();
+    assertThat(seats()).containsOnly("booked");
+    assertThat(sound(step(basket, "cancellation", "{}")).number("refundDue")).isEqualTo(3 * 6750);
+    assertThat(sound(step(basket, "refunds", "{\"refund\":\"r\"}")).json("state"))
+        .isEqualTo("refunded");
+    assertThat(seats()).containsOnly("free");
+  }
+
+  @Test
+  void shouldBookNothingAndOweAllWhenOneOrderHasEnded() {
+    Response basket = sound(open(""));
+    endLastOrder(basket);
+
+    Response paid = sound(step(basket, "payments", PAID));
+
+    assertThat(paid.json("state")).isEqualTo("refund-due");
+    assertThat(paid.number("refundDue")).isEqualTo(3 * 6750);
+    assertThat(seats()).containsOnly("free");
+  }
+
+  @Test
+  void shouldRefuseToConfirmWhenOneOrderHasEnded() {
+    Response basket = sound(open(""));
+    endLastOrder(basket);
+
+    assertThat(step(basket, "confirmation", PAID).code()).isEqualTo("ORDER_ENDED");
+
+    assertThat(seats()).containsOnly("free");
+  }
+
+  @Test
+  void shouldFinishWhatALostNodeHasBookedHalf() {
+    Response basket = sound(open(""));
+    String first =
+        new JsonObject(basket.body()).getJsonArray("orders").getJsonObject(0).getString("order");
+    sound(server.post("/v1/events/a/orders/" + first + "/confirmation", PAID));
+
+    assertThat(sound(step(basket, "payments", PAID)).json("state")).isEqualTo("captured");
+  }
+
+  @Test
+  void shouldOpenNothingWhenOneShowRefuses() {
+    String items =
+        ",\"items\":[{\"event\":\"a\",\"label\":\"Stalls-A-1\"},{\"event\":\"c\",\"label\":\"Stalls-A-2\"}]";
+
+    assertThat(open(items).code()).isEqualTo("NOT_HELD_BY_TOKEN");
+
+    assertThat(found("state=open")).isEmpty();
+    assertThat(sound(open("")).list("orders")).hasSize(3);
+  }
+
+  @Test
+  void shouldGiveTheSameBasketToARetry() {
+    String body = "{\"holdToken\":\"" + token + "\"}";
+    Map<String, String> key = TestServer.freshKey();
+    Response first = sound(server.send("POST", "/v1/baskets", server.secretKey(), body, key));
+
+    Response again = sound(server.send("POST", "/v1/baskets", server.secretKey(), body, key));
+
+    assertThat(again.json("basket")).isEqualTo(first.json("basket"));
+    assertThat(found("")).hasSize(3);
+  }
+
+  @Test
+  void shouldKeepThePlacesForAChangedBasket() {
+    Response basket = sound(open(""));
+    sound(shows.getFirst().hold(token, "Stalls-A-2"));
+    assertThat(open("").code()).isEqualTo("ORDER_STILL_OPEN");
+
+    sound(step(basket, "failure", "{}"));
+
+    assertThat(sound(open("")).number("total")).isEqualTo(3 * 6750 + 6650);
+  }
+
+  @Test
+  void shouldFindOrdersByWhatTheShopSaidAlsoAfterAMove() throws InterruptedException {
+    TestShop show = shows.getFirst();
+    String said =
+        "{\"holdToken\":\"%s\",\"reference\":\"cart-17\",\"metadata\":{\"customer\":\"\\u00fc47:11\"}}"
+            .formatted(show.holding("Stalls-B-1"));
+    Opened order = TestShop.opened("", sound(server.post(show.path("/orders"), said)));
+    shows.getLast().order("Stalls-B-1");
+
+    node.move("a", node.placement("b").shard());
+
+    assertThat(found("reference=cart-17")).containsExactly("a");
+    assertThat(found("metadata=customer:%C3%BC47:11")).containsExactly("a");
+    assertThat(show.known(order).json("metadata")).isEqualTo(Map.of("customer", "ü47:11"));
+    assertThat(show.seen(order).body())
+        .as("what the buyer sees")
+        .doesNotContain("cart-17", "47:11");
+    assertThat(server.get(show.path("/orders.csv")).body()).contains("cart-17");
+  }
+
+  @Test
+  void shouldListOrdersByTheirLastChange() {
+    List<Opened> orders = shows.stream().map(show -> show.order("Stalls-B-1")).toList();
+    Instant last =
+        Instant.parse((String) shows.getLast().known(orders.getLast()).json("changedAt"));
+    Until.holds("the clock has gone on", () -> Instant.now().isAfter(last.plusMillis(20)));
+
+    Response paid = sound(shows.getFirst().step(orders.getFirst(), "payments", PAID));
+
+    assertThat(found("changedSince=" + paid.json("changedAt"))).containsExactly("a");
+    assertThat(found("after=" + server.get("/v1/orders?limit=2").json("next")))
+        .containsExactly("a");
+  }
+
+  @Test
+  void shouldLetOnlyTheShopChooseTheTimeToPayWithinTheEventsBounds() {
+    String path = shows.getFirst().path("/orders");
+    String body = "{\"holdToken\":\"" + token + "\",\"payMillis\":%d}";
+
+    assertThat(server.post(path, body.formatted(3_600_000), server.publicKey()).code())
+        .isEqualTo("SECRET_KEY_NEEDED");
+    assertThat(server.post(path, body.formatted(90_000_000)).body()).contains("maxHoldMillis");
+    assertThat(sound(server.post(path, body.formatted(3_600_000))).number("remainingMillis"))
+        .isBetween(3_500_000L, 3_600_000L);
+  }
+}

@@ -1,0 +1,76 @@
+package io.seatkeeper.server.api.shop.payments;
+
+import static io.seatkeeper.server.http.TestShop.sound;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.outcome.Outcome.PaperStored;
+import io.seatkeeper.server.http.TestArchives;
+import io.seatkeeper.server.http.TestServer;
+import io.seatkeeper.server.http.TestShop;
+import io.seatkeeper.server.http.TestShop.Opened;
+import io.seatkeeper.server.payment.TestProvider.TestCard;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A dispute that was lost while an earlier release ran, which only kept it. */
+class PastDisputeTest {
+  @Test
+  void shouldOweNothingAnyMoreAfterAnUpgrade(@TempDir Path directory) {
+    TestServer before = TestServer.start(directory);
+    try (before) {
+      TestShop shop = TestShop.open(before, "gala");
+      Opened order = shop.order("Stalls-A-1");
+      sound(shop.pay(order, TestCard.SUCCEEDS));
+      String payment = String.valueOf(shop.known(order).json("payment"));
+      sound(shop.step(order, "cancellation", "{}"));
+      assertThat(shop.known(order).number("refundDue")).isEqualTo(6750);
+      storeLostDispute(before, order, payment);
+    }
+
+    try (TestServer after = before.joinedBy(TestServer.adjustableConfig(directory))) {
+      after.advanceUntil(
+          "nothing is due",
+          Duration.ofSeconds(5),
+          () -> after.get("/v1/refunds-due").list("items").isEmpty());
+    }
+  }
+
+  @Test
+  void shouldReduceAnArchivedOrder(@TempDir Path directory) {
+    TestServer before = TestServer.start(directory);
+    TestShop shop = TestShop.open(before, "gala");
+    Opened order = shop.order("Stalls-A-1");
+    try (before) {
+      sound(shop.pay(order, TestCard.SUCCEEDS));
+      TestArchives.all(before, "gala");
+      storeLostDispute(before, order, String.valueOf(shop.known(order).json("payment")));
+    }
+
+    try (TestServer after = before.joinedBy(TestServer.adjustableConfig(directory))) {
+      after.advanceUntil(
+          "the dispute is recorded",
+          Duration.ofSeconds(5),
+          () -> shop.on(after).known(order).body().contains("dispute/dp_1"));
+    }
+  }
+
+  private static void storeLostDispute(TestServer server, Opened order, String payment) {
+    String kept =
+        """
+        {"event":"gala","order":"%s","payment":"%s","state":"lost","reason":"fraudulent",
+         "amount":6750,"currency":"EUR","openedAt":"2026-11-01T10:00:00Z"}
+        """
+            .formatted(order.order(), payment);
+    String workspace = server.shard().read(view -> view.workspaces().getFirst().workspace());
+    StorePaper store =
+        new StorePaper(workspace, "dispute/dp_1", 0, Bytes.copyOf(kept.getBytes(UTF_8)));
+    assertThat(server.shard().submit(Request.unkeyed(store)).join().outcome())
+        .isInstanceOf(PaperStored.class);
+  }
+}

@@ -1,0 +1,117 @@
+package io.seatkeeper.server.api.shop.receipts;
+
+import static io.seatkeeper.server.http.TestShop.sound;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.server.http.TestServer;
+import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.server.http.TestShop;
+import io.seatkeeper.server.http.TestShop.Opened;
+import io.seatkeeper.server.http.TestVenue;
+import io.seatkeeper.server.http.TestWebhook;
+import io.seatkeeper.server.payment.TestProvider.TestCard;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Issued receipts stay as they are, and later ones have the change. ApiModelTest renames at random.
+ */
+class IssuedReceiptTest {
+  @TempDir private Path directory;
+  private TestServer server;
+
+  @BeforeEach
+  void start() {
+    server = TestServer.start(directory);
+  }
+
+  @AfterEach
+  void stop() {
+    server.close();
+  }
+
+  private void put(String path, String body) {
+    sound(server.send("PUT", path, server.secretKey(), body.replace('\'', '"'), Map.of()));
+  }
+
+  private static Opened paid(TestShop shop, String... seats) {
+    Opened order = shop.order(seats);
+    sound(shop.pay(order, TestCard.SUCCEEDS));
+    return order;
+  }
+
+  private Response receipts(TestShop shop, Opened order) {
+    return sound(server.get(shop.path("/orders/" + order.order() + "/receipt")));
+  }
+
+  @Test
+  void shouldChangeLaterReceiptsOnly() {
+    TestShop shop = TestShop.open(server, "gala");
+    Opened first = paid(shop, "Stalls-A-1");
+    String issued = receipts(shop, first).body();
+
+    put("/v1/seller", "{'name':'New Owner Ltd'}");
+    put(shop.path("/taxes"), "{'included':true,'tickets':{'percent':'7'}}");
+    put(shop.path("/prices"), TestShop.PRICES.replace("Adult", "Full price"));
+    put(shop.path("/show"), "{'startsAt':'2099-03-05T19:30:00Z','timeZone':'Pacific/Auckland'}");
+    sound(server.patch(shop.path(""), "{\"name\":\"Renamed\"}"));
+    String drawing =
+        TestVenue.DRAWING.replace(
+            "\"label\":\"Stalls\"", "\"label\":\"Stalls\",\"displayLabel\":\"Parquet\"");
+    sound(server.post("/v1/charts/house", drawing));
+    sound(server.patch(shop.path(""), "{\"chartVersion\":0}"));
+
+    assertThat(receipts(shop, first).body()).isEqualTo(issued);
+    assertThat(receipts(shop, paid(shop, "Stalls-A-2")).body())
+        .contains(
+            "New Owner Ltd",
+            "\"percent\":\"7\"",
+            "Full price",
+            "Pacific/Auckland",
+            "Renamed",
+            "Parquet");
+  }
+
+  @Test
+  void shouldCallAReturnedTicketWhatItWasSoldAs() {
+    TestShop shop = TestShop.open(server, "gala");
+    Opened order = paid(shop, "Stalls-A-1", "Stalls-A-2");
+    put(shop.path("/prices"), TestShop.PRICES.replace("Adult", "Full price"));
+
+    sound(shop.step(order, "corrections", "{\"returned\":[{\"label\":\"Stalls-A-2\"}]}"));
+
+    assertThat(receipts(shop, order).list("receipts").getLast().toString())
+        .contains("ticketTypeName=Adult");
+  }
+
+  @Test
+  void shouldOutliveItsEvent() {
+    TestShop shop = TestShop.open(server, "gala");
+    put(shop.path("/show"), "{'startsAt':'2020-03-05T19:30:00Z','timeZone':'Pacific/Auckland'}");
+    Opened order = paid(shop, "Stalls-A-1");
+    List<Object> issued = receipts(shop, order).list("receipts");
+
+    shop.delete();
+    sound(server.delete("/v1/deleted-events/gala"));
+
+    assertThat(receipts(shop, order).list("receipts")).isEqualTo(issued);
+  }
+
+  @Test
+  void shouldKeepItsNumberWhenAnEarlierEventOfItsKeyIsForgotten() {
+    TestShop.open(server, "gala").delete();
+    TestShop shop = TestShop.open(server, "gala");
+    Opened order = paid(shop, "Stalls-A-1");
+    assertThat(receipts(shop, order).body()).contains("GALA/2-000001");
+
+    sound(server.delete("/v1/deleted-events/gala"));
+    server = server.restarted(TestWebhook.settings());
+
+    assertThat(receipts(shop, order).body()).contains("GALA/2-000001");
+  }
+}

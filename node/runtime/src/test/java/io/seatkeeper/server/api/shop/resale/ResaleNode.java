@@ -1,0 +1,112 @@
+package io.seatkeeper.server.api.shop.resale;
+
+import static io.seatkeeper.server.http.TestShop.sound;
+
+import io.seatkeeper.server.http.TestPost;
+import io.seatkeeper.server.http.TestResale;
+import io.seatkeeper.server.http.TestServer;
+import io.seatkeeper.server.http.TestShop.Opened;
+import io.seatkeeper.server.ticketing.ticket.Scan;
+import io.seatkeeper.server.ticketing.ticket.TicketCode;
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/** A node with adjustable time, and its mail server. */
+record ResaleNode(TestServer server, TestPost post) implements AutoCloseable {
+  static ResaleNode in(Path directory) {
+    TestPost post = TestPost.open();
+    return new ResaleNode(
+        TestServer.start(
+            TestServer.adjustableConfig(directory).withMail(post.settings("https://t.example"))),
+        post);
+  }
+
+  TestResale open(String event, int seats) {
+    return TestResale.open(server, event, seats);
+  }
+
+  void await(String what, BooleanSupplier condition) {
+    server.advanceUntil(what, Duration.ofMillis(250), condition);
+  }
+
+  /** Waits for an email whose subject begins with some words, and returns its text. */
+  String mail(String address, String subject) {
+    await(address + " gets " + subject, () -> find(address, subject).isPresent());
+    return find(address, subject).orElseThrow().text("text/plain");
+  }
+
+  private Optional<TestPost.Received> find(String address, String subject) {
+    return post.lettersTo(address).stream()
+        .filter(each -> each.subject().startsWith(subject))
+        .findFirst();
+  }
+
+  /** The types of an event's changes, of the given families. */
+  List<String> changes(String event, String types) {
+    return new JsonObject(
+            sound(server.get("/v1/changes?limit=1000&types=" + types + "&event=" + event)).body())
+        .getJsonArray("items").stream().map(each -> ((JsonObject) each).getString("type")).toList();
+  }
+
+  /** Checks in the first ticket of an order. */
+  void scan(TestResale resale, Opened order) {
+    scan(resale, order, resale.tickets(order).getFirst().getString("ticket"));
+  }
+
+  void scan(TestResale resale, Opened order, String ticket) {
+    String event = resale.shop().event();
+    String[] name = ticket.split("-", 2);
+    Scan scan =
+        new Scan(
+            Integer.parseInt(name[0]),
+            Integer.parseInt(name[1]),
+            TicketCode.orderNumber(order.order()),
+            server.time().millis() / 1000,
+            Scan.Step.IN,
+            false,
+            false);
+    sound(
+        server.post(
+            "/v1/door/scans",
+            JsonObject.of(
+                    "pass",
+                    pass(event),
+                    "event",
+                    event,
+                    "phone",
+                    "4f1c09ab37de",
+                    "from",
+                    0,
+                    "scans",
+                    List.of(scan.text()),
+                    "heard",
+                    List.of())
+                .encode()));
+  }
+
+  /** The check-in list. */
+  String doorList(String event) {
+    return sound(
+            server.post(
+                "/v1/door/places", JsonObject.of("pass", pass(event), "event", event).encode()))
+        .body();
+  }
+
+  private Object pass(String event) {
+    return sound(
+            server.post(
+                "/v1/door-passes",
+                JsonObject.of("events", List.of(event), "entrance", "Main").encode()))
+        .json("pass");
+  }
+
+  @Override
+  public void close() {
+    server.close();
+    post.close();
+  }
+}
