@@ -1,5 +1,8 @@
 package io.seatkeeper.systemtests;
 
+import io.seatkeeper.server.api.inventory.wiring.ApiContext;
+import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static java.util.stream.Collectors.groupingBy;
@@ -74,37 +77,8 @@ class ModuleArrowsTest {
     arrow.rule().check(SEATKEEPER);
   }
 
-  /** The parts of the API, the lower ones first. */
-  private static final List<String> PARTS =
-      List.of(
-          "cluster",
-          "export",
-          "quarantine",
-          "index",
-          "context",
-          "salesrules",
-          "seats",
-          "charts",
-          "shows",
-          "prices",
-          "texts",
-          "waitingroom",
-          "orders",
-          "receipts",
-          "tickets",
-          "payments",
-          "settlements",
-          "changes",
-          "mails",
-          "resale",
-          "buyers",
-          "imports",
-          "events",
-          "archive",
-          "analytics",
-          "seatsio",
-          "setup",
-          "restore");
+  /** The layers of the API and their features, lowest first. */
+  private static final List<String> PARTS = List.of("inventory.export", "inventory.quarantine", "inventory.index", "inventory.context", "inventory.documents", "inventory.wiring", "inventory.salesrules", "inventory.seats", "inventory.charts", "inventory.shows", "inventory.prices", "inventory.texts", "inventory.waitingroom", "shop.orders", "shop.receipts", "shop.tickets", "shop.checkout", "shop.payments", "shop.settlements", "shop.changes", "shop.mailguard", "shop.mails", "shop.messages", "shop.resale", "shop.buyers", "admin.cluster", "admin.health", "admin.imports", "admin.events", "admin.archive", "admin.analytics", "admin.seatsio", "admin.setup", "admin.staff", "admin.access", "admin.idempotency", "admin.kinds", "admin.restore", "admin.openapi");
 
   static List<Arrow> partsOfTheApi() {
     return IntStream.range(0, PARTS.size() - 1)
@@ -126,6 +100,18 @@ class ModuleArrowsTest {
   @MethodSource("partsOfTheApi")
   void shouldUseOnlyLowerPartsOfTheApi(Arrow arrow) {
     arrow.rule().check(SEATKEEPER);
+  }
+
+  @Test
+  void shouldPlaceEveryFeatureInALayer() {
+    assertThat(SEATKEEPER.stream().filter(type -> !isGenerated(type)).map(JavaClass::getPackageName).filter(name -> name.startsWith(partOfTheApi(""))).distinct())
+        .containsExactlyInAnyOrderElementsOf(PARTS.stream().map(ModuleArrowsTest::partOfTheApi).toList());
+  }
+
+  @Test
+  void shouldGiveServicesTheirCollaboratorsInsteadOfFeaturesOrTheContext() {
+    noClasses().that().resideInAPackage(partOfTheApi("*..")).and().areNotAssignableTo(ApiFeature.class).and().areNotAssignableTo(ApiContext.class)
+        .should().dependOnClassesThat(assignableTo(ApiFeature.class).or(assignableTo(ApiContext.class))).check(SEATKEEPER);
   }
 
   @Test
