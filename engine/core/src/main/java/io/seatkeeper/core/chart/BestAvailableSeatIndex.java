@@ -23,7 +23,6 @@ public final class BestAvailableSeatIndex {
   private final int[][] nearestFirst;
   private final int[][][] nearestFirstBySection;
 
-  /** Reads a venue once. */
   public BestAvailableSeatIndex(Venue venue) {
     this.venue = venue;
     int size = venue.spotCount();
@@ -54,12 +53,12 @@ public final class BestAvailableSeatIndex {
     return venue;
   }
 
-  /** Spots of accessible objects, a bit each. */
+  /** Bit set of the spots of accessible objects. */
   public long[] accessible() {
     return accessible;
   }
 
-  /** Spots of objects that are neither accessible nor a companion's, a bit each. */
+  /** Bit set of the spots that are neither accessible nor companion seats. */
   public long[] ordinary() {
     return ordinary;
   }
@@ -69,9 +68,7 @@ public final class BestAvailableSeatIndex {
     return distancesBefore[end] - distancesBefore[start];
   }
 
-  /**
-   * Neighbours of a category (or {@link #ANY_CATEGORY}), the stretch with the nearest seat first.
-   */
+  /** Stretches of a category (or {@link #ANY_CATEGORY}), ordered by their nearest seat. */
   public Stretches stretches(int category) {
     return stretches[category + 1];
   }
@@ -81,7 +78,7 @@ public final class BestAvailableSeatIndex {
     return nearestFirst[category + 1];
   }
 
-  /** The same, of one section. */
+  /** The seats of a category in one section, nearest first, then by spot. */
   public int[] nearestFirst(int category, int section) {
     return nearestFirstBySection[category + 1][section];
   }

@@ -5,17 +5,14 @@ import java.util.List;
 /**
  * A map element that is not for sale, such as the stage. Lengths are in tenths of a drawing unit.
  *
- * @param text what it says, may be empty
+ * @param text may be empty
  * @param x the left edge
  * @param y the upper edge
- * @param width its width
- * @param height its height
- * @param color a CSS colour, empty for the page's own
- * @param corners a polygon within that rectangle, closed by itself; empty for the rectangle
+ * @param color a CSS colour; empty for the page's default
+ * @param corners an implicitly closed polygon within that rectangle; empty for the rectangle
  */
 public record Decoration(
     String text, int x, int y, int width, int height, String color, List<Outline.Point> corners) {
-  /** Keeps its own list and checks the number of corners. */
   public Decoration {
     corners = List.copyOf(corners);
     if (!corners.isEmpty() && (corners.size() < 3 || corners.size() > Outline.MAX_POINTS)) {

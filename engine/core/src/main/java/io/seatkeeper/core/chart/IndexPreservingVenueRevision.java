@@ -22,10 +22,10 @@ public final class IndexPreservingVenueRevision {
   private final Venue before;
   private final Venue drawing;
 
-  /** For each spot of the drawing the index it had before, or {@link #NONE}. */
+  /** The previous index of each spot in the new chart, or {@link #NONE}. */
   private final int[] indexes;
 
-  /** Whether an index of before has been found in the drawing. */
+  /** For each previous index, whether it was matched in the new chart. */
   private final boolean[] found;
 
   private IndexPreservingVenueRevision(Venue before, Venue drawing) {
@@ -42,7 +42,7 @@ public final class IndexPreservingVenueRevision {
     }
   }
 
-  /** A drawing with the indexes of the venue that it comes after. */
+  /** Returns the new chart with the indexes of the venue that it replaces. */
   public static Venue of(Venue before, Venue drawing) {
     IndexPreservingVenueRevision renewed = new IndexPreservingVenueRevision(before, drawing);
     renewed.matchLabels();
@@ -52,8 +52,8 @@ public final class IndexPreservingVenueRevision {
   }
 
   /**
-   * Whether every index of a venue means the same place in another, or one that is gone there: what
-   * {@link #of} makes of both always does.
+   * Whether every index of a venue refers to the same object in the next one, or to a removed one.
+   * Always true for the result of {@link #of}.
    */
   public static boolean continues(Venue before, Venue next) {
     if (next.objectCount() < before.objectCount()) {
@@ -76,7 +76,7 @@ public final class IndexPreservingVenueRevision {
     return true;
   }
 
-  /** A venue as it is drawn: its indexes follow the drawing, and nothing is in it that is gone. */
+  /** Returns the venue with its indexes in chart order, and without removed objects. */
   public static Venue drawn(Venue venue) {
     if (!venue.isRenewed()) {
       return venue;
@@ -103,7 +103,7 @@ public final class IndexPreservingVenueRevision {
     return drawing.build();
   }
 
-  /** A house with all that is no object. */
+  /** Returns a builder with everything but the venue's objects. */
   private static VenueBuilder builder(Venue venue) {
     VenueBuilder builder = new VenueBuilder(venue.name());
     venue.categories().forEach(builder::category);
@@ -148,7 +148,7 @@ public final class IndexPreservingVenueRevision {
     places.put(place, places.containsKey(place) ? SEVERAL : number);
   }
 
-  /** What was taken away comes back under its old index. */
+  /** An object that is added again gets its old index back. */
   private void matchGone() {
     Object2IntHashMap<String> gone = new Object2IntHashMap<>(NONE);
     for (int index = 0; index < found.length; index++) {
@@ -200,7 +200,7 @@ public final class IndexPreservingVenueRevision {
     return venue.build();
   }
 
-  /** It keeps its name: orders of before tell of it. */
+  /** A removed object keeps its label, because earlier orders refer to it. */
   private VenueObject gone(VenueObject object) {
     int category = drawing.categoryIndexOf(before.categories().get(object.category()).key());
     int section = drawing.sectionIndexOf(before.sections().get(object.section()).label());

@@ -21,7 +21,6 @@ public enum ObjectKind {
     this.number = number;
   }
 
-  /** The stable number of this kind. */
   public int number() {
     return number;
   }

@@ -10,10 +10,8 @@ import java.util.List;
  * @param points the corners in order
  */
 public record Outline(int object, List<Point> points) {
-  /** How many corners an outline may have. */
   public static final int MAX_POINTS = 128;
 
-  /** Checks the number of corners. */
   public Outline {
     points = List.copyOf(points);
     if (points.size() < 3 || points.size() > MAX_POINTS) {

@@ -6,10 +6,9 @@ package io.seatkeeper.core.chart;
  * @param label unique in the venue, empty for "no section"
  * @param zone the key of the zone it lies in, empty for none
  * @param entrance the entrance printed on tickets, empty for none
- * @param displayedLabel what buyers read instead of the label, empty when that is the label
+ * @param displayedLabel shown to buyers instead of the label; empty for none
  */
 public record Section(String label, String zone, String entrance, String displayedLabel) {
-  /** A section that buyers know by its label. */
   public Section(String label, String zone, String entrance) {
     this(label, zone, entrance, "");
   }

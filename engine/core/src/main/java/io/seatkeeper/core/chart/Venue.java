@@ -107,22 +107,21 @@ public final class Venue {
     return decorations;
   }
 
-  /** The edges of the objects that have one, in the order of their objects; at most one each. */
+  /** The outlines in object order; at most one per object. */
   public List<Outline> outlines() {
     return outlines;
   }
 
-  /** How many indexes there are: those of objects that are gone, too. An area is one object. */
+  /** The number of indexes, including those of removed objects. An area is one object. */
   public int objectCount() {
     return objects.length;
   }
 
-  /** The object with an index from 0 to {@code objectCount() - 1}. */
   public VenueObject object(int index) {
     return objects[index];
   }
 
-  /** How many objects there are, without those that are gone. */
+  /** The number of objects, excluding removed ones. */
   public int spotCount() {
     return objectOfSpot == null ? objects.length : objectOfSpot.length;
   }
@@ -137,7 +136,6 @@ public final class Venue {
     return spotOfObject == null ? object : spotOfObject[object];
   }
 
-  /** The object at a spot. */
   public VenueObject drawn(int spot) {
     return objects[objectAt(spot)];
   }
@@ -174,7 +172,6 @@ public final class Venue {
     return -1;
   }
 
-  /** Whether a zone has the key. */
   public boolean hasZone(String key) {
     return zones.stream().anyMatch(zone -> zone.key().equals(key));
   }
@@ -198,7 +195,6 @@ public final class Venue {
     return runOfSpot[spot];
   }
 
-  /** How many areas there are. */
   public int areaCount() {
     return objectOfArea.length;
   }
@@ -213,13 +209,11 @@ public final class Venue {
     return objectOfArea[area];
   }
 
-  /** Whether anything has a label for buyers besides its own. */
   public boolean hasDisplayedLabels() {
     return sections.stream().anyMatch(section -> !section.displayedLabel().isEmpty())
         || Arrays.stream(objects).anyMatch(object -> !object.displayedLabel().isEmpty());
   }
 
-  /** Whether any seat is a companion's. */
   public boolean hasCompanions() {
     return Arrays.stream(objects).anyMatch(VenueObject::companion);
   }
@@ -230,7 +224,7 @@ public final class Venue {
         || decorations.stream().anyMatch(decoration -> !decoration.corners().isEmpty());
   }
 
-  /** People there is room for, if every chair of every table is sold. */
+  /** The capacity in people, counting every chair of every table. */
   public long peopleCount() {
     long people = 0;
     for (VenueObject object : objects) {
@@ -239,7 +233,7 @@ public final class Venue {
     return people;
   }
 
-  /** Places for people: objects that are no areas count 1 each, areas their capacity. */
+  /** The number of tickets: an area counts its capacity, any other object 1. */
   public long seatCount() {
     return seatCount;
   }

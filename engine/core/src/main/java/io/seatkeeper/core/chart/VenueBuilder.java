@@ -21,7 +21,6 @@ public final class VenueBuilder {
   private final List<int[]> runs = new ArrayList<>();
   private int @Nullable [] objectOfSpot;
 
-  /** Starts a venue called {@code name}. */
   public VenueBuilder(String name) {
     this.name = name;
   }
@@ -72,10 +71,11 @@ public final class VenueBuilder {
   }
 
   /**
-   * Adds the edge of an object that is already there. Edges come in the order of their objects, one
-   * each at most.
+   * Adds the outline of an existing object. Outlines must be added in object order, at most one
+   * each.
    *
-   * @throws IllegalArgumentException when the object is not there, or its edge or a later one is
+   * @throws IllegalArgumentException when the object is missing, or it or a later one has an
+   *     outline
    */
   public void outline(Outline outline) {
     int last = outlines.isEmpty() ? -1 : outlines.getLast().object();
@@ -88,9 +88,9 @@ public final class VenueBuilder {
   }
 
   /**
-   * Adds seats that stand next to each other, in order.
+   * Adds adjacent seats, in order.
    *
-   * @throws IllegalArgumentException when one of them is not a seat, or {@link #object} refuses it
+   * @throws IllegalArgumentException when one is not a seat, or {@link #object} rejects it
    */
   public void run(List<VenueObject> seats) {
     int start = objects.size();
@@ -106,8 +106,8 @@ public final class VenueBuilder {
   }
 
   /**
-   * Keeps the index of an object that is gone; its label may be another's by now. Needs {@link
-   * #arrange} afterwards.
+   * Reserves the index of a removed object, whose label may have been reused. {@link #arrange} must
+   * be called afterwards.
    */
   public void gone(VenueObject object) {
     if (!object.isGone()) {
@@ -117,10 +117,9 @@ public final class VenueBuilder {
   }
 
   /**
-   * Sets the order of the drawing, where that is not the order of the indexes; all objects must be
-   * there.
+   * Sets the chart order where it differs from the index order. Call it after adding all objects.
    *
-   * @param objectOfSpot the index of every object that is not gone, in the drawing's order
+   * @param objectOfSpot the index of every object that was not removed, in chart order
    * @param runs first spot and one more than the last of each run, in order
    * @throws IllegalArgumentException when an object is missing or named twice, or a run has
    *     something else than seats
@@ -153,7 +152,6 @@ public final class VenueBuilder {
     this.runs.addAll(runs);
   }
 
-  /** The finished venue. */
   public Venue build() {
     int[] starts = runs.stream().mapToInt(run -> run[0]).toArray();
     int[] ends = runs.stream().mapToInt(run -> run[1]).toArray();

@@ -14,10 +14,10 @@ public final class ChartChangeConflictFinder {
   private ChartChangeConflictFinder() {}
 
   /**
-   * The indexes of held, ordered and booked objects that are gone in a venue, or too small there
-   * for who has them. A table that somebody has must keep its chairs.
+   * Returns the indexes of held, ordered and booked objects that the next venue removes or makes
+   * too small. A taken table must keep its number of chairs.
    *
-   * @param next a venue that continues the event's
+   * @param next a venue that preserves the event's indexes
    */
   public static List<Integer> lostIn(Venue next, EventView event) {
     List<Integer> lost = new ArrayList<>();
@@ -37,7 +37,7 @@ public final class ChartChangeConflictFinder {
     return status == EventView.HELD || status == EventView.BOOKED;
   }
 
-  /** Whether an area still has room for who is in it, and for what is set aside for channels. */
+  /** Whether a capacity covers an area's holds, bookings and channel allotments. */
   private static boolean holds(int capacity, EventView event, int object) {
     if (capacity == 0) {
       return event.areaHeld(object) + event.areaBooked(object) == 0;

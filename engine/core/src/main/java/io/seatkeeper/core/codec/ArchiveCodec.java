@@ -32,10 +32,10 @@ import java.util.stream.IntStream;
  * single blocks.
  */
 public final class ArchiveCodec {
-  /** One order is read without decoding more than so many. */
+  /** Bounds the orders that must be decoded to read one. */
   private static final int BLOCK_ORDERS = 64;
 
-  /** Below the limit of a chunk, with the command around it. */
+  /** Leaves room for the enclosing command within the chunk limit. */
   private static final int CHUNK_BYTES = 500_000;
 
   private final ArchiveIndexMessage.Builder index = ArchiveIndexMessage.newBuilder();
@@ -43,7 +43,6 @@ public final class ArchiveCodec {
 
   private ArchiveCodec() {}
 
-  /** The file of an archive. */
   public static byte[] encode(ArchiveContent content) {
     return new ArchiveCodec().write(content);
   }

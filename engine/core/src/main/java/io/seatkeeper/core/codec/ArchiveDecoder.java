@@ -26,7 +26,7 @@ public final class ArchiveDecoder implements ArchiveSource {
 
   private final Storage storage;
 
-  /** Has the files, and may cache what was decoded from them. */
+  /** Provides the files, and may cache decoded data. */
   public interface Storage {
     /**
      * Decodes a part of an archive.

@@ -43,7 +43,7 @@ public final class ArchiveIndex {
 
   private final List<ArchiveBlockMessage> blocks;
 
-  /** Where each block begins, and where the last one ends. */
+  /** The offset of each block, followed by the end of the last. */
   private final long[] offsets;
 
   /** Order blocks by their first reference. */
@@ -53,7 +53,7 @@ public final class ArchiveIndex {
   public interface File {
     long length();
 
-    /** Bytes that lie within the file. */
+    /** The range must lie within the file. */
     byte[] read(long position, int length);
 
     static File of(byte[] bytes) {

@@ -19,7 +19,6 @@ public final class ChangeCodec {
 
   private ChangeCodec() {}
 
-  /** The bytes of a change. */
   public static byte[] encode(Change change) {
     ChangeMessage.Builder message =
         ChangeMessage.newBuilder()
@@ -68,10 +67,10 @@ public final class ChangeCodec {
   }
 
   /**
-   * The change that {@code length} bytes from {@code offset} hold.
+   * Decodes a change.
    *
-   * @throws UnknownFormatException when a newer build wrote them
-   * @throws UnreadableException when they are no change
+   * @throws UnknownFormatException when a newer build wrote it
+   * @throws UnreadableException when the bytes are malformed
    */
   public static Change decode(byte[] bytes, int offset, int length) {
     ChangeMessage message =

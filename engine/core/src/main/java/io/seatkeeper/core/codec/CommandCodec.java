@@ -17,7 +17,7 @@ public final class CommandCodec {
   private CommandCodec() {}
 
   /**
-   * The bytes of a request.
+   * Encodes a request.
    *
    * @throws IllegalArgumentException when a text has half a surrogate pair, which UTF-8 cannot
    *     carry
@@ -39,10 +39,10 @@ public final class CommandCodec {
   }
 
   /**
-   * The request that {@code length} bytes from {@code offset} hold.
+   * Decodes a request.
    *
-   * @throws UnknownFormatException when a newer build wrote them: the replica must stop
-   * @throws UnreadableException when they are no request
+   * @throws UnknownFormatException when a newer build wrote it: the replica must stop
+   * @throws UnreadableException when the bytes are malformed
    */
   public static Request decode(byte[] bytes, int offset, int length) {
     RequestMessage message =
@@ -56,8 +56,8 @@ public final class CommandCodec {
   }
 
   /**
-   * Whether the bytes of a request ask to hold something. Looks at the fields' numbers alone: that
-   * costs next to nothing, and bytes that are no request are none that hold.
+   * Whether an encoded request is a hold. Cheap, as it reads only field numbers; false for
+   * malformed bytes.
    */
   public static boolean holds(byte[] bytes) {
     if (bytes.length == 0) {

@@ -34,7 +34,7 @@ final class Deflate {
   }
 
   /**
-   * What the bytes from {@code offset} inflate to, which must be {@code length} bytes.
+   * Inflates the bytes from {@code offset} to exactly {@code length} bytes.
    *
    * @throws UnreadableException when they inflate to more or less, are damaged, or are followed by
    *     others

@@ -137,10 +137,9 @@ final class EventSnapshotWire {
   }
 
   /**
-   * An event again.
+   * Decodes an event.
    *
-   * @param venue the venue of its chart
-   * @throws UnreadableException when its columns do not fit together or the venue
+   * @throws UnreadableException when its columns do not match each other or the venue
    */
   static EventStateSnapshot read(EventPartMessage message, Venue venue) {
     List<StandingAreaSnapshot> areas = new ArrayList<>(message.getAreasCount());

@@ -12,7 +12,7 @@ import org.agrona.collections.LongArrayList;
 
 /** Collects the hold tokens of a snapshot, part by part. */
 final class HoldTokenSnapshotCollector {
-  /** Event, object and people. */
+  /** Event, object and quantity. */
   static final int NUMBERS_A_HOLDING = 3;
 
   private final LongArrayList tokens = new LongArrayList();
@@ -25,11 +25,7 @@ final class HoldTokenSnapshotCollector {
   private final IntArrayList holdings = new IntArrayList();
   private String workspace = "";
 
-  /**
-   * Adds a part.
-   *
-   * @throws UnreadableException when its columns do not fit together
-   */
+  /** Adds a part; throws {@link UnreadableException} if its columns do not match. */
   void add(TokensPartMessage part) {
     int count = part.getTokensCount();
     ProtobufColumnReader.requireSize("deadlines", part.getDeadlinesCount(), count);
@@ -74,7 +70,7 @@ final class HoldTokenSnapshotCollector {
         message.getExtensions(), message.getExtendedMillis(), message.getOrders());
   }
 
-  /** Many tokens have the same workspace: one text is enough for them. */
+  /** Lets consecutive tokens of one workspace share the string. */
   private String shared(String next) {
     if (!workspace.equals(next)) {
       workspace = next;

@@ -16,10 +16,10 @@ final class IdempotencySnapshotCollector {
 
   private final IdempotencyCacheSnapshot requests = new IdempotencyCacheSnapshot();
 
-  /** Each group's name once, however many parts have it. */
+  /** Deduplicates group names across parts. */
   private final Map<String, String> groups = new LinkedHashMap<>();
 
-  /** The requests in parts, of which none is too large or has light requests and others. */
+  /** Splits the entries into parts of bounded size, each all evictable or all pinned. */
   static Iterator<RequestsPartMessage> parts(IdempotencyCacheSnapshot requests) {
     return new Parts(requests);
   }
@@ -77,11 +77,7 @@ final class IdempotencySnapshotCollector {
     return message.build();
   }
 
-  /**
-   * Adds a part.
-   *
-   * @throws UnreadableException when its columns do not fit together
-   */
+  /** Adds a part; throws {@link UnreadableException} if its columns do not match. */
   void add(RequestsPartMessage part) {
     int count = part.getOutcomesCount();
     ProtobufColumnReader.requireSize("request keys", part.getKeysCount(), NUMBERS_A_KEY * count);

@@ -150,7 +150,6 @@ final class OrderWire {
         OrderMetadataWire.read(message.getNote()));
   }
 
-  /** Makes something of an event and an order. */
   private interface OfStep {
     Command of(int event, String order);
   }
@@ -162,7 +161,7 @@ final class OrderWire {
     return made.of(message.getEvent(), message.getOrder());
   }
 
-  /** A step that says nothing but whose it is, and a provider's reference at most. */
+  /** Requires that a step has only an event, an order and optionally a provider's reference. */
   private static OrderStepMessage plain(OrderStepMessage message) {
     known(message);
     boolean more = !message.getPayment().isEmpty() || message.getAmount() != 0;

@@ -25,7 +25,6 @@ public final class OutcomeCodec {
 
   private OutcomeCodec() {}
 
-  /** The bytes of an outcome. */
   public static byte[] encode(Outcome outcome) {
     return ProtobufEnvelope.write(FORMAT, write(outcome));
   }
@@ -117,10 +116,10 @@ public final class OutcomeCodec {
   }
 
   /**
-   * The outcome that {@code length} bytes from {@code offset} hold.
+   * Decodes an outcome.
    *
-   * @throws UnknownFormatException when a newer build wrote them
-   * @throws UnreadableException when they are no outcome
+   * @throws UnknownFormatException when a newer build wrote it
+   * @throws UnreadableException when the bytes are malformed
    */
   public static Outcome decode(byte[] bytes, int offset, int length) {
     return read(

@@ -15,16 +15,12 @@ public final class PackedVenue implements StoredVenue {
   private final VenueSummary summary;
   private volatile WeakReference<@Nullable IndexedVenue> opened = new WeakReference<>(null);
 
-  /** Keeps a venue. Its bytes are this build's, whoever has drawn it: snapshots have them. */
+  /** Re-encodes the venue, so that snapshots contain this build's encoding. */
   public PackedVenue(Venue venue) {
     this(Bytes.copyOf(VenueCodec.encode(venue)), venue);
   }
 
-  /**
-   * Keeps the bytes.
-   *
-   * @param venue what was read from them
-   */
+  /** Wraps the bytes from which the venue was decoded. */
   public PackedVenue(Bytes bytes, Venue venue) {
     this.bytes = bytes;
     this.summary = VenueSummary.of(venue);

@@ -82,7 +82,6 @@ final class PlacementGroupCommandWire {
         CommandReader.bytes(message.getBytes()));
   }
 
-  /** Makes something of a group and an epoch. */
   interface OfMove<T> {
     T of(String group, long epoch);
   }

@@ -37,7 +37,7 @@ public final class PlacementGroupExportDecoder {
   /**
    * A chart that events of the group are pinned to.
    *
-   * @param venueHash the hash of its drawing, as {@link VenueCodec#hash} gives it
+   * @param venueHash see {@link VenueCodec#hash}
    */
   public record ChartReference(String workspace, String chart, int version, long venueHash) {
     public static ChartReference of(ChartView chart) {
@@ -46,7 +46,6 @@ public final class PlacementGroupExportDecoder {
     }
   }
 
-  /** The bytes of a group. */
   public static byte[] write(PlacementGroupContent content) {
     GroupExportMessage.Builder message =
         GroupExportMessage.newBuilder().setGroup(content.group()).setEpoch(content.epoch());
@@ -80,10 +79,10 @@ public final class PlacementGroupExportDecoder {
   }
 
   /**
-   * The group that bytes hold.
+   * Decodes an exported group.
    *
-   * @throws UnknownFormatException when a newer build wrote them
-   * @throws UnreadableException when they are damaged or no group
+   * @throws UnknownFormatException when a newer build wrote it
+   * @throws UnreadableException when the bytes are corrupt or malformed
    */
   public static PlacementGroupExportDecoder read(byte[] bytes) {
     if (bytes.length <= CHECK_BYTES) {
@@ -121,10 +120,10 @@ public final class PlacementGroupExportDecoder {
   }
 
   /**
-   * Everything in the group.
+   * Decodes the group's content.
    *
    * @param charts those of {@link #charts}
-   * @throws UnreadableException when it does not fit together
+   * @throws UnreadableException when it is inconsistent
    */
   public PlacementGroupContent content(List<ChartView> charts) {
     Map<VersionedChart, Venue> venues = new LinkedHashMap<>();

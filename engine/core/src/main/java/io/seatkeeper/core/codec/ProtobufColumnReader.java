@@ -7,7 +7,6 @@ import java.util.List;
 final class ProtobufColumnReader {
   private ProtobufColumnReader() {}
 
-  /** Copies a message's numbers, which are kept unboxed. */
   static int[] ints(List<Integer> column) {
     int[] numbers = new int[column.size()];
     for (int at = 0; at < numbers.length; at++) {
@@ -16,7 +15,6 @@ final class ProtobufColumnReader {
     return numbers;
   }
 
-  /** Copies a message's numbers, which are kept unboxed. */
   static long[] longs(List<Long> column) {
     long[] numbers = new long[column.size()];
     for (int at = 0; at < numbers.length; at++) {
@@ -26,7 +24,7 @@ final class ProtobufColumnReader {
   }
 
   /**
-   * Checks a column against those beside it.
+   * Checks the length of a column.
    *
    * @throws UnreadableException when it is longer or shorter
    */

@@ -15,7 +15,6 @@ import java.util.Objects;
 final class ProtobufEnvelope {
   private ProtobufEnvelope() {}
 
-  /** The format byte and the message. */
   static byte[] write(int format, Message message) {
     byte[] bytes = new byte[1 + message.getSerializedSize()];
     bytes[0] = (byte) format;
@@ -52,10 +51,7 @@ final class ProtobufEnvelope {
     }
   }
 
-  /**
-   * The message itself, once it is sure that nothing in it is unknown (its parts are asked
-   * separately).
-   */
+  /** Returns the message if it has no unknown fields. Nested messages are not checked. */
   static <M extends Message> M known(M message) {
     if (!message.getUnknownFields().isEmpty()) {
       throw new UnknownFormatException(
@@ -65,7 +61,7 @@ final class ProtobufEnvelope {
     return message;
   }
 
-  /** The part itself when it is there. */
+  /** Returns the message if it is present and has no unknown fields. */
   static <M extends Message> M required(boolean present, M message) {
     if (!present) {
       throw new UnreadableException(message.getDescriptorForType().getName() + " is missing");
@@ -74,7 +70,7 @@ final class ProtobufEnvelope {
   }
 
   /**
-   * The text itself, once it is sure that UTF-8 can carry it.
+   * Returns the text if it can be encoded as UTF-8.
    *
    * @throws IllegalArgumentException when it has half a surrogate pair
    */

@@ -89,7 +89,6 @@ final class SaleWire {
     }
   }
 
-  /** Makes something of an event and a state. */
   interface OfSale<T> {
     T of(int event, SaleState state);
   }

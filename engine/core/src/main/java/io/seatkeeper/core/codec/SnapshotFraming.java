@@ -29,7 +29,7 @@ public final class SnapshotFraming {
     return (int) check.getValue();
   }
 
-  /** Cuts what is written into frames; closing it passes the last one on. */
+  /** Splits its output into frames; closing it emits the last one. */
   static final class Output extends OutputStream {
     private final FrameSink sink;
     private final byte[] content = new byte[LARGEST_BYTES - HEAD_BYTES - CHECK_BYTES];
@@ -111,7 +111,6 @@ public final class SnapshotFraming {
       return fits;
     }
 
-    /** Whether every byte of the current frame has been read. */
     boolean isAtFrameEnd() {
       return position == end;
     }

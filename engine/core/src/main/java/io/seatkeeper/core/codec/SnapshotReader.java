@@ -43,7 +43,7 @@ public final class SnapshotReader {
   private final List<StoredDocument> papers = new ArrayList<>();
   private final Map<VersionedChart, StoredChart> charts = new LinkedHashMap<>();
 
-  /** Those that events are pinned to: they are there until the events have them. */
+  /** The charts that events use, kept reachable until the events are restored. */
   private final Map<VersionedChart, ChartVersion> opened = new LinkedHashMap<>();
 
   private final List<ChartUploadSnapshot> uploads = new ArrayList<>();
@@ -58,16 +58,16 @@ public final class SnapshotReader {
   private @Nullable SnapshotHeadMessage head;
   private long parts;
 
-  /** Reads what was written with no behaviour version above one. */
+  /** Rejects snapshots with a behaviour version above {@code newestBehaviour}. */
   public SnapshotReader(FrameSource source, int newestBehaviour) {
     this.in = new SnapshotFraming.Input(source);
     this.newestBehaviour = newestBehaviour;
   }
 
   /**
-   * The state.
+   * Reads the whole state.
    *
-   * @throws UnreadableException when the parts are not what was written
+   * @throws UnreadableException when parts are missing or corrupt
    */
   public ShardStateSnapshot read() throws IOException {
     while (true) {

@@ -35,10 +35,10 @@ import java.util.Map;
 
 /** Writes a state as a snapshot's parts. */
 final class SnapshotWriter {
-  /** How many tokens or requests one part has at most, so that no part grows without bound. */
+  /** The maximum number of entries per part, which bounds its size. */
   static final int PART_ENTRIES = 10_000;
 
-  /** The range of event numbers of a shard that was given none, which no snapshot mentions. */
+  /** The default range of event numbers, which snapshots omit. */
   static final int FIRST_EVENT = 1;
 
   static final int LAST_EVENT = Integer.MAX_VALUE - 1;

@@ -11,7 +11,7 @@ import io.seatkeeper.core.codec.wire.VenueMessage;
  * then the deflated message.
  */
 public final class VenueCodec {
-  /** The longest venue, in bytes before it is deflated, that is written or read. */
+  /** The maximum size of a venue before compression, for writing and reading. */
   public static final int LONGEST_BYTES = 64 << 20;
 
   private static final int FORMAT = 1;
@@ -20,7 +20,7 @@ public final class VenueCodec {
   private VenueCodec() {}
 
   /**
-   * The bytes of a venue.
+   * Encodes a venue.
    *
    * @throws IllegalArgumentException when a text has half a surrogate pair, which UTF-8 cannot
    *     carry, or the venue is longer than {@link #LONGEST_BYTES}
@@ -40,11 +40,10 @@ public final class VenueCodec {
   }
 
   /**
-   * The venue that {@code bytes} hold.
+   * Decodes a venue.
    *
-   * @throws UnknownFormatException when a newer build wrote them
-   * @throws UnreadableException when they are no venue, one that cannot be, or one longer than
-   *     {@link #LONGEST_BYTES}
+   * @throws UnknownFormatException when a newer build wrote it
+   * @throws UnreadableException when it is malformed, invalid or over {@link #LONGEST_BYTES}
    */
   public static Venue decode(byte[] bytes) {
     if (bytes.length < HEADER_BYTES) {

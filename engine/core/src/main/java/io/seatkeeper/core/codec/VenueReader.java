@@ -28,10 +28,10 @@ final class VenueReader {
   private VenueReader() {}
 
   /**
-   * The venue.
+   * Decodes a venue.
    *
    * @throws UnreadableException when columns do not fit together
-   * @throws IllegalArgumentException when {@link VenueBuilder} refuses an object
+   * @throws IllegalArgumentException when {@link VenueBuilder} rejects an object
    */
   static Venue read(VenueMessage message) {
     known(message);
@@ -129,7 +129,7 @@ final class VenueReader {
     return labels(message.getDisplayedSharedList(), message.getDisplayedRestList());
   }
 
-  /** Which objects have a mark, from how many without it lie between them. */
+  /** Decodes one flag per object from the gaps between flagged objects. */
   private static boolean[] marked(List<Integer> gaps, int count, String what) {
     boolean[] marked = new boolean[count];
     int next = 0;
@@ -143,7 +143,7 @@ final class VenueReader {
     return marked;
   }
 
-  /** Labels from how much each has of the one before it, and what follows. */
+  /** Decodes prefix-compressed labels. */
   private static String[] labels(List<Integer> shared, List<String> rest) {
     String[] labels = new String[rest.size()];
     String label = "";
@@ -180,7 +180,6 @@ final class VenueReader {
     }
   }
 
-  /** The objects of a venue that has the indexes of an earlier version. */
   private static void addRenewed(
       VenueMessage message, List<VenueObject> objects, VenueBuilder venue) {
     for (VenueObject object : objects) {
@@ -217,7 +216,7 @@ final class VenueReader {
         index, corners(object.x(), object.y(), message.getXList(), message.getYList()));
   }
 
-  /** A polygon from the differences between its corners, the first one's to a point. */
+  /** Decodes delta-encoded corners; the first is relative to the given point. */
   private static List<Outline.Point> corners(
       int fromX, int fromY, List<Integer> across, List<Integer> down) {
     requireColumn("an outline's y", down.size(), across.size());

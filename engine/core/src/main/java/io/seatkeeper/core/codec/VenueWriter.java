@@ -118,7 +118,7 @@ final class VenueWriter {
     }
   }
 
-  /** How many objects without a mark lie before each that has it. */
+  /** Returns the number of unflagged objects before each flagged one. */
   private static IntArrayList gaps(Venue venue, Predicate<VenueObject> mark) {
     IntArrayList gaps = new IntArrayList();
     int next = 0;
@@ -131,7 +131,7 @@ final class VenueWriter {
     return gaps;
   }
 
-  /** How many characters two labels begin with in common, not ending within a surrogate pair. */
+  /** The length of the common prefix, which never splits a surrogate pair. */
   private static int sharedLength(String before, String label) {
     int limit = Math.min(before.length(), label.length());
     int shared = 0;

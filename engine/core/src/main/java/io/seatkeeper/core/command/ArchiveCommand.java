@@ -7,25 +7,21 @@ import java.util.List;
  * {@code group/<group>} or {@code documents/<workspace>/<subject>}.
  */
 public sealed interface ArchiveCommand extends Command {
-  /** The archive's name. */
   String archive();
 
   /** The share of the archive's content in the state hash. */
   long contentHash();
 
-  /** The name of a placement group's archive. */
   static String nameOfGroup(String group) {
     return "group/" + group;
   }
 
-  /** The name of the archive of a subject's documents. */
   static String nameOfDocuments(String workspace, String subject) {
     return "documents/" + workspace + "/" + subject;
   }
 
   /** Drops some data from memory, unless it is in use or has another hash. */
   sealed interface Drop extends ArchiveCommand {
-    /** The same command for content with another hash. */
     Drop withContentHash(long hash);
   }
 
@@ -43,14 +39,14 @@ public sealed interface ArchiveCommand extends Command {
   }
 
   /**
-   * Archives the documents of one subject in some folders.
+   * Archives the documents of one subject under some prefixes.
    *
    * @param subject see {@link #subjectOf}
-   * @param folders such as {@code scan/}
+   * @param folders the prefixes, such as {@code scan/}
    */
   record ArchiveDocuments(String workspace, String subject, List<String> folders, long contentHash)
       implements Drop {
-    /** Separates a subject from the name of one of its several documents in a folder. */
+    /** Separates a subject from the name of one of its documents under the same prefix. */
     public static final String PART = ".P";
 
     public ArchiveDocuments {
@@ -64,7 +60,7 @@ public sealed interface ArchiveCommand extends Command {
       return document.substring(start, end < 0 ? document.length() : end);
     }
 
-    /** A document's folder, with its slash. */
+    /** A document's prefix, including the slash. */
     public static String folderOf(String document) {
       return document.substring(0, document.indexOf('/') + 1);
     }
@@ -81,11 +77,11 @@ public sealed interface ArchiveCommand extends Command {
   }
 
   /**
-   * Brings a chunk of an archive's file. The last one returns its content to memory, whatever the
+   * Uploads a chunk of an archive's file. The last one loads its content into memory, regardless of
    * limits.
    *
    * @param upload ties the chunks together
-   * @param chunk 0 to {@code chunks - 1}, sent in order; one that came already may come again
+   * @param chunk 0 to {@code chunks - 1}, sent in order; duplicates are allowed
    */
   record UnarchiveChunk(
       String archive, long contentHash, long upload, int chunk, int chunks, Bytes bytes)

@@ -5,7 +5,6 @@ import java.util.HexFormat;
 
 /** An immutable byte sequence with value equality. */
 public final class Bytes {
-  /** No bytes. */
   public static final Bytes EMPTY = new Bytes(new byte[0]);
 
   private final byte[] bytes;
@@ -14,17 +13,14 @@ public final class Bytes {
     this.bytes = bytes;
   }
 
-  /** A copy of {@code bytes}. */
   public static Bytes copyOf(byte[] bytes) {
     return new Bytes(bytes.clone());
   }
 
-  /** The number of bytes. */
   public int length() {
     return bytes.length;
   }
 
-  /** A fresh copy of the content. */
   public byte[] toArray() {
     return bytes.clone();
   }

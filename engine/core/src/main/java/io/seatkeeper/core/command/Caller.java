@@ -2,10 +2,10 @@ package io.seatkeeper.core.command;
 
 /** The party on whose behalf seats or standing places are taken. */
 public sealed interface Caller {
-  /** The organiser, whom nothing but a stop of the sale stops. */
+  /** The organiser, who may sell in every sale state unless the sale is stopped. */
   Organiser ORGANISER = new Organiser();
 
-  /** Whoever holds the secret key: box office, shop. */
+  /** A holder of a secret key, such as a box office or a shop. */
   record Organiser() implements Caller {}
 
   /**

@@ -7,15 +7,14 @@ import java.util.List;
  *
  * @param everyChannel whether channels are ignored (box office, secret key)
  * @param channels the channel keys, in the order in which an area's allotments are used up
- * @param caller on whose behalf
  * @param channelsOnly whether objects without a channel are excluded, unless channels are ignored
  */
 public record ChannelAccess(
     boolean everyChannel, List<String> channels, Caller caller, boolean channelsOnly) {
-  /** The organiser's, for objects that belong to no channel. */
+  /** The organiser's access to objects without a channel. */
   public static final ChannelAccess GENERAL = new ChannelAccess(false, List.of());
 
-  /** The organiser's, for everything, whatever its channel. */
+  /** The organiser's access to all objects. */
   public static final ChannelAccess EVERY = new ChannelAccess(true, List.of());
 
   public ChannelAccess {
@@ -27,13 +26,13 @@ public record ChannelAccess(
     this(everyChannel, channels, caller, false);
   }
 
-  /** The organiser's. */
+  /** Access for the organiser. */
   public ChannelAccess(boolean everyChannel, List<String> channels) {
     this(everyChannel, channels, Caller.ORGANISER);
   }
 
   /**
-   * A buyer's.
+   * Access for a buyer.
    *
    * @param codeHash SHA-256 of a presale code, hexadecimal; empty for none
    */

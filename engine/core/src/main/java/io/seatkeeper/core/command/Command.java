@@ -16,13 +16,13 @@ public sealed interface Command
         RoomCommand,
         WaitingListCommand {
 
-  /** Commands that set up a tenant and its drawings. */
+  /** Commands for workspaces and their keys, documents and charts. */
   sealed interface CatalogueCommand extends Command {}
 
   /** Commands about one whole event. */
   sealed interface EventCommand extends Command {}
 
-  /** Commands that take or give back objects. */
+  /** Commands that hold, book or release objects. */
   sealed interface SaleCommand extends Command {}
 
   /** Commands the node itself writes. */
@@ -33,24 +33,21 @@ public sealed interface Command
 
   /** Commands that take one placement group out of a shard, or into it. */
   sealed interface GroupCommand extends Command {
-    /** The placement group: what stands before the dot of its events' keys, or the whole key. */
+    /** The placement group: the part of its events' keys before the dot, or the whole key. */
     String group();
 
     /** The epoch of the move, as {@link BeginMove} gave it. */
     long epoch();
   }
 
-  /**
-   * Whether simulated fans and test payments are welcome in a workspace. The order is written to
-   * logs.
-   */
+  /** Only test mode allows simulated buyers and test payments. The ordinals are written to logs. */
   enum Mode {
     TEST,
     LIVE
   }
 
   /**
-   * Founds a tenant.
+   * Creates a workspace.
    *
    * @param workspace its name, {@code [a-z0-9][a-z0-9-]{0,31}}
    * @param secretKeyHash SHA-256 of the secret key, hexadecimal
@@ -61,62 +58,61 @@ public sealed interface Command
       String workspace, Mode mode, String secretKeyHash, String publicKeyHash, Bytes tokenSecret)
       implements CatalogueCommand {}
 
-  /** Commands about the keys with which a workspace is used. */
+  /** Commands for a workspace's API keys. */
   sealed interface KeyCommand extends CatalogueCommand {
     String workspace();
 
-    /** The key's name, {@code [a-z0-9][a-z0-9-]{0,31}}, one of a kind in its workspace. */
+    /** The key's name, {@code [a-z0-9][a-z0-9-]{0,31}}, unique in its workspace. */
     String name();
   }
 
   /**
-   * Lets a further key in.
+   * Adds an API key.
    *
-   * @param secret whether it is for an organiser's people and programs, and not for browsers
+   * @param secret whether it is for the organiser's staff and servers rather than browsers
    * @param keyHash SHA-256 of the key, hexadecimal
-   * @param role what a secret key may do; a public one is no owner's and has the first role
+   * @param role applies to secret keys; a public key must have {@link KeyRole#OWNER}, which grants
+   *     it nothing
    */
   record AddKey(String workspace, String name, boolean secret, String keyHash, KeyRole role)
       implements KeyCommand {
-    /** Lets a key in that may do all that its kind may. */
+    /** Adds a key with the default role. */
     public AddKey(String workspace, String name, boolean secret, String keyHash) {
       this(workspace, name, secret, keyHash, KeyRole.OWNER);
     }
   }
 
-  /** Ends a key. */
   record RevokeKey(String workspace, String name) implements KeyCommand {}
 
-  /** Commands about what an organiser writes and the engine only keeps. */
+  /** Commands for documents, which the engine stores but does not interpret. */
   sealed interface PaperCommand extends CatalogueCommand {
-    /** Stands for whatever revision is there. */
+    /** Skips the revision check. */
     long ANY_REVISION = -1;
 
     String workspace();
 
-    /** What sort of paper it is, and its name among them: {@code drawing/theatre}. */
+    /** The document's prefix and name, such as {@code drawing/theatre}. */
     String name();
 
-    /** The revision that must be there; 0 for none. */
+    /** The expected revision; 0 if the document must not exist. */
     long revision();
   }
 
-  /** Stores a paper in place of the one with its name. */
+  /** Creates or replaces a document. */
   record StorePaper(String workspace, String name, long revision, Bytes bytes)
       implements PaperCommand {}
 
-  /** Forgets a paper. */
   record RemovePaper(String workspace, String name, long revision) implements PaperCommand {}
 
-  /** Renames a paper, replacing the one with the new name. It gets a new revision. */
+  /** Renames a document, replacing any with the new name. It gets a new revision. */
   record RenamePaper(String workspace, String name, long revision, String newName)
       implements PaperCommand {}
 
   /**
-   * Brings a piece of an encoded venue; the last missing piece makes the chart's next version.
+   * Uploads a chunk of an encoded venue; the last one creates the chart's next version.
    *
    * @param chart its key, {@code [A-Za-z0-9][A-Za-z0-9_-]{0,63}}
-   * @param upload a random number that ties the pieces together
+   * @param upload a random number that identifies the upload
    * @param chunk 0 to {@code chunks - 1}, sent in order
    */
   record StoreChartChunk(
@@ -124,12 +120,12 @@ public sealed interface Command
       implements CatalogueCommand {}
 
   /**
-   * Brings a piece of a chart that another shard has; the last missing piece makes exactly this
-   * version, whatever versions are there already.
+   * Uploads a chunk of another shard's chart; the last one creates exactly this version, regardless
+   * of existing versions.
    *
    * @param version 1 or more
-   * @param upload a random number that ties the pieces together
-   * @param chunk 0 to {@code chunks - 1}, sent in order; one that came already may come again
+   * @param upload a random number that identifies the upload
+   * @param chunk 0 to {@code chunks - 1}, sent in order; duplicates are allowed
    */
   record CopyChartChunk(
       String workspace, String chart, int version, long upload, int chunk, int chunks, Bytes bytes)
@@ -140,7 +136,7 @@ public sealed interface Command
       implements CatalogueCommand {}
 
   /**
-   * Creates a show, which is on sale at once unless it is a draft.
+   * Creates an event, which is on sale at once unless it is a draft.
    *
    * @param key the event's key, unique on the node: {@code name} or {@code group.name}, each {@code
    *     [a-z0-9][a-z0-9_-]{0,63}}; the placement group is what stands before the dot, or the whole
@@ -157,7 +153,7 @@ public sealed interface Command
       EventSettings settings,
       boolean draft)
       implements EventCommand {
-    /** A show that is on sale at once. */
+    /** An event that is on sale at once. */
     public CreateEvent(
         String workspace,
         String key,
@@ -173,43 +169,43 @@ public sealed interface Command
   record UpdateEvent(int event, @Nullable String name, SettingsChange settings)
       implements EventCommand {}
 
-  /** Replaces what an event's tickets cost; orders that are open already keep their prices. */
+  /** Replaces an event's prices; open orders keep theirs. */
   record SetPrices(int event, Prices prices) implements EventCommand {}
 
-  /** Announces when an event goes on sale, in place of what was announced before. */
+  /** Replaces an event's sale schedule. */
   record ScheduleSale(int event, SaleSchedule schedule) implements EventCommand {}
 
-  /** Opens, pauses, resumes or closes an event's sale, or takes its announcement back. */
+  /** Opens, pauses, resumes or closes an event's sale, or returns it to draft. */
   record SetSaleState(int event, SaleState state) implements EventCommand {}
 
   /**
-   * Stops the organiser, too, until a state is set: buyers meet a pause where they could buy, or
-   * were waiting to.
+   * Stops all sales, including the organiser's, until a state is set. A running or scheduled sale
+   * becomes paused.
    */
   record StopSale(int event) implements EventCommand {}
 
   /**
-   * Deletes an event: it can be brought back for some time, and is forgotten then.
+   * Deletes an event. It can be restored until it is purged.
    *
-   * @param over whether the organiser says that it is over: then also with paid orders in it
+   * @param over whether the organiser declares it finished, which allows paid orders in it
    */
   record DeleteEvent(int event, boolean over) implements EventCommand {
-    /** Deletes an event in which nothing is paid for. */
+    /** Deletes an event without paid orders. */
     public DeleteEvent(int event) {
       this(event, false);
     }
   }
 
-  /** Brings a deleted event back with everything in it; its sale is paused. */
+  /** Restores a deleted event with all its data; its sale is paused. */
   record BringEventBack(int event) implements EventCommand {}
 
-  /** Forgets a deleted event with its orders before its time. */
+  /** Purges a deleted event and its orders ahead of schedule. */
   record ForgetEvent(int event) implements EventCommand {}
 
   /**
-   * Takes an event over to another version of its chart, while it sells.
+   * Switches an event to another version of its chart, even while it is on sale.
    *
-   * @param chartVersion one in which every index means the same place as in the event's
+   * @param chartVersion a version that preserves the event's object indexes
    */
   record ChangeChart(int event, int chartVersion) implements EventCommand {}
 
@@ -232,7 +228,7 @@ public sealed interface Command
   }
 
   /**
-   * Reserves the best places there are, decided when it is applied.
+   * Holds the best available places, chosen when the command is applied.
    *
    * @param count people, 1 to 50
    * @param categories category keys in order of preference; empty for any, treated as one
@@ -264,8 +260,7 @@ public sealed interface Command
   /**
    * Sells objects to an order.
    *
-   * @param token the token that holds them; 0 to take free ones (an object held by somebody else is
-   *     refused)
+   * @param token the token that holds them; 0 to book free ones, which rejects held objects
    * @param order the order's reference, 1 to 64 characters; booking the same selections under it
    *     again succeeds and changes nothing, for ever
    * @param buyer the pseudonym counted against purchase limits when no token is named; empty for
@@ -306,17 +301,17 @@ public sealed interface Command
   record ExtendToken(long token, long deadlineLogMillis) implements SaleCommand {}
 
   /**
-   * Gives a token its lease's deadline, earlier or later, and registers the token if the shard does
-   * not know it. A later deadline for a token that holds something counts as an extension.
+   * Sets a token's deadline to its lease's, earlier or later, and registers an unknown token. A
+   * later deadline for a token that holds something counts as an extension.
    */
   record SetTokenDeadline(TokenLease lease) implements SaleCommand {}
 
   /**
-   * Sets seats, tables and booths to {@code free} or a custom status, whoever has them.
+   * Sets seats, tables and booths to {@code free} or a custom status, regardless of their owner.
    *
    * @param status {@code free} or {@code [A-Za-z0-9_-]{1,32}} other than held and booked
-   * @param allowedPrevious when not empty: refuse objects in any other status
-   * @param rejectedPrevious refuse objects in one of these
+   * @param allowedPrevious if not empty, objects in any other status are rejected
+   * @param rejectedPrevious objects in these statuses are rejected
    */
   record ChangeObjectStatus(
       List<Selection> selections,
@@ -332,9 +327,9 @@ public sealed interface Command
   }
 
   /**
-   * Books, frees and marks objects of one placement group, whoever has them: step by step, and all
-   * steps or none. A step finds a seat as the steps before it left it; in an area it cannot count
-   * on places that they free or book.
+   * Atomically books, releases and sets the status of objects in one placement group, regardless of
+   * their owner. A step sees a seat as the earlier steps left it; in an area it cannot use places
+   * that they release or book.
    */
   record ChangePlaces(List<ObjectStatusStep> steps) implements SaleCommand {
     public ChangePlaces {
@@ -367,7 +362,7 @@ public sealed interface Command
   /** The target quantity of a booking that has no order. */
   record RestoredBooking(int event, int object, String reference, int quantity) {}
 
-  /** Lets time pass: deadlines are met even when nobody asks for anything. */
+  /** Advances time, so that deadlines pass on an idle shard. */
   record Tick() implements ShardCommand {}
 
   /**
@@ -382,10 +377,10 @@ public sealed interface Command
   record SwitchBehaviour(int version) implements ShardCommand {}
 
   /**
-   * Sets the request log's bounds.
+   * Sets the limits of the idempotency cache.
    *
-   * @param requestCapacity outcomes remembered at most
-   * @param requestWindowMillis log time for which an outcome is remembered
+   * @param requestCapacity the maximum number of cached outcomes
+   * @param requestWindowMillis their retention, in log time
    */
   record ConfigureShard(int requestCapacity, long requestWindowMillis) implements ShardCommand {}
 
@@ -406,7 +401,7 @@ public sealed interface Command
   record StartReceiptSeries(int series) implements ShardCommand {}
 
   /**
-   * Says on which shard a placement group is; the first one to say so wins.
+   * Assigns a placement group to a shard; the first assignment wins.
    *
    * @param shard its name, {@code [a-z0-9][a-z0-9-]{0,31}}
    */
@@ -418,29 +413,28 @@ public sealed interface Command
   /** States that a placement group is active where it was to move, and nowhere else. */
   record FinishMove(String group, long epoch) implements PlacementCommand {}
 
-  /** Gives a move up: the placement group stays where it is, and the epoch is used up. */
+  /** Abandons a move: the placement group stays on its shard, and the epoch is used up. */
   record AbandonMove(String group, long epoch) implements PlacementCommand {}
 
   /**
-   * Stops everything in a placement group until it has left or stays: its events refuse every
-   * command, and time stands still for what is held in them.
+   * Freezes a placement group until its move ends: its events reject every command, and the
+   * deadlines of its holds are suspended.
    */
   record FreezeGroup(String group, long epoch, String toShard) implements GroupCommand {}
 
   /**
-   * Takes a freeze back: what was held is held again, for as long as was left then. A freeze or an
-   * activation with this epoch that comes later is refused, also where the group is not. From
-   * behaviour version 15 on, a group that is frozen for an earlier move stays frozen.
+   * Undoes a freeze; holds resume with their remaining time. A later freeze or activation with this
+   * epoch is rejected, even on a shard without the group. From behaviour version 15 on, a group
+   * that is frozen for an earlier move stays frozen.
    */
   record UnfreezeGroup(String group, long epoch) implements GroupCommand {}
 
   /**
-   * Brings a piece of an exported placement group; the last one makes the group active here, all of
-   * it at once.
+   * Uploads a chunk of an exported placement group; the last one activates it atomically.
    *
    * @param fromShard the shard that exported it
-   * @param upload a random number that ties the pieces together
-   * @param chunk 0 to {@code chunks - 1}, sent in order; one that came already may come again
+   * @param upload a random number that identifies the upload
+   * @param chunk 0 to {@code chunks - 1}, sent in order; duplicates are allowed
    */
   record ActivateGroupChunk(
       String group, long epoch, String fromShard, long upload, int chunk, int chunks, Bytes bytes)

@@ -3,14 +3,14 @@ package io.seatkeeper.core.command;
 /**
  * The rules of one event.
  *
- * @param purchaseLimit people one buyer may have held and booked together; 0 for no limit
- * @param objectsPerToken people one hold token may hold at once; at least 1
- * @param maxHoldMillis the longest lease the event accepts from a token, the longest an order may
- *     be open; at least 1000
- * @param maxExtensions how often a token that holds something here may be extended; 0 for never
- * @param maxExtendedMillis by how much in all, whatever becomes of its holds; 0 or more
- * @param refusesLoneSeats whether buyers may not leave a single free seat between taken ones where
- *     they have a choice as good
+ * @param purchaseLimit the maximum quantity per buyer, held plus booked; 0 for no limit
+ * @param objectsPerToken the maximum quantity per hold token; at least 1
+ * @param maxHoldMillis the maximum lease of a token and lifetime of an open order; at least 1000
+ * @param maxExtensions per token that holds something here; 0 for none
+ * @param maxExtendedMillis the maximum total extension of a token, even if its holds change; 0 or
+ *     more
+ * @param refusesLoneSeats whether a buyer's selection is rejected if it leaves an avoidable
+ *     single-seat gap
  */
 public record EventSettings(
     int purchaseLimit,
@@ -23,17 +23,17 @@ public record EventSettings(
   private static final long EXTENDED_MILLIS = 60L * 60 * 1000;
 
   /**
-   * No purchase limit, 100 people a token, leases up to 24 hours, ten extensions (as many as
-   * accessible pages must offer) of an hour in all.
+   * No purchase limit, 100 places per token, leases up to 24 hours, and ten extensions (as
+   * accessible pages must offer) of an hour in total.
    */
   public static final EventSettings DEFAULT = new EventSettings(0, 100, 24L * 60 * 60 * 1000);
 
-  /** Rules that limit extensions as {@link #DEFAULT} does. */
+  /** Uses the extension limits of {@link #DEFAULT}. */
   public EventSettings(int purchaseLimit, int objectsPerToken, long maxHoldMillis) {
     this(purchaseLimit, objectsPerToken, maxHoldMillis, EXTENSIONS, EXTENDED_MILLIS);
   }
 
-  /** Rules by which buyers may leave single seats. */
+  /** Allows single-seat gaps. */
   public EventSettings(
       int purchaseLimit,
       int objectsPerToken,

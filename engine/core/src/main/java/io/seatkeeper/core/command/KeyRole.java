@@ -2,12 +2,12 @@ package io.seatkeeper.core.command;
 
 /** The role of a secret key. The engine stores it; the API enforces it. */
 public enum KeyRole {
-  /** Everything. */
+  /** Full access. */
   OWNER,
-  /** Selling, orders and money, for those who stand at a counter. */
+  /** Sales, orders and payments. */
   BOX_OFFICE,
-  /** Letting people in. */
+  /** Check-in. */
   DOOR,
-  /** Looking, and changing nothing. */
+  /** Read-only access. */
   READER
 }

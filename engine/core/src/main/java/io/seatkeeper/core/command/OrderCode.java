@@ -6,14 +6,13 @@ import java.util.List;
  * A promo code that discounts an order's tickets, by a percentage each or by an amount.
  *
  * @param code its name in the event, 1 to 64 characters; empty for {@link #NONE}
- * @param mostOrders how many orders may use it at a time; 0 for any number
+ * @param mostOrders the maximum number of orders that use it at a time; 0 for no limit
  * @param percent off a ticket's price, 0 to 100
  * @param amount off each ticket, in minor units; 0 when it takes percent
  * @param ticketTypes the keys of those that it is for; empty for all
  */
 public record OrderCode(
     String code, int mostOrders, int percent, long amount, List<String> ticketTypes) {
-  /** No code. */
   public static final OrderCode NONE = new OrderCode("", 0, 0, 0, List.of());
 
   /**
@@ -30,7 +29,7 @@ public record OrderCode(
     return equals(NONE);
   }
 
-  /** What a ticket of a type costs with it, in minor units: never more than the exact amount. */
+  /** Returns the discounted price in minor units, rounded down. */
   public long reduced(long price, String ticketType) {
     if (!ticketTypes.isEmpty() && !ticketTypes.contains(ticketType)) {
       return price;

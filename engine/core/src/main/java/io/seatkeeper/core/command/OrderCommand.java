@@ -4,25 +4,24 @@ import java.util.List;
 
 /** Idempotent commands about one order. {@code docs/adr/0014} describes the order states. */
 public sealed interface OrderCommand extends Command {
-  /** The number of an event that the order has something of: it says where the order is. */
+  /** The number of any of the order's events, which locates the order. */
   int event();
 
   /** The order's reference, 1 to 64 characters, unique in the event's placement group. */
   String order();
 
   /**
-   * Freezes what a token's places cost, and keeps them for it until they are paid.
+   * Freezes the prices of a token's places, and reserves them until they are paid.
    *
    * @param token the hold token that holds them; it may have one open order, or those of one basket
-   * @param items what is ordered of what the token holds; empty for all it holds in the event's
-   *     placement group, as tickets of the first type
+   * @param items a subset of the token's holds; empty for all its holds in the event's placement
+   *     group, as tickets of the first type
    * @param payByLogMillis when the order ends if it is not confirmed, in log time
-   * @param idempotencyId under which the payment provider is asked, at most 128 characters; no
+   * @param idempotencyId the idempotency key for the payment provider, at most 128 characters; no
    *     personal data
-   * @param caller a buyer is refused when the event is not on sale
-   * @param code of {@code event}, whose tickets it makes cheaper
-   * @param withoutFees whether it has no booking fees, whatever its events' prices say
-   * @param note what the shop says of it
+   * @param caller a buyer is rejected when the event is not on sale
+   * @param code a promo code for the tickets of {@code event}
+   * @param withoutFees whether booking fees are waived
    */
   record OpenOrder(
       int event,
@@ -40,7 +39,6 @@ public sealed interface OrderCommand extends Command {
       items = List.copyOf(items);
     }
 
-    /** Opens it with its fees, and without a note. */
     public OpenOrder(
         int event,
         String order,
@@ -63,7 +61,6 @@ public sealed interface OrderCommand extends Command {
           ShopNote.NONE);
     }
 
-    /** Opens it without a code. */
     public OpenOrder(
         int event,
         String order,
@@ -77,9 +74,9 @@ public sealed interface OrderCommand extends Command {
   }
 
   /**
-   * Gives an open order more time, once: a buyer confirms the payment at the bank.
+   * Extends an open order once, while its buyer authenticates the payment with the bank.
    *
-   * @param payByLogMillis when the order ends then, in log time: later than before
+   * @param payByLogMillis the new, later deadline, in log time
    */
   record ProlongOrder(int event, String order, long payByLogMillis) implements OrderCommand {}
 
@@ -122,46 +119,44 @@ public sealed interface OrderCommand extends Command {
   /** Ends an open order whose payment was declined; its places stay with the token. */
   record FailOrder(int event, String order) implements OrderCommand {}
 
-  /** Takes an order back: its places become free, and money that was taken is to be returned. */
+  /** Cancels an order: its places are released, and a captured payment is due for refund. */
   record CancelOrder(int event, String order) implements OrderCommand {}
 
-  /** Ends a confirmed order whose authorised payment was given up: its places become free. */
+  /** Ends a confirmed order whose authorisation was voided, and releases its places. */
   record VoidOrder(int event, String order) implements OrderCommand {}
 
   /**
-   * States that the provider has taken the money. For an order that has ended by then, it is to be
-   * returned.
+   * Records a captured payment. If the order has ended, a refund is due.
    *
    * @param payment the provider's reference of the payment, 1 to 128 characters
-   * @param evenSecond whether it counts even when the order has another payment
-   * @param taken what was taken, in minor units. It counts for what a changed order costs, and what
-   *     is too much is to be returned. 0 for the order's own price: of another payment, all of that
-   *     is to be returned, and the order stays as it is
+   * @param evenSecond whether to record it even if the order has another payment
+   * @param taken the captured amount, in minor units. It counts towards a corrected order's total,
+   *     and any surplus is due for refund. 0 means the order's own price: a duplicate payment is
+   *     then due for refund in full, and the order is unchanged
    */
   record RecordPayment(int event, String order, String payment, boolean evenSecond, long taken)
       implements OrderCommand {
-    /** States it of the order's own price. */
+    /** A payment of the order's own price. */
     public RecordPayment(int event, String order, String payment, boolean evenSecond) {
       this(event, order, payment, evenSecond, 0);
     }
 
-    /** States it of the order's own payment. */
+    /** The order's own payment. */
     public RecordPayment(int event, String order, String payment) {
       this(event, order, payment, false);
     }
   }
 
   /**
-   * Changes a part of a paid order: it gives places back, gets others, or costs less. What was paid
-   * too much is to be returned then; what is missing is to be paid, while the order has its places.
-   * From behaviour version 16 on, a confirmed order can change its places before it is paid.
+   * Corrects a paid order: returns places, adds places or lowers the total. A surplus is then due
+   * for refund; a shortfall is owed, while the order keeps its places. From behaviour version 16
+   * on, a confirmed order can change its places before it is paid.
    *
-   * @param corrections how often the order was corrected before: whoever has not seen the last one
-   *     is refused
-   * @param returned places that it gives back; without a ticket type, those of any
-   * @param taken places that it gets, which must be free or among those that it gives back
-   * @param kept how much of the price of the places given back is kept, in minor units
-   * @param allowance by how much it costs less besides, in minor units
+   * @param corrections the expected number of earlier corrections; a stale one is rejected
+   * @param returned places to return; an item without a ticket type matches any
+   * @param taken places to add, which must be free or among the returned ones
+   * @param kept the retained part of the returned places' price, in minor units
+   * @param allowance an additional reduction, in minor units
    */
   record CorrectOrder(
       int event,
@@ -189,36 +184,35 @@ public sealed interface OrderCommand extends Command {
   }
 
   /**
-   * States that money was returned.
+   * Records a refund.
    *
    * @param refund the provider's reference of the refund, 1 to 128 characters
-   * @param payment of which payment; empty for the first of which something is due
+   * @param payment the refunded payment; empty for the first with a refund due
    * @param amount in minor units; 0 for all that is due of the payment
    */
   record RecordRefund(int event, String order, String refund, String payment, long amount)
       implements OrderCommand {
-    /** States that all was returned. */
+    /** A full refund. */
     public RecordRefund(int event, String order, String refund) {
       this(event, order, refund, "", 0);
     }
 
-    /** Whether it says more than that all was returned. */
+    /** Whether it names a payment or an amount. */
     public boolean isOfPart() {
       return !payment.isEmpty() || amount != 0;
     }
   }
 
   /**
-   * States that a refund came back, perhaps weeks after it had succeeded: its amount is due again.
-   * The reference stays known, so that a late repeat of {@link RecordRefund} with it changes
-   * nothing.
+   * Records that a refund failed, possibly weeks after it succeeded: its amount is due again. The
+   * reference is kept, so that a late retry of its {@link RecordRefund} changes nothing.
    *
    * @param refund the provider's reference of the refund, 1 to 128 characters
    */
   record RecordRefundFailure(int event, String order, String refund) implements OrderCommand {}
 
   /**
-   * What a shop says of an order. The log keeps it for ever: no personal data.
+   * A shop's annotations of an order. They stay in the log for ever: no personal data.
    *
    * @param reference the shop's own name for the order; empty for none
    * @param metadata a text that the engine does not read; empty for none
@@ -226,7 +220,6 @@ public sealed interface OrderCommand extends Command {
    *     at once; empty for an order by itself
    */
   record ShopNote(String reference, String metadata, String basket) {
-    /** The shop says nothing. */
     public static final ShopNote NONE = new ShopNote("", "", "");
 
     public boolean isNone() {
@@ -247,8 +240,8 @@ public sealed interface OrderCommand extends Command {
     /** The ticket goes to another person, with a new ordinal and therefore a new code. */
     TRANSFER(4),
     /**
-     * The offer ends without its seller's wish. It stays in the history, so that the seller is
-     * told.
+     * The offer ends without its seller's request. It stays in the history, so that the seller is
+     * notified.
      */
     EXPIRE_RETURN(5),
     /** The resale of this ticket has ended its order. Not a command. */

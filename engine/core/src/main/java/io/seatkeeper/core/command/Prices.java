@@ -9,8 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param currency its ISO 4217 code, three capital letters; empty for a free event
  * @param feePerTicket booking fee for each ticket, in minor units
  * @param feePerOrder booking fee for each order, in minor units
- * @param ticketTypes in the order in which they are shown; the first is what a ticket is when
- *     nothing is said
+ * @param ticketTypes in display order; the first is the default
  * @param prices one for each category and ticket type that is offered
  */
 public record Prices(
@@ -28,10 +27,10 @@ public record Prices(
   }
 
   /**
-   * A sort of ticket.
+   * A ticket type.
    *
    * @param key {@code [A-Za-z0-9_-]{1,64}}
-   * @param name for people
+   * @param name the display name
    */
   public record TicketType(String key, String name, Tier tier) {
     /** A type that is on sale whenever its event is. */
@@ -49,7 +48,6 @@ public record Prices(
    * @param after the key of an earlier type that must first sell out or end; empty for none
    */
   public record Tier(int quantity, long fromWallMillis, long untilWallMillis, String after) {
-    /** No limits. */
     public static final Tier NONE = new Tier(0, 0, 0, "");
 
     public boolean isNone() {
@@ -77,13 +75,12 @@ public record Prices(
     return null;
   }
 
-  /** The same prices with other ticket types. */
   public Prices withTicketTypes(List<TicketType> types) {
     return new Prices(currency, feePerTicket, feePerOrder, types, prices);
   }
 
   /**
-   * What a ticket costs.
+   * The price of a ticket.
    *
    * @param category the category's key
    * @param ticketType the ticket type's key
@@ -91,7 +88,6 @@ public record Prices(
    */
   public record Price(String category, String ticketType, long amount) {}
 
-  /** Whether nothing costs anything. */
   public boolean isFree() {
     return currency.isEmpty();
   }

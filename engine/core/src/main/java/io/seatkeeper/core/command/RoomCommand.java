@@ -11,26 +11,26 @@ public sealed interface RoomCommand extends Command {
   /** The event's number. */
   int event();
 
-  /** Replaces how the waiting room works. */
+  /** Replaces the waiting room's settings. */
   record SetRoom(int event, WaitingRoomSettings plan) implements RoomCommand {}
 
-  /** Replaces how the organiser wants people to be let in. */
+  /** Replaces the admission policy. */
   record SetDoor(int event, AdmissionPolicy rule) implements RoomCommand {}
 
   /**
-   * Lets a batch of people join.
+   * Adds a batch of visitors to the queue.
    *
-   * @param root of the tree of their slips, 32 bytes
-   * @param people how many they are
+   * @param root the Merkle root of their queue entries, 32 bytes
+   * @param people the batch size
    */
   record LogSlips(int event, Bytes root, int people) implements RoomCommand {}
 
   /**
-   * Tells what the draw's seed is.
+   * Records a draw's seed.
    *
-   * @param line the hash of the line that was drawn from
+   * @param line the queue hash of the draw
    * @param milestones from that hash to the seed, which is the last
-   * @param beaconValue what the draw's beacon has said; empty where none is mixed in
+   * @param beaconValue empty if no beacon is mixed in
    */
   record RecordSeed(int event, Bytes line, Bytes milestones, Bytes beaconValue)
       implements RoomCommand {
@@ -42,26 +42,26 @@ public sealed interface RoomCommand extends Command {
   }
 
   /**
-   * Calls people, and lets them in; neither number ever falls.
+   * Advances admission; neither number ever decreases.
    *
-   * @param called everybody in a place below it is called
-   * @param admitted how many may have come in through the line since the sale opened
+   * @param called all queue positions below it are called
+   * @param admitted the total number of admissions from the queue allowed so far
    */
   record MoveDoor(int event, long called, long admitted) implements RoomCommand {}
 
   /**
-   * Lets somebody in who was called: from now on the lease's token may hold places. Who asks again
-   * gets the token that was let in first.
+   * Admits a called visitor, whose token may then hold places. A retry returns the token that was
+   * admitted first.
    */
   record Enter(int event, TokenLease lease, Bytes slip, MerkleProof proof) implements RoomCommand {}
 
-  /** Lets a guest of the organiser's in, past the line. */
+  /** Admits a guest of the organiser, bypassing the queue. */
   record LetIn(int event, TokenLease lease) implements RoomCommand {}
 
-  /** Gives everybody who is inside more time, with the places that they hold. */
+  /** Extends the deadlines of all admitted visitors and their holds. */
   record AddTime(int event, long millis) implements RoomCommand {}
 
-  /** Calls so many more people and has room for them, also while the door is paused. */
+  /** Calls more visitors and allows their admission, even while admission is paused. */
   record CallMore(int event, int people) implements RoomCommand {}
 
   /**
@@ -69,7 +69,7 @@ public sealed interface RoomCommand extends Command {
    *
    * @param batch the batch with which it joined, counted from 0
    * @param leaf its number in the batch, from 0
-   * @param path the hashes beside its way up the batch's tree, one after the other
+   * @param path the concatenated sibling hashes, from leaf to root
    */
   record MerkleProof(int batch, int leaf, Bytes path) {}
 }

@@ -5,31 +5,29 @@ import java.util.List;
 /**
  * The times at which an event goes on sale.
  *
- * @param onSaleWallMillis when everybody may buy, in milliseconds since the epoch; 0 when no time
- *     is announced
- * @param timeZone the IANA name of the time zone in which the venue tells its times; empty for UTC
- * @param presales who may buy before; a window may outlast the general opening
+ * @param onSaleWallMillis the start of the general sale, in epoch milliseconds; 0 for none
+ * @param timeZone the venue's IANA time zone; empty for UTC
+ * @param presales a window may outlast the start of the general sale
  */
 public record SaleSchedule(long onSaleWallMillis, String timeZone, List<PresaleWindow> presales) {
-  /** Nothing is announced. */
   public static final SaleSchedule NONE = new SaleSchedule(0, List.of());
 
   public SaleSchedule {
     presales = List.copyOf(presales);
   }
 
-  /** An announcement whose times are told in UTC. */
+  /** A schedule in UTC. */
   public SaleSchedule(long onSaleWallMillis, List<PresaleWindow> presales) {
     this(onSaleWallMillis, "", presales);
   }
 
   /**
-   * A time in which buyers with a code may buy.
+   * A period in which buyers with a presale code may buy.
    *
-   * @param channel the channel that the code opens; empty for what belongs to no channel
+   * @param channel the channel that the code unlocks; empty for objects without a channel
    * @param codeHash SHA-256 of the code, 64 hexadecimal digits in lower case
-   * @param fromWallMillis its beginning
-   * @param untilWallMillis its end, at which it is over
+   * @param fromWallMillis inclusive
+   * @param untilWallMillis exclusive
    */
   public record PresaleWindow(
       String channel, String codeHash, long fromWallMillis, long untilWallMillis) {}

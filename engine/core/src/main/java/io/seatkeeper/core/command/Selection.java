@@ -44,7 +44,6 @@ public final class Selection {
     return event;
   }
 
-  /** How many objects are selected. */
   public int size() {
     return objects.length;
   }
@@ -54,7 +53,6 @@ public final class Selection {
     return objects[position];
   }
 
-  /** The quantity at {@code position}. */
   public int quantity(int position) {
     return quantities[position];
   }

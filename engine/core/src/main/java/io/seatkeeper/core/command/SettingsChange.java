@@ -13,10 +13,8 @@ public record SettingsChange(
     @Nullable Integer maxExtensions,
     @Nullable Long maxExtendedMillis,
     @Nullable Boolean refusesLoneSeats) {
-  /** Nothing. */
   public static final SettingsChange NONE = new Builder().build();
 
-  /** The rules after the change. */
   public EventSettings appliedTo(EventSettings before) {
     return new EventSettings(
         purchaseLimit == null ? before.purchaseLimit() : purchaseLimit,
@@ -27,7 +25,6 @@ public record SettingsChange(
         refusesLoneSeats == null ? before.refusesLoneSeats() : refusesLoneSeats);
   }
 
-  /** Names the rules that change, each by itself. */
   public static final class Builder {
     private @Nullable Integer purchaseLimit;
     private @Nullable Integer objectsPerToken;

@@ -13,10 +13,10 @@ package io.seatkeeper.core.command;
  */
 public record TokenLease(long token, String workspace, long deadlineLogMillis, String buyer) {
 
-  /** With this the buyer's name begins where the token stands in for a buyer. */
+  /** The prefix of the buyer's name when the token stands in for an anonymous buyer. */
   public static final String UNNAMED = "token:";
 
-  /** Whether somebody vouches for who the buyer is. */
+  /** Whether the shop has identified the buyer. */
   public boolean namesBuyer() {
     return !buyer.isEmpty() && !buyer.startsWith(UNNAMED);
   }

@@ -3,16 +3,16 @@ package io.seatkeeper.core.command;
 /**
  * The settings of an event's waiting room.
  *
- * @param on whether buyers must come in through it
- * @param opensBeforeMillis how long before the sale opens people can join; without an announced
- *     time they can from the announcement on
- * @param drawBeforeMillis how long before the sale opens the draw closes: who joined until then has
- *     the same chance as everybody else, who comes later stands behind
- * @param insideMillis for how long who was let in may hold places
+ * @param on whether buyers must pass through it
+ * @param opensBeforeMillis the queue opens this long before the sale, or as soon as the sale is
+ *     scheduled if that has no start time
+ * @param drawBeforeMillis the draw closes this long before the sale; earlier visitors have equal
+ *     chances, and later ones queue behind them
+ * @param insideMillis the time for which an admitted visitor may hold places
  * @param puzzle 16 random bytes that every proof of work and the draw's hash begin with
- * @param puzzleBits how many bits each answer to the puzzle must find
- * @param chainSteps how often the line's hash is hashed to make the draw's seed
- * @param beacon names the public source of chance that is mixed into the seed; empty for none
+ * @param puzzleBits the difficulty of the proof of work
+ * @param chainSteps the hash iterations from the queue hash to the draw's seed
+ * @param beacon the public randomness beacon that is mixed into the seed; empty for none
  */
 public record WaitingRoomSettings(
     boolean on,
@@ -27,7 +27,6 @@ public record WaitingRoomSettings(
   public static final WaitingRoomSettings NONE =
       new WaitingRoomSettings(false, 0, 0, 0, Bytes.EMPTY, 0, 0);
 
-  /** A room without a beacon. */
   public WaitingRoomSettings(
       boolean on,
       long opensBeforeMillis,

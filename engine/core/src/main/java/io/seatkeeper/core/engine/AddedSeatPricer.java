@@ -53,7 +53,7 @@ final class AddedSeatPricer {
   }
 
   /**
-   * Prices places; null if they can be had. Each replaces a returned ticket of the same place, or
+   * Prices places; returns null on success. Each replaces a returned ticket of the same place, or
    * else the next one, as its holder does.
    */
   @Nullable Refused price(List<NewPlace> places) {
@@ -256,7 +256,7 @@ final class AddedSeatPricer {
     return order.code().equals(OrderCode.COMPLIMENTARY.code());
   }
 
-  /** How much less a line cost than its places cost now: where prices stayed, by its code. */
+  /** A line's discount against current prices, which is its promo code's if they are unchanged. */
   static long savedBy(OrderLine line, EventState event) {
     Prices prices = event.prices();
     Price price = OrderPricer.listPrice(event.view(), line.object(), line.ticketType());

@@ -44,7 +44,7 @@ final class ArchiveHandler implements Handler<ArchiveCommand> {
     this.uploads = new GroupUploads(state);
   }
 
-  /** The refusal of a command that needs an archive's content; null for no archive. */
+  /** The rejection of a command that needs an archive's content; null for no archive. */
   static @Nullable Refused refusalFor(@Nullable Archive archive) {
     return archive == null ? null : new Refused(Rejection.ARCHIVED, archive.name());
   }
@@ -137,7 +137,7 @@ final class ArchiveHandler implements Handler<ArchiveCommand> {
         : List.of();
   }
 
-  /** Chunks wait where those of a move do. No group has the name of an archive. */
+  /** Reuses the upload table of moves. No group has the name of an archive. */
   private static ActivateGroupChunk asUpload(UnarchiveChunk chunk) {
     return new ActivateGroupChunk(
         chunk.archive(),

@@ -61,18 +61,18 @@ final class BestAvailable {
     this.wishedSection = section == null ? -1 : index.venue().sectionIndexOf(section);
   }
 
-  /** What may be taken in an event at this moment. */
+  /** An event's current availability. */
   interface OpenPlaces {
     /**
-     * Spots of open seats, a bit each: bit {@code spot & 63} of word {@code spot >>> 6}. Asked for
-     * each seat that is looked at.
+     * Bit set of open seats: bit {@code spot & 63} of word {@code spot >>> 6}. Called for every
+     * seat that is examined.
      */
     long[] openSeats();
 
-    /** Spots of objects that belong to a channel, a bit each. */
+    /** Bit set of the spots that belong to a channel. */
     long[] channelled();
 
-    /** Whether the wish's channels let it take an object that belongs to a channel. */
+    /** Whether the request has access to an object's channel. */
     boolean mayTakeChannelOf(int object);
 
     /**
@@ -83,8 +83,8 @@ final class BestAvailable {
   }
 
   /**
-   * Chooses places; null when there are none. Categories, section and zone of the wish must exist,
-   * its count must be between 1 and 50.
+   * Chooses places; null if there are none. The requested categories, section and zone must exist,
+   * and the count must be 1 to 50.
    */
   static @Nullable Selection choose(
       BestAvailableSeatIndex index, OpenPlaces places, HoldBestAvailable wish) {
@@ -123,7 +123,7 @@ final class BestAvailable {
     return wish.categories().stream().mapToInt(index.venue()::categoryIndexOf).distinct().toArray();
   }
 
-  /** A sold-out house is told at once. */
+  /** Fast path for a sold-out event. */
   private boolean enoughOpenSeats() {
     int open = 0;
     for (long word : places.openSeats()) {

@@ -69,7 +69,7 @@ final class BestAvailableHandler implements Handler<HoldBestAvailable> {
     return holdHandler.hold(command.lease(), chosen, command.access());
   }
 
-  /** The event as the caller may take from it. */
+  /** An event's availability for one caller. */
   private static final class Places implements BestAvailable.OpenPlaces {
     private final EventState event;
     private final PurchaseScope reach;

@@ -89,7 +89,7 @@ final class BookingHandler implements Handler<BookObjects> {
     return new ObjectsBooked(command.order(), SelectionCheck.objects(command.selections()));
   }
 
-  /** The reference is not that of an order with prices, which is confirmed and not booked. */
+  /** The reference must not belong to a priced order, which is confirmed rather than booked. */
   private @Nullable Refused itself(BookObjects command) {
     EventState event = selectionCheck.event(command.selections().getFirst());
     return selectionCheck.isOfOrder(event, command.order())
@@ -97,7 +97,7 @@ final class BookingHandler implements Handler<BookObjects> {
         : null;
   }
 
-  /** Who books without holding has not come in through a waiting room. */
+  /** A buyer who books without a hold has not passed through a waiting room. */
   private @Nullable Refused room(BookObjects command) {
     Refused refused = null;
     for (int at = 0; refused == null && at < command.selections().size(); at++) {
@@ -107,7 +107,7 @@ final class BookingHandler implements Handler<BookObjects> {
     return refused;
   }
 
-  /** A shop books what its buyer holds when it has the money: that no sale's state stops. */
+  /** A shop books its buyer's holds after payment, so the sale state does not apply. */
   private static boolean isPaidFor(BookObjects command) {
     return command.token() != 0 && command.access().caller().equals(Caller.ORGANISER);
   }

@@ -18,12 +18,11 @@ final class ChangeLog {
   private List<Change> changes = new ArrayList<>();
   private String by = "";
 
-  /** Says whose key asks for the changes that follow; nobody's again after {@link #take}. */
+  /** Attributes the following changes to an API key, until the next {@link #take}. */
   void askedBy(String key) {
     by = key;
   }
 
-  /** Tells what became of an object that was changed just now. */
   void object(
       EventState event,
       int object,
@@ -55,7 +54,6 @@ final class ChangeLog {
     changes.add(new EventChanged(event.number(), event.nextVersion(), fact, detail, by));
   }
 
-  /** Tells that an order has a new state. */
   void order(EventState event, OrderView order) {
     order(event, order, TicketAction.NONE);
   }

@@ -61,7 +61,7 @@ final class ChartHandler {
     }
   }
 
-  /** Copies one version of a chart; one that is there already must have the same drawing. */
+  /** Copies one version of a chart; if that version exists, its content must be the same. */
   final class Copy implements Handler<CopyChartChunk> {
     @Override
     public @Nullable Outcome check(CopyChartChunk command) {
@@ -153,7 +153,7 @@ final class ChartHandler {
         : null;
   }
 
-  /** The workspace is there, and the piece is the one that must come. */
+  /** Checks that the workspace exists and that the chunk is the next one. */
   private @Nullable Refused place(ChartPiece piece) {
     venue = null;
     if (catalogue.workspace(piece.workspace()) == null) {
@@ -184,7 +184,7 @@ final class ChartHandler {
         : null;
   }
 
-  /** Reads the whole chart, of which the last piece is at hand. */
+  /** Decodes and validates the whole chart when its last chunk arrives. */
   private @Nullable Refused read(ChartPiece last) {
     byte[] bytes = catalogue.joinWith(last);
     Venue read;
@@ -225,7 +225,7 @@ final class ChartHandler {
         : null;
   }
 
-  /** Keeps the piece that was checked, and makes a version of the chart when it was the last. */
+  /** Stores a checked chunk; the last one creates the chart version. */
   private Outcome keep(ChartPiece piece, int version) {
     catalogue.dropUploadsUntouchedSince(oldestUpload());
     if (!piece.isLast()) {

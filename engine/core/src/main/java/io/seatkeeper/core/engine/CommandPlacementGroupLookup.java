@@ -18,7 +18,7 @@ final class CommandPlacementGroupLookup {
     this.state = state;
   }
 
-  /** The group of a command that is about to be carried out; empty for none. */
+  /** The group of a command that is about to be applied; empty for none. */
   String of(Command command) {
     if (command instanceof CreateEvent create) {
       return EventOrigin.groupOf(create.key());

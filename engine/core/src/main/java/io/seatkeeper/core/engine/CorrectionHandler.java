@@ -162,7 +162,6 @@ final class CorrectionHandler {
         && order.ledger().secondPayments().isEmpty();
   }
 
-  /** A place is there for the order to take. */
   private @Nullable Refused place(CorrectOrder command, int at, OrderView order) {
     OrderItem item = command.taken().get(at).item();
     Refused refused = selectionCheck.event(item.event(), null);
@@ -211,7 +210,6 @@ final class CorrectionHandler {
     return new Refused(Rejection.TOO_MANY_OBJECTS, Integer.toString(Limits.OBJECTS_PER_COMMAND));
   }
 
-  /** What a command makes of an order's lines and money. */
   private final class Correction {
     private final CorrectOrder command;
     private final OrderView order;
@@ -332,7 +330,7 @@ final class CorrectionHandler {
       return order.awaitsPayment() ? lines.stream().map(OrderLine::unpaid).toList() : lines;
     }
 
-    /** What the code still saves: places that come in for others can be as cheap as those were. */
+    /** The promo code's remaining discount, which carries over to exchanged places. */
     private long saved() {
       long lost = savedBy(returned) - savedBy(taken);
       return Math.max(0, order.saved() - Math.max(0, lost));

@@ -85,7 +85,7 @@ final class DeletionHandler {
     }
   }
 
-  /** Brings a deleted event back, if no other one has its key. */
+  /** Restores a deleted event, unless another one has its key. */
   final class BringBack implements Handler<BringEventBack> {
     @Override
     public @Nullable Outcome check(BringEventBack command) {
@@ -111,7 +111,7 @@ final class DeletionHandler {
     }
   }
 
-  /** Forgets a deleted event before its time. */
+  /** Purges a deleted event ahead of schedule. */
   final class Forget implements Handler<ForgetEvent> {
     @Override
     public @Nullable Outcome check(ForgetEvent command) {
@@ -135,7 +135,7 @@ final class DeletionHandler {
     }
   }
 
-  /** Forgets the events whose time is over, but none with money that is still to be settled. */
+  /** Purges deleted events whose retention has ended, unless they have unsettled orders. */
   void forgetWhatIsDue() {
     left.clear();
     while (state.nextForgettingLogMillis() <= state.logMillis()) {
@@ -149,7 +149,7 @@ final class DeletionHandler {
     }
   }
 
-  /** What events left behind that were forgotten by the latest request, or by its time. */
+  /** The events with orders that were purged while the latest request was applied. */
   List<DeletedEvent> left() {
     return left.isEmpty() ? List.of() : List.copyOf(left);
   }
@@ -163,11 +163,11 @@ final class DeletionHandler {
     return refused == null ? selectionCheck.isThere(event) : refused;
   }
 
-  /** Nobody loses a place that is being bought, or bought one of a sale that goes on. */
+  /** Rejects deletion while places are held, or while an event with bookings is on sale. */
   private @Nullable Refused whileItSells(EventState event) {
     InventoryCounts counts = event.view().counts();
     WorkspaceView workspace = state.catalogue().workspace(event.origin().workspace());
-    // Who tries something out, tidies up without ado.
+    // Holds and plain bookings do not block deletion in test mode.
     boolean live = workspace == null || workspace.mode() == Mode.LIVE;
     if (live && counts.held() > 0) {
       return new Refused(Rejection.PLACES_HELD, event.key());
@@ -181,7 +181,7 @@ final class DeletionHandler {
     return sale == SaleState.ON_SALE || sale == SaleState.SCHEDULED;
   }
 
-  /** Of events that nobody ever bought anything of, a workspace keeps the last ones only. */
+  /** A workspace retains only the most recently deleted of its events without sales. */
   private void makeRoomFor(EventState event) {
     if (!isUnsold(event)) {
       return;

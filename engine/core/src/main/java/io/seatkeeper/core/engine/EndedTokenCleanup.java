@@ -16,7 +16,7 @@ final class EndedTokenCleanup {
     this.transfers = transfers;
   }
 
-  /** Frees what those of the tokens hold that were ended; they must all be known. */
+  /** Releases the holds of those tokens that were ended. All tokens must be registered. */
   void release(long[] cameBack) {
     for (long token : cameBack) {
       int slot = tokens.slotOf(token);

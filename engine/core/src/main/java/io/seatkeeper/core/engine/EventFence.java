@@ -80,7 +80,6 @@ final class EventFence {
     return new Refused(Rejection.EVENT_FENCED, first);
   }
 
-  /** Fences one event. */
   void fence(EventState event, RuntimeException broken) {
     if (!event.isFenced()) {
       event.fence();
@@ -89,7 +88,7 @@ final class EventFence {
     state.rehash();
   }
 
-  /** The same text on every replica: no message of the platform's is in it. */
+  /** The same text on every replica, so it contains no message from the JVM. */
   private static String invariant(RuntimeException broken) {
     return broken instanceof InvariantBrokenException named
         ? named.invariant()

@@ -61,7 +61,7 @@ final class GroupUploads {
         && groups.uploadBytes(chunk.group(), oldestUpload()) == 0;
   }
 
-  /** Keeps a chunk that was checked. The last one ends its upload instead, and gives true. */
+  /** Stores a checked chunk. The last one ends its upload instead, and returns true. */
   boolean add(ActivateGroupChunk chunk) {
     groups.dropUploadsUntouchedSince(oldestUpload());
     if (isLast(chunk)) {

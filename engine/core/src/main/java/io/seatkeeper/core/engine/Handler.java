@@ -9,13 +9,12 @@ import org.jspecify.annotations.Nullable;
  */
 interface Handler<C extends Command> {
   /**
-   * Looks at everything and changes nothing.
+   * Validates a command without changing the state.
    *
-   * @return why the command is refused, or the answer to one that has nothing to change; null when
-   *     it is to be carried out
+   * @return a rejection, or the outcome of a no-op; null if the command is to be applied
    */
   @Nullable Outcome check(C command);
 
-  /** Carries out the command that was checked last, and says what it led to. */
+  /** Applies the command that was checked last. */
   Outcome carryOut(C command);
 }

@@ -61,7 +61,7 @@ final class HoldHandler implements Handler<HoldObjects> {
     return hold(command.lease(), command.selections(), command.access());
   }
 
-  /** The token is alive, and every event accepts it and lets it in. */
+  /** Checks that the token is alive, and that every event accepts and admits it. */
   @Nullable Refused token(TokenLease lease, List<Selection> selections, Caller caller) {
     Refused refused = leaseCheck.alive(lease);
     for (int at = 0; refused == null && at < selections.size(); at++) {
@@ -74,7 +74,7 @@ final class HoldHandler implements Handler<HoldObjects> {
     return refused == null ? leaseCheck.room(lease) : refused;
   }
 
-  /** Neither the token nor its buyer takes too much of any event. */
+  /** Checks each event's limits per token and per buyer. */
   @Nullable Refused limits(TokenLease lease, List<Selection> selections) {
     Refused refused = null;
     for (int at = 0; refused == null && at < selections.size(); at++) {
@@ -88,7 +88,6 @@ final class HoldHandler implements Handler<HoldObjects> {
     return refused;
   }
 
-  /** Holds what was checked. */
   ObjectsHeld hold(TokenLease lease, List<Selection> selections, ChannelAccess access) {
     int slot = leaseCheck.learn(lease);
     for (int at = 0; at < selections.size(); at++) {
@@ -103,7 +102,6 @@ final class HoldHandler implements Handler<HoldObjects> {
     return new ObjectsHeld(lease.token(), leaseCheck.deadline(lease), selections);
   }
 
-  /** A buyer leaves no single seats where the event refuses that. */
   private @Nullable Refused loneSeats(HoldObjects command) {
     for (int at = 0; at < command.selections().size(); at++) {
       EventState event = selectionCheck.event(command.selections().get(at));

@@ -34,13 +34,12 @@ final class LeaseCheck {
     return slot == TokenTable.UNKNOWN ? lease.workspace() : tokens.workspace(slot);
   }
 
-  /** When the token ends, in log time. */
+  /** The token's deadline, in log time. */
   long deadline(TokenLease lease) {
     int slot = tokens.slotOf(lease.token());
     return slot == TokenTable.UNKNOWN ? lease.deadlineLogMillis() : tokens.deadline(slot);
   }
 
-  /** The token has not ended. */
   @Nullable Refused alive(TokenLease lease) {
     int slot = tokens.slotOf(lease.token());
     boolean ended = slot != TokenTable.UNKNOWN && tokens.isEnded(slot);
@@ -49,7 +48,6 @@ final class LeaseCheck {
         : null;
   }
 
-  /** An event accepts a lease of this length. */
   @Nullable Refused acceptedBy(EventState event, TokenLease lease) {
     return deadline(lease) - state.logMillis() > event.settings().maxHoldMillis()
         ? new Refused(Rejection.TOKEN_LEASE_TOO_LONG, event.key())
@@ -61,7 +59,6 @@ final class LeaseCheck {
     return state.groups().parkedIn(lease.token());
   }
 
-  /** The token has no open order. */
   @Nullable Refused noOpenOrder(TokenLease lease) {
     List<OrderView> open = state.orders().openOf(lease.token());
     return open.isEmpty()
@@ -69,7 +66,7 @@ final class LeaseCheck {
         : new Refused(Rejection.ORDER_STILL_OPEN, open.getFirst().reference());
   }
 
-  /** The shard knows the token or has room to learn it. */
+  /** Checks that the token is registered, or that the token table has capacity. */
   @Nullable Refused room(TokenLease lease) {
     return tokens.slotOf(lease.token()) == TokenTable.UNKNOWN
             && tokens.size() + state.groups().parkedTokens() >= TokenTable.CAPACITY
@@ -77,7 +74,6 @@ final class LeaseCheck {
         : null;
   }
 
-  /** The token may hold so many more people in an event. */
   @Nullable Refused withinToken(EventState event, TokenLease lease, long people) {
     int slot = tokens.slotOf(lease.token());
     long held = slot == TokenTable.UNKNOWN ? 0 : tokens.peopleIn(slot, event.number());
@@ -87,14 +83,12 @@ final class LeaseCheck {
         : null;
   }
 
-  /** The token's buyer may take so many more people of an event. */
   @Nullable Refused withinLimit(EventState event, TokenLease lease, long people) {
     int slot = tokens.slotOf(lease.token());
     return withinLimit(
         event, slot == TokenTable.UNKNOWN ? lease.buyer() : tokens.buyer(slot), people);
   }
 
-  /** A buyer may take so many more people of an event. */
   @Nullable Refused withinLimit(EventState event, String buyer, long people) {
     int most = event.settings().purchaseLimit();
     return most > 0
@@ -114,7 +108,7 @@ final class LeaseCheck {
     return VersionedFeature.RETURN_CLAIMS.isIn(state.behaviourVersion()) ? people : 0;
   }
 
-  /** The slot of the token, which is learned now when the shard does not know it. */
+  /** Returns the token's slot, registering the token if it is unknown. */
   int learn(TokenLease lease) {
     int slot = tokens.slotOf(lease.token());
     return slot == TokenTable.UNKNOWN

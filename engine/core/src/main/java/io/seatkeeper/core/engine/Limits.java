@@ -8,13 +8,13 @@ public final class Limits {
   /** Objects in one command. */
   public static final int OBJECTS_PER_COMMAND = 100;
 
-  /** Steps of one change of places: a family's seats in each show of a season. */
+  /** Steps of one status change: enough for a family's seats in every event of a season. */
   public static final int STEPS_PER_COMMAND = 1000;
 
   /** Orders and bookings that one command restores. */
   public static final int RESTORED_PER_COMMAND = 20_000;
 
-  /** People in one request for the best available. */
+  /** Places in one request for the best available. */
   public static final int BEST_AVAILABLE_COUNT = 50;
 
   /** Characters of an order's reference. */
@@ -26,16 +26,16 @@ public final class Limits {
   /** Characters of a shop's own reference of an order, and of a basket's name. */
   public static final int SHOP_REFERENCE_CHARACTERS = 128;
 
-  /** Characters of what else a shop says of an order. */
+  /** Characters of an order's metadata. */
   public static final int METADATA_CHARACTERS = 2048;
 
   /** Orders one token may open, one after the other. */
   public static final int ORDERS_PER_TOKEN = 10;
 
-  /** Characters of the name of a code that makes orders cheaper. */
+  /** Characters of a promo code. */
   public static final int CODE_CHARACTERS = 64;
 
-  /** What a token has left at least when its order fails. */
+  /** The minimum remaining lifetime of a token when its order fails. */
   public static final long AFTER_ORDER_MILLIS = 60_000;
 
   /** Orders of all events, until their events are deleted. */
@@ -56,16 +56,16 @@ public final class Limits {
   /** Presales announced of one event. */
   public static final int PRESALES = 32;
 
-  /** How often an event may allow tokens to be extended. */
+  /** The highest limit on token extensions that an event may set. */
   public static final int EXTENSIONS = 100;
 
-  /** Bytes of one paper. */
+  /** Bytes of one document. */
   public static final int PAPER_BYTES = 2 << 20;
 
-  /** Bytes of all papers: each snapshot has them. */
+  /** Bytes of all documents, which every snapshot contains. */
   public static final long ALL_PAPER_BYTES = 256L << 20;
 
-  /** Papers of all workspaces. */
+  /** Documents of all workspaces. */
   public static final int PAPERS = 100_000;
 
   /** Replaces {@link #ALL_PAPER_BYTES} from feature version 18. */
@@ -86,7 +86,7 @@ public final class Limits {
   /** Bytes of an object's extra data. */
   public static final int EXTRA_DATA_BYTES = 1024;
 
-  /** People one token may be allowed to hold in an event. */
+  /** The highest quantity per token that an event may allow. */
   public static final int OBJECTS_PER_TOKEN = 1000;
 
   /** The shortest limit on a lease an event may set. */
@@ -95,28 +95,26 @@ public final class Limits {
   /** The longest limit on a lease an event may set: 30 days. */
   public static final long LONGEST_HOLD_MILLIS = 30L * 24 * 60 * 60 * 1000;
 
-  /** Bytes of one piece of a chart. */
   public static final int CHART_CHUNK_BYTES = 3 << 20;
 
-  /** Bytes of all charts on their way. */
+  /** Bytes of all incomplete chart uploads. */
   public static final long UPLOAD_BYTES = 64L << 20;
 
-  /** Log time after which a chart of which no further piece comes is dropped: 10 minutes. */
+  /** The log time after which an idle upload is dropped. */
   public static final long UPLOAD_MILLIS = 10L * 60 * 1000;
 
-  /** Bytes of one piece of a placement group. */
   public static final int GROUP_CHUNK_BYTES = 512 << 10;
 
-  /** Bytes of all placement groups on their way to a shard. */
+  /** Bytes of all incomplete placement group uploads to a shard. */
   public static final long GROUP_UPLOAD_BYTES = 256L << 20;
 
   /** Placement groups in the catalogue. */
   public static final int PLACEMENTS = 1_000_000;
 
-  /** Placement groups a shard may know to move, to have moved or to have come. */
+  /** Placement groups for which a shard keeps a move record. */
   public static final int GROUPS = 1_000_000;
 
-  /** Payments beyond its own that one order can have, and refunds of parts. */
+  /** Additional payments of one order, and likewise its partial refunds. */
   public static final int LEDGER_ENTRIES = 50;
 
   public static final int WORKSPACES = 10_000;
@@ -128,8 +126,7 @@ public final class Limits {
   public static final long CHART_OBJECTS = 32_000_000;
 
   /**
-   * People one chart has places for: whoever takes them all is still counted in an {@code int},
-   * even by an order that has them all.
+   * The capacity of one chart, so that even an order for all of it is counted in an {@code int}.
    */
   public static final int CHART_PEOPLE = 100_000_000;
 
@@ -142,37 +139,37 @@ public final class Limits {
   /** People who may join a waiting room with one command. */
   public static final int SLIPS_PER_BATCH = 1_000_000;
 
-  /** Batches of people who join one waiting room: four a second for 11 days. */
+  /** Join batches of one waiting room: four per second for 11 days. */
   public static final int SLIP_BATCHES = 4_000_000;
 
-  /** People who may be let in from one waiting room. */
+  /** Admissions from one waiting room. */
   public static final int ROOM_ENTRIES = 1_000_000;
 
-  /** Draws of one waiting room; after the last, people stand in order of coming. */
+  /** Draws of one waiting room; after the last, visitors queue in order of arrival. */
   public static final int ROOM_DRAWS = 16;
 
-  /** Characters that name a beacon, and bytes of what it says. */
+  /** Characters of a beacon's name, and bytes of its value. */
   public static final int BEACON_BYTES = 1000;
 
-  /** How long before its sale a waiting room may open: 30 days. */
+  /** The maximum time between the opening of a waiting room and its sale. */
   public static final long ROOM_OPEN_MILLIS = 30L * 24 * 60 * 60 * 1000;
 
-  /** Bits that an answer to a waiting room's puzzle may have to find. */
+  /** The maximum difficulty of a waiting room's proof of work. */
   public static final int PUZZLE_BITS = 40;
 
-  /** How long a deleted event can be brought back. */
+  /** The period in which a deleted event can be restored. */
   public static final long DELETED_MILLIS = 30L * 24 * 60 * 60 * 1000;
 
-  /** How much longer it stays while money of its orders is to be settled. */
+  /** The delay of a purge while the event has unsettled orders. */
   public static final long UNSETTLED_MILLIS = 24L * 60 * 60 * 1000;
 
-  /** Deleted events of a workspace that nobody bought anything of. */
+  /** Deleted events without sales that a workspace retains. */
   public static final int DELETED_UNSOLD = 100;
 
   /** Objects of these events together. */
   public static final long DELETED_UNSOLD_OBJECTS = 1_000_000;
 
-  /** Steps from a line's hash to the seed of its draw: more than a day on one core. */
+  /** Hash iterations from a queue hash to its draw's seed: more than a day on one core. */
   public static final long CHAIN_STEPS = 2_000_000_000_000L;
 
   public static final int EVENTS = 100_000;
@@ -180,7 +177,7 @@ public final class Limits {
   /** Objects of all events. */
   public static final long EVENT_OBJECTS = 64_000_000;
 
-  /** Outcomes the request log may be configured to remember. */
+  /** The highest configurable capacity of the idempotency cache. */
   public static final int REQUEST_CAPACITY = 16_000_000;
 
   /** An event's key, with at most one dot after its placement group. */

@@ -154,7 +154,7 @@ final class ObjectPropertyUpdateHandler implements Handler<UpdateObjects> {
     return sum <= capacity;
   }
 
-  /** Whether each allotment keeps room for what is taken of it already. */
+  /** Whether each new allotment covers its existing holds and bookings. */
   private static boolean leavesEnough(EventState event, ObjectUpdate update) {
     AreaState area = event.area(update.object());
     List<ChannelCapacity> capacities = Objects.requireNonNull(update.channelCapacities());

@@ -101,7 +101,7 @@ final class ObjectStatusBatchHandler implements Handler<ChangePlaces> {
         : null;
   }
 
-  /** What a token holds is paid for by now: that no sale's state stops. */
+  /** A token's holds are paid for by now, so the sale state does not apply to them. */
   private @Nullable Refused mayTake(EventState event, ObjectStatusStep step) {
     Refused refused = step.token() == 0 ? saleGate.open(event, Caller.ORGANISER) : null;
     return refused == null ? selectionCheck.onSale(event, step.object()) : refused;
@@ -190,7 +190,7 @@ final class ObjectStatusBatchHandler implements Handler<ChangePlaces> {
     return one.event() == other.event() && one.object() == other.object();
   }
 
-  /** Whether two steps take people of an area from the same token, order or free room. */
+  /** Whether two steps take an area's places from the same token, order or free capacity. */
   private static boolean isSameSource(ObjectStatusStep one, ObjectStatusStep other) {
     if (one.token() != 0 || other.token() != 0) {
       return one.token() == other.token();
@@ -222,7 +222,7 @@ final class ObjectStatusBatchHandler implements Handler<ChangePlaces> {
     return new StatusChanged(changed);
   }
 
-  /** Gives an object its status; says how many changes that made. */
+  /** Returns the number of changes made. */
   private int move(EventState event, ObjectStatusStep step) {
     int object = step.object();
     if (step.token() != 0 && step.books()) {

@@ -158,7 +158,6 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
         && note.metadata().length() <= Limits.METADATA_CHARACTERS;
   }
 
-  /** It has a name, and takes percent or an amount. */
   private static boolean isPossible(OrderCode code) {
     boolean named = !code.code().isEmpty() && code.code().length() <= Limits.CODE_CHARACTERS;
     return code.isNone()
@@ -172,7 +171,6 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
             && code.ticketTypes().size() <= Limits.TICKET_TYPES);
   }
 
-  /** What an order that is there already makes of being opened once more. */
   private Outcome again(OrderView known, OpenOrder command) {
     boolean same =
         known.token() == command.token()
@@ -218,7 +216,7 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
         : null;
   }
 
-  /** What is ordered: what the command names, or all that the token holds in the group. */
+  /** The command's items, or else all of the token's holds in the group. */
   private List<OrderItem> items(OpenOrder command, String group) {
     if (!command.items().isEmpty()) {
       return command.items();
@@ -306,7 +304,7 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
     return usedUp ? new Refused(Rejection.CODE_USED_UP, code.code()) : null;
   }
 
-  /** Works out what it costs, and looks for room and time. */
+  /** Prices the order, and checks its deadline, its reference and the shard's capacity. */
   private @Nullable Refused quoted(List<OrderItem> items, OpenOrder command) {
     CheckoutPricer maker =
         new CheckoutPricer(
@@ -339,7 +337,6 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
     return null;
   }
 
-  /** The answer about an order that is open. */
   static Outcome opened(OrderView order) {
     return new OrderOpened(
         order.reference(), order.payByLogMillis(), order.currency(), order.total());

@@ -102,7 +102,6 @@ final class OrderHandler implements Handler<OrderCommand> {
     };
   }
 
-  /** The first behaviour version that has a command, with all that it says. */
   private static VersionedFeature needed(OrderCommand command) {
     return switch (command) {
       case ProlongOrder prolong -> VersionedFeature.MARKING;
@@ -197,8 +196,8 @@ final class OrderHandler implements Handler<OrderCommand> {
   }
 
   /**
-   * Whether it is the order's own money under another reference: many providers name what they take
-   * otherwise than what they reserved. An order of which nothing was taken has no second payment.
+   * Whether it is the order's own payment under another reference: many providers give a capture a
+   * different one than its authorisation. An uncaptured order has no duplicate payment.
    */
   private boolean isCapture(RecordPayment command, OrderView order) {
     return VersionedFeature.CAPTURING.isIn(state.behaviourVersion())
@@ -222,7 +221,7 @@ final class OrderHandler implements Handler<OrderCommand> {
     return order.isCorrected() && command.taken() > 0 ? order.charging(command.taken()) : order;
   }
 
-  /** Whether a further payment counts for what the order costs, whose own was taken. */
+  /** Whether an additional payment counts towards the total of an already captured order. */
   private static boolean isCounted(RecordPayment command, OrderView order) {
     return command.taken() > 0
         && switch (order.state()) {

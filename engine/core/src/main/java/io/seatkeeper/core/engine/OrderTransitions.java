@@ -32,7 +32,7 @@ final class OrderTransitions {
   /**
    * Books an open order's places, whose token must be known.
    *
-   * @return how many places became booked
+   * @return the number of booked lines
    */
   int book(OrderView order, String payment) {
     int slot = tokens.slotOf(order.token());
@@ -48,7 +48,6 @@ final class OrderTransitions {
     return booked;
   }
 
-  /** Ends the open order that ends first: its time is over. */
   void expireFirst() {
     OrderView order = state.orders().firstToEnd();
     freeHeld(order, Reason.EXPIRED);
@@ -56,9 +55,9 @@ final class OrderTransitions {
   }
 
   /**
-   * Frees an order's places.
+   * Releases an order's places, except in fenced events.
    *
-   * @return how many became free; those of fenced events stay as they are
+   * @return the number of released lines
    */
   int free(OrderView order, OrderState next) {
     int freed =
@@ -67,12 +66,12 @@ final class OrderTransitions {
     return freed;
   }
 
-  /** Replaces what is known of an order, and tells so. */
+  /** Sets an order's state and payment references, and publishes the change. */
   void turn(OrderView order, OrderState next, String payment, String refund) {
     put(order.paid(next, state.wallMillis(), payment, refund));
   }
 
-  /** States that a confirmed order's money was taken; its receipt gets the next number. */
+  /** Marks a confirmed order as captured, and assigns the next receipt number. */
   void capture(OrderView order, String payment) {
     OrderView paid = order.paid(OrderState.CAPTURED, state.wallMillis(), payment, "");
     boolean numbered = VersionedFeature.MARKING.isIn(state.behaviourVersion());
@@ -105,7 +104,7 @@ final class OrderTransitions {
     put(corrected);
   }
 
-  /** Replaces an order, and tells so. */
+  /** Replaces an order, and publishes the change. */
   void put(OrderView turned) {
     put(turned, TicketAction.NONE);
   }

@@ -12,7 +12,6 @@ import java.util.List;
  * lone-seats.js}). Seats are identified by their spots.
  */
 final class OrphanSeats {
-  /** No seat. */
   static final int NONE = -1;
 
   private final EventState event;
@@ -20,7 +19,7 @@ final class OrphanSeats {
   private final Venue venue;
   private final BitSet chosen = new BitSet();
 
-  /** What is selected in an event among others, all of it to be had. */
+  /** Ignores the selections of other events. All selected seats must be available. */
   OrphanSeats(EventState event, PurchaseScope reach, List<Selection> selections) {
     this.event = event;
     this.reach = reach;
@@ -59,7 +58,7 @@ final class OrphanSeats {
     return NONE;
   }
 
-  /** Whether a seat beside a block is alone, and nothing is once it has the place of another. */
+  /** Whether a seat beside a block is an orphan, and taking it instead of another leaves none. */
   private boolean isLeftForNothing(int seat, int instead, int run) {
     if (!isAlone(seat, run)
         || !isOrdinary(seat, seat + 1)
@@ -89,7 +88,7 @@ final class OrphanSeats {
     return isLeft(seat, run) && !isLeft(seat - 1, run) && !isLeft(seat + 1, run);
   }
 
-  /** Whether somebody else could have a seat of the run afterwards. */
+  /** Whether a seat of the run remains available after the selection. */
   private boolean isLeft(int seat, int run) {
     return seat >= venue.runStart(run)
         && seat < venue.runEnd(run)

@@ -29,7 +29,6 @@ final class OwnershipChanges {
     this.fence = fence;
   }
 
-  /** From nobody to a token. */
   void hold(EventState event, int object, int quantity, PurchaseScope reach, int slot) {
     long token = tokens.token(slot);
     String buyer = tokens.buyer(slot);
@@ -52,7 +51,6 @@ final class OwnershipChanges {
     changes.object(event, object, Reason.HELD, EventView.FREE, quantity, token, "");
   }
 
-  /** From a token to an order. */
   void bookHeld(EventState event, int object, int quantity, int slot, String order) {
     long token = tokens.token(slot);
     String buyer = tokens.buyer(slot);
@@ -66,7 +64,6 @@ final class OwnershipChanges {
     changes.object(event, object, Reason.BOOKED, EventView.HELD, quantity, token, order);
   }
 
-  /** From nobody to an order. */
   void bookFree(
       EventState event, int object, int quantity, PurchaseScope reach, String order, String buyer) {
     if (event.objects().isArea(object)) {
@@ -86,7 +83,6 @@ final class OwnershipChanges {
     changes.object(event, object, Reason.BOOKED, EventView.FREE, quantity, 0, order);
   }
 
-  /** From a token to nobody. */
   void releaseHeld(EventState event, int object, int quantity, int slot, Reason reason) {
     mustBeKnown(slot);
     int people = event.objects().isArea(object) ? quantity : event.people(object);
@@ -94,7 +90,6 @@ final class OwnershipChanges {
     freeHeld(event, object, quantity, slot, reason);
   }
 
-  /** From an order to nobody. */
   void releaseBooked(EventState event, int object, int quantity, String order) {
     if (event.objects().isArea(object)) {
       event.takeFromOrderInArea(object, order, quantity);
@@ -104,7 +99,7 @@ final class OwnershipChanges {
     changes.object(event, object, Reason.RELEASED, EventView.BOOKED, quantity, 0, order);
   }
 
-  /** From whoever has it to nobody, with a new status; not for areas. */
+  /** Removes an object from any owner and sets its status; not for areas. */
   void takeAway(EventState event, int object, int status, Reason reason) {
     int previous = event.objects().status(object);
     long token = event.tokenOf(object);

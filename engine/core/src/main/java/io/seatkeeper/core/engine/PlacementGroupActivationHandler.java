@@ -95,7 +95,6 @@ final class PlacementGroupActivationHandler {
     return new GroupActivated(command.group(), command.epoch());
   }
 
-  /** There is room to know something of one more group. */
   static @Nullable Refused room(ShardState state, String group) {
     return state.groups().size() >= Limits.GROUPS && !state.groups().knows(group)
         ? new Refused(Rejection.TOO_MUCH_STATE, "placement groups")
@@ -107,7 +106,7 @@ final class PlacementGroupActivationHandler {
     return refused == null ? GroupUploads.shape(command) : refused;
   }
 
-  /** Reads the whole group, of which the last piece is at hand. */
+  /** Decodes and validates the whole group when its last chunk arrives. */
   private @Nullable Refused whole(ActivateGroupChunk command) {
     try {
       PlacementGroupExportDecoder exported =
@@ -186,7 +185,7 @@ final class PlacementGroupActivationHandler {
     return null;
   }
 
-  /** Nothing here is in the way of the group, and there is room for it. */
+  /** Checks that the group conflicts with nothing on this shard, and fits within its limits. */
   private @Nullable Refused fits(PlacementGroupContent read) {
     long objects = state.eventObjectCount();
     int last = 0;

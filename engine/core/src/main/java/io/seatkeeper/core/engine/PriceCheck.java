@@ -17,7 +17,7 @@ final class PriceCheck {
 
   private PriceCheck() {}
 
-  /** What is wrong with prices for a venue; null when nothing is. */
+  /** Describes the first error in the prices; null if they are valid. */
   static @Nullable String fault(Prices prices, Venue venue) {
     if (prices.equals(Prices.FREE)) {
       return null;

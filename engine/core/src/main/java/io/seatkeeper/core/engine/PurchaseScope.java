@@ -9,8 +9,7 @@ import java.util.List;
 /**
  * The objects of an event that a caller may currently take.
  *
- * @param general whether what belongs to no channel
- * @param everyChannel whether what belongs to any channel
+ * @param general whether it includes objects without a channel
  * @param channels the channels open to the caller, in the order in which an area's allotments are
  *     used up
  */
@@ -19,7 +18,7 @@ record PurchaseScope(boolean general, boolean everyChannel, List<String> channel
   private static final PurchaseScope GENERAL = new PurchaseScope(true, false, List.of());
   static final PurchaseScope EVERY = new PurchaseScope(true, true, List.of());
 
-  /** What channels open, whatever the state of the sale. */
+  /** The scope that channels grant, regardless of the sale state. */
   static PurchaseScope of(ChannelAccess access) {
     if (access.everyChannel()) {
       return EVERY;
@@ -29,7 +28,6 @@ record PurchaseScope(boolean general, boolean everyChannel, List<String> channel
         : new PurchaseScope(access.includesGeneral(), false, access.channels());
   }
 
-  /** Whether an object belongs to what is open to the caller. */
   boolean admits(EventState event, int object) {
     int channel = event.objects().channel(object);
     return channel == 0
@@ -38,9 +36,9 @@ record PurchaseScope(boolean general, boolean everyChannel, List<String> channel
   }
 
   /**
-   * The places of an area's allotments the caller may take from, in the order in which they are
-   * used up: the channels as the caller names them, then the general one if it is open; for whoever
-   * has every channel, the general one, then all in their own order.
+   * Returns the positions of the caller's allotments in the order in which they are used up: the
+   * caller's channels, then the general one if allowed. With access to every channel, the general
+   * one comes first, then the others in their own order.
    */
   int[] places(EventState event, AreaState area) {
     int[] places = new int[area.places()];
@@ -64,7 +62,6 @@ record PurchaseScope(boolean general, boolean everyChannel, List<String> channel
     return Arrays.copyOf(places, count);
   }
 
-  /** How many people of an area the caller could take. */
   int room(EventState event, AreaState area) {
     int room = 0;
     for (int place : places(event, area)) {

@@ -27,7 +27,6 @@ final class SaleGate {
     this.state = state;
   }
 
-  /** Every selected event is on sale to the caller. */
   @Nullable Refused open(List<Selection> selections, SelectionCheck checked, Caller caller) {
     Refused refused = null;
     for (int at = 0; refused == null && at < selections.size(); at++) {
@@ -36,7 +35,6 @@ final class SaleGate {
     return refused;
   }
 
-  /** An event is on sale to the caller. */
   @Nullable Refused open(EventState event, Caller caller) {
     if (!(caller instanceof Caller.Buyer buyer)) {
       return event.sale().stopped() ? new Refused(Rejection.SALE_STOPPED, event.key()) : null;
@@ -53,8 +51,8 @@ final class SaleGate {
   }
 
   /**
-   * Whoever buys what everybody may buy has come in through the event's waiting room. The organiser
-   * and buyers with the code of a presale that runs come past it.
+   * Checks that a buyer was admitted by the event's waiting room. The organiser and buyers with a
+   * current presale code bypass it.
    *
    * @param token the hold token; 0 for none
    */
@@ -79,7 +77,7 @@ final class SaleGate {
     return false;
   }
 
-  /** What of an event that is on sale to the caller the caller may take. */
+  /** The objects that a caller may take, given that the event is on sale to that caller. */
   PurchaseScope reach(EventState event, ChannelAccess access) {
     if (!(access.caller() instanceof Caller.Buyer buyer)) {
       return PurchaseScope.of(access);

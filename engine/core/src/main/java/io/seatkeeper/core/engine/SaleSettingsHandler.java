@@ -63,7 +63,7 @@ final class SaleSettingsHandler {
     }
   }
 
-  /** Announces an event's sale; one that was opened already gets other presales at most. */
+  /** Schedules an event's sale. Once it has opened, only its presales can change. */
   final class Schedule implements Handler<ScheduleSale> {
     @Override
     public @Nullable Outcome check(ScheduleSale command) {

@@ -13,7 +13,7 @@ final class ScheduleCheck {
 
   private ScheduleCheck() {}
 
-  /** What is wrong with a schedule; null when nothing is. */
+  /** Describes the first error in a schedule; null if it is valid. */
   static @Nullable String fault(SaleSchedule schedule) {
     if (schedule.onSaleWallMillis() < 0) {
       return "a time before 1970";

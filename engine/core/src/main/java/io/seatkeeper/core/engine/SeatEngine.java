@@ -190,7 +190,7 @@ public final class SeatEngine {
   }
 
   /**
-   * An engine that goes on from a copy of another's state.
+   * Restores an engine from a copy of another's state.
    *
    * @throws StateDivergedException when the restored state has another hash than the copied one, or
    *     a behaviour version this build does not know
@@ -256,20 +256,20 @@ public final class SeatEngine {
   }
 
   /**
-   * Why a request would be refused if it were applied now, where the places that it asks for are
-   * taken: that stays so until the log gives some back. Changes nothing.
+   * Predicts the rejection of a request for taken places, which holds until the log releases some.
+   * Changes nothing.
    *
    * @param logMillis the shard's elapsed time now
-   * @return null when it would not be refused, for another reason, or when only the log can tell
+   * @return null if it would succeed, be rejected for another reason, or depend on the log
    */
   public @Nullable Refused whyTaken(long logMillis, Request request) {
     return taken.why(logMillis, request);
   }
 
   /**
-   * Why a change of an event's description would be refused now. Changes nothing.
+   * Predicts the rejection of a change to an event. Changes nothing.
    *
-   * @return null when it would not, or for another command
+   * @return null if it would succeed, or for any other command
    */
   public @Nullable Refused whyRefused(Command command) {
     Outcome early =
@@ -293,14 +293,14 @@ public final class SeatEngine {
     return state.moves().content(ofGroup, epoch);
   }
 
-  /** What events left behind that were forgotten by the latest request, or by its time. */
+  /** The events with orders that were purged while the latest request was applied. */
   public List<DeletedEvent> leftBehind() {
     return deletions.left();
   }
 
   /**
-   * A copy of what a command would archive, whatever hash it states; null if it would be refused
-   * for another reason, or is done already. Changes nothing.
+   * A copy of what a command would archive, ignoring its hash; null if it would be rejected for
+   * another reason, or is already done. Changes nothing.
    */
   public @Nullable ArchiveContent archiveContent(ArchiveCommand.Drop command) {
     return archives.content(command);
@@ -327,10 +327,10 @@ public final class SeatEngine {
   }
 
   /**
-   * Holds everything that is counted or cached against what it is worked out from, except in fenced
-   * events; walks over the whole state, for checks.
+   * Checks all counts and caches against their sources, except in fenced events. Scans the whole
+   * state.
    *
-   * @throws InvariantBrokenException when something does not fit
+   * @throws InvariantBrokenException on a mismatch
    */
   public void verify() {
     state.verify();

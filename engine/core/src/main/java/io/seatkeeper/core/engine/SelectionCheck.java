@@ -19,19 +19,17 @@ final class SelectionCheck {
     this.state = state;
   }
 
-  /** The shard's behaviour knows the command. */
   @Nullable Refused behaviour(VersionedFeature needed) {
     return behaviour(state, needed);
   }
 
-  /** A shard's behaviour is at least the one in which something was new. */
   static @Nullable Refused behaviour(ShardState state, VersionedFeature needed) {
     return needed.isIn(state.behaviourVersion())
         ? null
         : new Refused(Rejection.BEHAVIOUR_TOO_OLD, Integer.toString(needed.since()));
   }
 
-  /** There is something selected, not too much, in positive quantities. */
+  /** Checks the number of selected objects, and that their quantities are positive. */
   @Nullable Refused shape(List<Selection> selections) {
     int objects = 0;
     for (int at = 0; at < selections.size(); at++) {
@@ -147,7 +145,6 @@ final class SelectionCheck {
     return event;
   }
 
-  /** The object exists and its quantity is possible. */
   @Nullable Refused object(EventState event, int object, int quantity) {
     if (!isKnown(event, object)) {
       return new Refused(Rejection.OBJECT_UNKNOWN, Integer.toString(object));
@@ -202,8 +199,8 @@ final class SelectionCheck {
   }
 
   /**
-   * Every offered ticket keeps its place if so many are taken; in an area, from its general
-   * allotment.
+   * Checks that every offered ticket keeps its place if a quantity is taken; in an area, from its
+   * general allotment.
    */
   @Nullable Refused leavesReturns(EventState event, int object, int taken) {
     int offered =
@@ -219,7 +216,7 @@ final class SelectionCheck {
     return state.view();
   }
 
-  /** No order keeps a seat, table or booth for its buyer. */
+  /** Checks that a seat, table or booth belongs to no order. */
   @Nullable Refused inNoOrder(EventState event, int object) {
     boolean kept =
         switch (event.objects().status(object)) {
@@ -236,7 +233,7 @@ final class SelectionCheck {
     return state.orders().find(event.group(), order) != null;
   }
 
-  /** So much of what a token holds is in none of its open orders. */
+  /** Checks that a token holds at least this quantity outside its open orders. */
   @Nullable Refused notKept(EventState event, int object, int quantity, long token) {
     int kept = state.orders().keptOf(token, event.number(), object);
     if (kept == 0) {
@@ -256,7 +253,7 @@ final class SelectionCheck {
     return event.venue().object(object).label();
   }
 
-  /** How many people the selections take in one event, all together. */
+  /** The total quantity selected in one event; a whole table counts its chairs. */
   long peopleIn(List<Selection> selections, EventState event) {
     long people = 0;
     for (int at = 0; at < selections.size(); at++) {
@@ -272,7 +269,6 @@ final class SelectionCheck {
     return people;
   }
 
-  /** How many objects are selected. */
   static int objects(List<Selection> selections) {
     int objects = 0;
     for (int at = 0; at < selections.size(); at++) {

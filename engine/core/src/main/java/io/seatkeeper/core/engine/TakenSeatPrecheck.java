@@ -47,7 +47,7 @@ final class TakenSeatPrecheck {
     }
   }
 
-  /** The token lives, and no presale begins or ends for its buyer. */
+  /** Whether time cannot affect the request: its token is alive, and it has no presale code. */
   private static boolean isLasting(TokenLease lease, ChannelAccess access, long logMillis) {
     boolean hasCode = access.caller() instanceof Caller.Buyer buyer && !buyer.codeHash().isEmpty();
     return lease.deadlineLogMillis() > logMillis && !hasCode;

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Admits visitors from waiting rooms, and extends their time. */
 final class WaitingRoomAdmissionHandler {
-  /** The position of a slip that is not in line. */
+  /** The position of an entry that is not in the queue. */
   private static final long NOWHERE = -1;
 
   private static final Caller.Buyer EVERYBODY = new Caller.Buyer("");
@@ -90,7 +90,7 @@ final class WaitingRoomAdmissionHandler {
     return add(entry, lease, event, room);
   }
 
-  /** The shard learns the token at once, so that more time reaches those who hold nothing yet. */
+  /** Registers the token at once, so that extensions reach visitors who hold nothing yet. */
   private Outcome add(
       AdmittedVisitor entry, TokenLease lease, EventState event, WaitingRoomState room) {
     room.add(entry);
@@ -139,7 +139,7 @@ final class WaitingRoomAdmissionHandler {
     return new Outcome.RoomSet(event.number());
   }
 
-  /** No later than the event takes a token, and never earlier. */
+  /** Capped at the event's maximum lease, and never earlier than before. */
   private long later(long deadline, AddTime command, EventState event) {
     long latest = state.logMillis() + event.settings().maxHoldMillis();
     return deadline >= latest ? deadline : Math.min(deadline + command.millis(), latest);
@@ -153,13 +153,13 @@ final class WaitingRoomAdmissionHandler {
     return isFair() && lease.namesBuyer();
   }
 
-  /** Whoever was in before, and has joined again since, stands behind as everybody who is late. */
+  /** A visitor who rejoins after being admitted queues behind the draw, like any late arrival. */
   private static boolean hasJoinedAgain(
       MerkleProof proof, AdmittedVisitor known, WaitingRoomState room) {
     return proof.batch() > known.proof().batch() && proof.batch() >= room.draw().batches();
   }
 
-  /** The slip is in line, and its place is called. */
+  /** Checks that the entry is in the queue, and that its position has been called. */
   private @Nullable Refused called(Enter command, EventState event, WaitingRoomState room) {
     Refused notYet = new Refused(Rejection.NOT_YOUR_TURN, Long.toString(room.called()));
     if (!room.view().isDrawn()) {
@@ -188,7 +188,7 @@ final class WaitingRoomAdmissionHandler {
         : refused;
   }
 
-  /** The position of a visitor who is still in line; negative for anybody else. */
+  /** The position of a visitor who is still queueing; negative for anybody else. */
   long positionInLine(Bytes slip, MerkleProof proof, @Nullable WaitingRoomState room) {
     return room == null
             || slip.length() != QueueDrawHasher.BYTES

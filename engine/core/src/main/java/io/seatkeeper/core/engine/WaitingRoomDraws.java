@@ -31,8 +31,8 @@ final class WaitingRoomDraws {
   }
 
   /**
-   * Nobody gets into a draw once the sale has opened, however that came. Where it is postponed
-   * after a draw, those who join from now on get one of their own.
+   * Closes the draw once the sale has opened, for whatever reason. If the sale is postponed after a
+   * draw, opens another for the visitors who join from now on.
    */
   void followSale(EventState event) {
     WaitingRoomState room = event.room();
@@ -57,7 +57,7 @@ final class WaitingRoomDraws {
         && event.sale().opensAtWallMillis() - room.plan().drawBeforeMillis() > state.wallMillis();
   }
 
-  /** Why a seed is not taken, or the answer where it is known already; null when it is news. */
+  /** Returns a rejection, the outcome for an already recorded seed, or null for a new one. */
   @Nullable Outcome check(RecordSeed command, EventState event) {
     if (command.milestones().length() != DrawSeedChain.MILESTONES * QueueDrawHasher.BYTES) {
       return new Refused(Rejection.MALFORMED_COMMAND, "milestones");
@@ -77,7 +77,7 @@ final class WaitingRoomDraws {
           ? new SeedRecorded(event.number())
           : differs;
     }
-    // An organiser may give up a beacon that is silent: the draw then says so for good.
+    // An organiser may abandon an unresponsive beacon, which the draw records permanently.
     boolean named = !draw.beacon().isEmpty();
     boolean fits =
         command.beaconValue().length() > 0 ? named : !named || room.plan().beacon().isEmpty();
@@ -103,7 +103,6 @@ final class WaitingRoomDraws {
     return -1;
   }
 
-  /** Closes the draw of an event that has one. */
   void close(EventState event, WaitingRoomState room) {
     byte[] line = hashes.line(event.key(), room.plan().puzzle().toArray());
     for (JoinBatch batch : room.batches()) {

@@ -209,7 +209,7 @@ final class WaitingRoomHandler implements Handler<RoomCommand> {
             || state.wallMillis() >= opensAt - room.plan().opensBeforeMillis());
   }
 
-  /** The door stands still where it is paused, or nothing is on sale behind it. */
+  /** Admission does not advance while it is paused or the event is not on sale. */
   private static @Nullable Outcome check(MoveDoor command, EventState event) {
     WaitingRoomState room = event.room();
     if (room == null) {

@@ -4,7 +4,6 @@ package io.seatkeeper.core.failure;
 public class StateDivergedException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /** Says what differed. */
   public StateDivergedException(String message) {
     super(message);
   }

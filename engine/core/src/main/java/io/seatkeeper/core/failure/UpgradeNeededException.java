@@ -4,7 +4,6 @@ package io.seatkeeper.core.failure;
 public final class UpgradeNeededException extends StateDivergedException {
   private static final long serialVersionUID = 1L;
 
-  /** Says what is not known. */
   public UpgradeNeededException(String message) {
     super(message);
   }

@@ -5,10 +5,10 @@ package io.seatkeeper.core.hash;
  * of the state: empty after a restore.
  */
 public final class RecentStateHashes {
-  /** How many commands back a checkpoint may look. */
+  /** The maximum age of a checkpoint's position, in commands. */
   public static final int REACH = 1 << 16;
 
-  /** Grows with what is remembered, up to the reach: many engines live for a few commands only. */
+  /** Grows on demand up to {@link #REACH}, as many engines apply only a few commands. */
   private long[] hashes = new long[1 << 8];
 
   private long first = Long.MAX_VALUE;

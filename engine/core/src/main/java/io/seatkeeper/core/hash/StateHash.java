@@ -40,9 +40,7 @@ public final class StateHash {
     return mixed ^ (mixed >>> 32);
   }
 
-  /**
-   * Takes one more value into an ordered hash, cheaply: whatever was folded is to be mixed at last.
-   */
+  /** Cheaply adds a value to an order-dependent hash. The result must be mixed at the end. */
   public static long fold(long hash, long value) {
     long folded = (hash ^ value) * 0x9E3779B97F4A7C15L;
     return folded ^ (folded >>> 32);

@@ -20,20 +20,14 @@ public interface StateMachineProgressView {
   long stateHash();
 
   /**
-   * The state hash without the log's index, position and times, which every command moves: a
-   * refused or repeated command leaves it as it was.
+   * The state hash without the log's index, position and times. A rejected or repeated command
+   * leaves it unchanged.
    */
   long contentHash();
 
-  /**
-   * When the next hold token or open order ends, in log time; {@link Long#MAX_VALUE} when none is
-   * known.
-   */
+  /** The next deadline of a hold token or open order; {@link Long#MAX_VALUE} for none. */
   long nextDeadlineLogMillis();
 
-  /**
-   * When time next opens a sale or closes the draw of a waiting room; {@link Long#MAX_VALUE} when
-   * it does neither.
-   */
+  /** The time at which the next sale opens or draw closes; {@link Long#MAX_VALUE} for none. */
   long nextOpeningWallMillis();
 }

@@ -7,14 +7,13 @@ import java.util.List;
 /**
  * An order's metadata other than its tickets and payments.
  *
- * @param code the name of the code it was opened with; empty for none
+ * @param code its promo code; empty for none
  * @param codeEvent the event of that code; 0 for none
- * @param saved how much less it cost because of the code, with fees, in minor units
- * @param prolonged whether it got more time to be paid
+ * @param saved the code's discount including fees, in minor units
+ * @param prolonged whether its payment deadline was extended
  * @param receipt the number of its receipt, counted in the first of its events; 0 for none
  * @param receiptSeries the series of that number; 0 unless it was issued after a restore
- * @param failedRefunds the providers' references of refunds that came back
- * @param note what the shop said of it
+ * @param failedRefunds the providers' references of failed refunds
  * @param extendedUntilWallMillis the payment deadline of an extended reservation; otherwise 0
  * @param tickets its returned and transferred tickets
  */
@@ -29,7 +28,6 @@ public record OrderAnnotations(
     ShopNote note,
     long extendedUntilWallMillis,
     TicketHistory tickets) {
-  /** Nothing of that kind. */
   public static final OrderAnnotations NONE =
       new OrderAnnotations("", 0, 0, false, 0, 0, List.of(), ShopNote.NONE, 0, TicketHistory.NONE);
 
@@ -37,7 +35,6 @@ public record OrderAnnotations(
     failedRefunds = List.copyOf(failedRefunds);
   }
 
-  /** Of an order that was opened with a code. */
   public static OrderAnnotations ofCode(String code, int event, long saved) {
     return new OrderAnnotations(
         code, event, saved, false, 0, 0, List.of(), ShopNote.NONE, 0, TicketHistory.NONE);
@@ -47,7 +44,6 @@ public record OrderAnnotations(
     return equals(NONE);
   }
 
-  /** The same with what the shop says. */
   public OrderAnnotations withNote(ShopNote said) {
     return new OrderAnnotations(
         code,

@@ -7,13 +7,12 @@ import java.util.List;
  * The changes to an order since it was confirmed: returned tickets, amounts retained or refunded as
  * goodwill, and additional payments.
  *
- * @param count how often it was corrected
+ * @param count the number of corrections
  * @param firstEvent the first of its events when it was paid, to which its fee belongs
- * @param charged what its own payment took, or is to take, in minor units
- * @param returned lines it gave back, with what was paid for them
- * @param adjustments what it costs besides its lines and its fee
- * @param keptAtEnd what was kept when it gave back the last of its places
- * @param payments further payments, which count for what it costs
+ * @param charged the amount of its own payment, captured or not, in minor units
+ * @param returned returned lines, at the prices paid
+ * @param keptAtEnd the amount retained when its last places were returned
+ * @param payments additional payments that count towards its total
  */
 public record OrderCorrectionHistory(
     int count,
@@ -23,7 +22,6 @@ public record OrderCorrectionHistory(
     List<Adjustment> adjustments,
     long keptAtEnd,
     List<FurtherPayment> payments) {
-  /** Of an order that is as it was paid. */
   public static final OrderCorrectionHistory NONE =
       new OrderCorrectionHistory(0, 0, 0, List.of(), List.of(), 0, List.of());
 
@@ -34,14 +32,13 @@ public record OrderCorrectionHistory(
   }
 
   /**
-   * What an order costs in an event besides its lines and its fee.
+   * A part of an order's total in one event, other than its lines and its fee.
    *
-   * @param amount more than 0 for what was kept of places given back; less for what was given back
-   *     without places
+   * @param amount positive if retained from returned places; negative for a goodwill refund
    */
   public record Adjustment(int event, long amount) {}
 
-  /** A payment besides the order's own, and what it took. */
+  /** A payment in addition to the order's own. */
   public record FurtherPayment(String payment, long amount) {}
 
   public boolean isNone() {
@@ -53,7 +50,6 @@ public record OrderCorrectionHistory(
         count, firstEvent, amount, returned, adjustments, keptAtEnd, payments);
   }
 
-  /** With one more payment. */
   public OrderCorrectionHistory with(FurtherPayment payment) {
     List<FurtherPayment> more = new ArrayList<>(payments);
     more.add(payment);
@@ -61,7 +57,7 @@ public record OrderCorrectionHistory(
         count, firstEvent, charged, returned, adjustments, keptAtEnd, more);
   }
 
-  /** After one more correction, which gave lines back and kept a part of their price. */
+  /** Adds a correction that returned lines and retained part of their price. */
   public OrderCorrectionHistory with(List<OrderLine> lines, long kept) {
     List<OrderLine> back = new ArrayList<>(returned);
     back.addAll(lines);
@@ -77,7 +73,6 @@ public record OrderCorrectionHistory(
     return more;
   }
 
-  /** With another amount in what an event's part costs. */
   public OrderCorrectionHistory with(int event, long amount) {
     if (amount == 0) {
       return this;
@@ -88,23 +83,21 @@ public record OrderCorrectionHistory(
         count, firstEvent, charged, returned, more, keptAtEnd, payments);
   }
 
-  /** After the correction that gave the last places back. */
+  /** Adds the correction that returned the last places. */
   public OrderCorrectionHistory atEnd(long kept) {
     return new OrderCorrectionHistory(
         count + 1, firstEvent, charged, returned, adjustments, kept, payments);
   }
 
-  /** All that was given back without places. */
+  /** The sum of goodwill refunds. */
   public long allowance() {
     return adjustments.stream().mapToLong(each -> Math.max(0, -each.amount())).sum();
   }
 
-  /** What all adjustments come to. */
   public long adjusted() {
     return adjustments.stream().mapToLong(Adjustment::amount).sum();
   }
 
-  /** What the adjustments in an event come to. */
   public long adjustedIn(int event) {
     return adjustments.stream()
         .filter(each -> each.event() == event)
@@ -112,7 +105,7 @@ public record OrderCorrectionHistory(
         .sum();
   }
 
-  /** What was kept in an event of places that were given back while it had others. */
+  /** The amount retained in an event from returns that left the order other places. */
   public long keptIn(int event) {
     return adjustments.stream()
         .filter(each -> each.event() == event && each.amount() > 0)

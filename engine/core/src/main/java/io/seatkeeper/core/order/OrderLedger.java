@@ -7,13 +7,11 @@ import java.util.List;
  * An order's payment records beyond a single payment that is refunded in full: duplicate payments,
  * partial refunds of any payment, and corrections.
  *
- * @param secondPayments the providers' references of further payments, each of the order's total
+ * @param secondPayments the providers' references of duplicate payments, each of the order's total
  * @param refunds in the order in which they were recorded
- * @param corrections what became of a part of the order
  */
 public record OrderLedger(
     List<String> secondPayments, List<Refund> refunds, OrderCorrectionHistory corrections) {
-  /** Nothing of that kind. */
   public static final OrderLedger EMPTY =
       new OrderLedger(List.of(), List.of(), OrderCorrectionHistory.NONE);
 
@@ -23,10 +21,10 @@ public record OrderLedger(
   }
 
   /**
-   * Money that was returned.
+   * A recorded refund.
    *
-   * @param refund the provider's reference of it
-   * @param payment of which payment it is
+   * @param refund the provider's reference
+   * @param payment the reference of the refunded payment
    * @param amount in minor units
    */
   public record Refund(String refund, String payment, long amount) {}
@@ -35,7 +33,6 @@ public record OrderLedger(
     return secondPayments.isEmpty() && refunds.isEmpty() && corrections.isNone();
   }
 
-  /** What was returned of a payment. */
   public long returnedOf(String payment) {
     long returned = 0;
     for (Refund refund : refunds) {
@@ -44,23 +41,19 @@ public record OrderLedger(
     return returned;
   }
 
-  /** With one more payment. */
   public OrderLedger with(String secondPayment) {
     return new OrderLedger(with(secondPayments, secondPayment), refunds, corrections);
   }
 
-  /** With one more refund. */
   public OrderLedger with(Refund refund) {
     return new OrderLedger(secondPayments, with(refunds, refund), corrections);
   }
 
-  /** Without a refund that came back. */
   public OrderLedger without(String failed) {
     List<Refund> left = refunds.stream().filter(each -> !each.refund().equals(failed)).toList();
     return new OrderLedger(secondPayments, left, corrections);
   }
 
-  /** With other corrections. */
   public OrderLedger with(OrderCorrectionHistory newCorrections) {
     return new OrderLedger(secondPayments, refunds, newCorrections);
   }

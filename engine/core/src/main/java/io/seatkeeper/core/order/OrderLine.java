@@ -17,12 +17,10 @@ import java.util.List;
  */
 public record OrderLine(
     int event, int object, int quantity, String ticketType, long price, long fee, String typeName) {
-  /** A line without the name of its ticket type. */
   public OrderLine(int event, int object, int quantity, String ticketType, long price, long fee) {
     this(event, object, quantity, ticketType, price, fee, "");
   }
 
-  /** So many of its tickets. */
   public OrderLine of(int tickets) {
     return new OrderLine(event, object, tickets, ticketType, price, fee, typeName);
   }
@@ -36,7 +34,6 @@ public record OrderLine(
     lines.add(of(before + quantity));
   }
 
-  /** What the line costs. */
   public long amount() {
     return quantity * (price + fee);
   }

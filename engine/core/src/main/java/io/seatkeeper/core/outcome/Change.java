@@ -12,12 +12,14 @@ public sealed interface Change {
   long eventVersion();
 
   /**
-   * The name of the secret key with which somebody asked for it; empty for buyers, for what came by
-   * itself, and for changes of earlier behaviour versions.
+   * The name of the calling secret key; empty for buyers, automatic changes and earlier behaviour
+   * versions.
    */
   String by();
 
-  /** Why an object changed. The numbers are written to audit segments and never change. */
+  /**
+   * The cause of an object's change. The numbers are written to audit segments and never change.
+   */
   enum Reason {
     HELD(0),
     BOOKED(1),
@@ -53,7 +55,7 @@ public sealed interface Change {
     }
   }
 
-  /** What happened to an event as a whole. The order is written to audit segments. */
+  /** A change to an event as a whole. {@code ChangeCodec} numbers these for audit segments. */
   enum EventFact {
     CREATED,
     UPDATED,
@@ -63,21 +65,21 @@ public sealed interface Change {
     MOVED_AWAY,
     /** It came from another shard, with everything in it. */
     MOVED_HERE,
-    /** Its tickets cost something else from now on. */
+    /** Its prices changed. */
     PRICED,
     /** A command changed its sale: the detail is the state's name. */
     SALE_CHANGED,
-    /** Its announced time has come: it is on sale. */
+    /** Its sale opened on schedule. */
     SALE_OPENED,
-    /** Its waiting room works differently from now on: the detail says how. */
+    /** Its waiting room's settings or admission policy changed; see the detail. */
     ROOM_CHANGED,
-    /** Everybody who has joined its waiting room is drawn: who comes later stands behind. */
+    /** Its waiting room's draw closed; later visitors queue behind it. */
     DRAW_CLOSED,
     /** It has another version of its chart: the detail is the version. */
     CHART_CHANGED,
-    /** It was deleted, and is there again with everything in it. */
+    /** It was restored after deletion. */
     BROUGHT_BACK,
-    /** It was deleted, and cannot be brought back any more. */
+    /** It was purged, and can no longer be restored. */
     FORGOTTEN,
     /** Its waiting list has another mode: the detail is the mode's name. */
     WAITING_LIST_CHANGED,
@@ -115,7 +117,6 @@ public sealed interface Change {
       String order,
       String by)
       implements Change {
-    /** The same that no key asked for. */
     public ObjectChanged(
         int event,
         long eventVersion,
@@ -155,17 +156,16 @@ public sealed interface Change {
    */
   record EventChanged(int event, long eventVersion, EventFact fact, String detail, String by)
       implements Change {
-    /** The same that no key asked for. */
     public EventChanged(int event, long eventVersion, EventFact fact, String detail) {
       this(event, eventVersion, fact, detail, "");
     }
   }
 
   /**
-   * An order has a new state; told of the first of its events, after what became of its objects.
+   * An order has a new state. Published in its first event, after the changes to its objects.
    *
-   * @param total what it costs, in minor units
-   * @param action what happened to one of its tickets
+   * @param total in minor units
+   * @param action the change to one of its tickets
    */
   record OrderChanged(
       int event,
@@ -182,7 +182,6 @@ public sealed interface Change {
       this(event, eventVersion, order, state, total, by, TicketAction.NONE);
     }
 
-    /** The same that no key asked for. */
     public OrderChanged(int event, long eventVersion, String order, OrderState state, long total) {
       this(event, eventVersion, order, state, total, "");
     }

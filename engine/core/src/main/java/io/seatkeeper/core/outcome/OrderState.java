@@ -8,7 +8,7 @@ public enum OrderState {
   /** Its places are booked; the payment is authorised, or the order is free. */
   CONFIRMED,
 
-  /** Its places are booked, and the money was taken. */
+  /** Its places are booked, and the payment was captured. */
   CAPTURED,
 
   /** Its payment was declined; its places stayed with the token. */
@@ -17,16 +17,15 @@ public enum OrderState {
   /** It was not confirmed in time; its places became free. */
   EXPIRED,
 
-  /** It was taken back before any money was taken; its places became free. */
+  /** It was cancelled before any capture; its places were released. */
   CANCELLED,
 
-  /** Its authorised payment was given up; its places became free. */
+  /** Its authorisation was voided; its places were released. */
   VOIDED,
 
-  /** Money was taken and has to be returned: nothing is booked for it. */
+  /** A captured payment must be refunded; nothing is booked. */
   REFUND_DUE,
 
-  /** The money was returned. */
   REFUNDED;
 
   /** Whether the order's places are booked under it. */
@@ -39,7 +38,7 @@ public enum OrderState {
     return this != OPEN && this != FAILED && this != EXPIRED;
   }
 
-  /** Whether something is still to come: a payment, its capture, or its return. */
+  /** Whether a payment, capture or refund is pending. */
   public boolean isUnsettled(boolean free) {
     return this == OPEN || this == REFUND_DUE || (this == CONFIRMED && !free);
   }

@@ -14,16 +14,16 @@ public sealed interface Outcome {
    *     empty
    */
   record Refused(Rejection rejection, String subject) implements Outcome {
-    /** The sentence for people. */
+    /** The human-readable message. */
     public String explanation() {
       return rejection.explain(subject);
     }
   }
 
-  /** The command was carried out. */
+  /** The command succeeded. */
   sealed interface Done extends Outcome {}
 
-  /** An event's prices or its sale are as they were to be. */
+  /** A command for an event's prices or sale succeeded. */
   sealed interface SaleDone extends Done {
     /** The event's number. */
     int event();
@@ -35,7 +35,7 @@ public sealed interface Outcome {
     String order();
   }
 
-  /** Something was done in a waiting room. */
+  /** A waiting room command succeeded. */
   sealed interface RoomDone extends Done {
     /** The event's number. */
     int event();
@@ -43,13 +43,11 @@ public sealed interface Outcome {
 
   record WorkspaceCreated(String workspace) implements Done {}
 
-  /** The key opens the workspace. */
   record KeyAdded(String name) implements Done {}
 
-  /** The key opens nothing any more. */
   record KeyRevoked(String name) implements Done {}
 
-  /** The paper is kept, under a new revision. */
+  /** The document was stored under a new revision. */
   record PaperStored(String name, long revision) implements Done {}
 
   record PaperRemoved(String name) implements Done {}
@@ -60,10 +58,9 @@ public sealed interface Outcome {
   /** An archive's content is in memory. */
   record Unarchived(String archive) implements Done {}
 
-  /** A chart version is gone. */
   record ChartVersionRemoved(String chart, int version) implements Done {}
 
-  /** A piece of a chart was kept; more must follow. */
+  /** A chunk of a chart was stored; more must follow. */
   record ChartChunkStored(int chunk) implements Done {}
 
   record ChartStored(String chart, int version) implements Done {}
@@ -79,7 +76,6 @@ public sealed interface Outcome {
 
   record EventDeleted(int event) implements Done {}
 
-  /** The event has this version of its chart. */
   record ChartChanged(int event, int chartVersion) implements Done {}
 
   record ObjectsUpdated(int event, int objects) implements Done {}
@@ -110,18 +106,17 @@ public sealed interface Outcome {
 
   record TokenEnded(int objects) implements Done {}
 
-  /** The token lives until then. */
   record TokenExtended(long token, long deadlineLogMillis) implements Done {}
 
   record PricesSet(int event) implements SaleDone {}
 
-  /** The announcement is kept; the state is scheduled, or still paused. */
+  /** The schedule was stored; the sale is scheduled, or still paused. */
   record SaleScheduled(int event, SaleState state) implements SaleDone {}
 
   record SaleStateSet(int event, SaleState state) implements SaleDone {}
 
   /**
-   * The order is open, with these costs for good.
+   * The order is open, and its prices are frozen.
    *
    * @param payByLogMillis when it ends if it is not confirmed, in log time
    * @param currency empty for an order of free events
@@ -141,22 +136,22 @@ public sealed interface Outcome {
   record OrderFailed(String order) implements OrderDone {}
 
   /**
-   * The order was taken back.
+   * The order was cancelled.
    *
-   * @param state cancelled, or refund due (or refunded by now) when money was taken
+   * @param state cancelled; refund due or refunded if a payment was captured
    * @param objects how many became free by this command; 0 when they were already
    */
   record OrderCancelled(String order, OrderState state, int objects) implements OrderDone {}
 
   /**
-   * The order's payment was given up.
+   * The order's authorisation was voided.
    *
    * @param objects how many became free by this command; 0 when they were already
    */
   record OrderVoided(String order, int objects) implements OrderDone {}
 
   /**
-   * The money is accounted for.
+   * The payment was recorded.
    *
    * @param state captured, or refund due (or refunded by now) when it came too late
    */
@@ -165,7 +160,7 @@ public sealed interface Outcome {
   record RefundRecorded(String order) implements OrderDone {}
 
   /**
-   * It is known that a refund came back.
+   * A failed refund was recorded.
    *
    * @param state of the order afterwards: {@link OrderState#REFUND_DUE} if it had ended
    */
@@ -174,38 +169,36 @@ public sealed interface Outcome {
   /**
    * A part of the order was changed.
    *
-   * @param total what it costs, in minor units
-   * @param refundDue what is to be returned of it
-   * @param owed what is still to be paid for it
-   * @param objects how many lines of places it gave back and got
+   * @param total in minor units
+   * @param owed the amount still to be paid
+   * @param objects the number of lines returned and added
    */
   record OrderCorrected(
       String order, OrderState state, long total, long refundDue, long owed, int objects)
       implements OrderDone {}
 
-  /** The waiting room, or its door, is as the organiser wants it. */
+  /** The waiting room or its admission policy was updated. */
   record RoomSet(int event) implements RoomDone {}
 
   /**
-   * The people of a batch are in the line.
+   * A batch of visitors joined the queue.
    *
    * @param batch its number, from 0
-   * @param before how many had joined before them
-   * @param late whether the draw was closed, so that they stand behind everybody before
+   * @param before the number of visitors who joined earlier
+   * @param late whether the draw was closed, so that they queue behind all earlier visitors
    */
   record SlipsLogged(int event, int batch, long before, boolean late) implements RoomDone {}
 
-  /** The draw has its seed. */
   record SeedRecorded(int event) implements RoomDone {}
 
-  /** How far the door has come. */
+  /** The current progress of admission. */
   record DoorMoved(int event, long called, long admitted) implements RoomDone {}
 
   /**
-   * Somebody was let in, now or before.
+   * A visitor was admitted, by this command or an earlier one.
    *
    * @param token the hold token that may hold places
-   * @param deadlineLogMillis until when, in log time
+   * @param deadlineLogMillis the end of the admission
    */
   record Entered(int event, long token, long deadlineLogMillis) implements RoomDone {}
 
@@ -237,7 +230,7 @@ public sealed interface Outcome {
 
   record GroupUnfrozen(String group, long epoch) implements Done {}
 
-  /** A piece of a group was kept; more must follow. */
+  /** A chunk of a group was stored; more must follow. */
   record GroupChunkStored(String group, int chunk) implements Done {}
 
   /** The group is active here. */

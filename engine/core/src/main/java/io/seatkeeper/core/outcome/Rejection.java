@@ -421,7 +421,7 @@ public enum Rejection {
     this.sentence = sentence;
   }
 
-  /** The sort of answer a caller deserves. */
+  /** The category of the error response. */
   public enum Kind {
     INVALID,
     FORBIDDEN,
@@ -431,7 +431,6 @@ public enum Rejection {
     UNAVAILABLE
   }
 
-  /** The stable number. */
   public int number() {
     return number;
   }
@@ -440,12 +439,12 @@ public enum Rejection {
     return kind;
   }
 
-  /** Whether somebody else has what was asked for. */
+  /** Whether the requested places are taken. */
   public boolean meansTaken() {
     return this == OBJECT_NOT_FREE || this == AREA_FULL || this == NO_BEST_AVAILABLE;
   }
 
-  /** The sentence for people, about {@code subject} (empty when there is none). */
+  /** The human-readable message about {@code subject}, which may be empty. */
   public String explain(String subject) {
     return sentence.replace("%s", subject);
   }

@@ -36,7 +36,6 @@ public final class OrderPricer {
     this(view, OrderCode.NONE, 0, false);
   }
 
-  /** With a code, which makes the tickets of its event cheaper. */
   OrderPricer(ShardView view, OrderCode code, int codeEvent, boolean withoutFees) {
     this.withoutFees = withoutFees;
     this.view = view;

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Two replicas that applied the same index export the same bytes.
  */
 public final class PlacementGroupExport {
-  /** The bytes of each piece but the last: below 512 KiB with everything around them. */
+  /** The size of every chunk but the last: below 512 KiB with its envelope. */
   public static final int PIECE_BYTES = 500_000;
 
   private final PlacementGroupContent content;
@@ -39,7 +39,6 @@ public final class PlacementGroupExport {
     return content.group();
   }
 
-  /** The epoch of the move. */
   public long epoch() {
     return content.epoch();
   }
@@ -54,7 +53,7 @@ public final class PlacementGroupExport {
     return PlacementGroupExportDecoder.write(content);
   }
 
-  /** The bytes in pieces, as {@code ActivateGroupChunk} takes them, in order. */
+  /** The bytes in chunks for {@code ActivateGroupChunk}, in order. */
   public List<Bytes> pieces() {
     byte[] bytes = bytes();
     List<Bytes> pieces = new ArrayList<>();

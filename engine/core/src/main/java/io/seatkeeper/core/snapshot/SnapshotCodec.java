@@ -19,7 +19,6 @@ import java.lang.ref.Reference;
  * header with the state hash to a trailer with the number of parts.
  */
 public final class SnapshotCodec {
-  /** The longest frame. */
   public static final int LARGEST_FRAME_BYTES = SnapshotFraming.LARGEST_BYTES;
 
   private SnapshotCodec() {}
@@ -29,13 +28,13 @@ public final class SnapshotCodec {
     return new Snapshot(engine.image());
   }
 
-  /** A part of what a deleted event leaves behind, as the snapshot of a shard of its own. */
+  /** One part of a purged event, as the snapshot of a shard of its own. */
   public static Snapshot of(DeletedEvent event, int part) {
     return new Snapshot(event.part(part));
   }
 
   /**
-   * An engine that goes on from a snapshot. Takes the frames up to the last one and no more.
+   * Restores an engine from a snapshot. Reads nothing beyond its last frame.
    *
    * @throws UnknownFormatException when a newer build wrote them: this one must be upgraded
    * @throws UnreadableException when frames are missing or altered, do not fit together, or restore

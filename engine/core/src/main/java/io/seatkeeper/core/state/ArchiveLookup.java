@@ -50,7 +50,7 @@ final class ArchiveLookup {
     return state.archives().groups().stream().flatMap(this::events);
   }
 
-  /** Among them are all whose keys begin with a text. */
+  /** A superset of the archived events whose keys have a prefix. */
   Stream<EventView> eventsNear(String prefix) {
     return state.archives().groupsWithPrefix(EventOrigin.groupOf(prefix)).stream()
         .flatMap(this::events);

@@ -23,6 +23,6 @@ public interface ArchiveSource {
   /** All orders of a group, by reference. */
   List<OrderView> orders(ArchivedGroup group);
 
-  /** The documents in one of an archive's folders, by name. */
+  /** An archive's documents under one prefix, by name. */
   List<StoredDocument> documents(ArchivedDocuments archive, String folder);
 }

@@ -23,7 +23,7 @@ public final class ArchiveTable {
   /** By workspace, then subject. */
   private final TreeMap<String, TreeMap<String, ArchivedDocuments>> documents = new TreeMap<>();
 
-  /** The number of archives per folder, so that listing other folders skips the archives. */
+  /** The number of archives per prefix, so that listing other prefixes skips the archives. */
   private final TreeMap<String, Integer> archivesByFolder = new TreeMap<>();
 
   private int size;
@@ -33,23 +33,19 @@ public final class ArchiveTable {
     this.hash = hash;
   }
 
-  /** The archive of a placement group, or null. */
   public @Nullable ArchivedGroup group(String group) {
     return groups.get(group);
   }
 
-  /** The archive with an event, or null. */
   public @Nullable ArchivedGroup withEvent(int number) {
     return groupByEvent.get(number);
   }
 
-  /** The archive of a subject's documents, or null. */
   public @Nullable ArchivedDocuments documents(String workspace, String subject) {
     TreeMap<String, ArchivedDocuments> ofWorkspace = documents.get(workspace);
     return ofWorkspace == null ? null : ofWorkspace.get(subject);
   }
 
-  /** The archive with a name, or null. */
   public @Nullable Archive named(String name) {
     String[] words = name.split("/", -1);
     Archive found =
@@ -158,7 +154,6 @@ public final class ArchiveTable {
     }
   }
 
-  /** The sum of all terms, from the content. */
   long terms() {
     return all().stream().mapToLong(ArchiveTable::term).sum();
   }

@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * The archived documents of one subject.
  *
- * @param folders those that have documents, by name
+ * @param folders the prefixes that have documents, by name
  */
 public record ArchivedDocuments(
     String workspace, String subject, long contentHash, long highestRevision, List<Folder> folders)
@@ -16,7 +16,6 @@ public record ArchivedDocuments(
     folders = List.copyOf(folders);
   }
 
-  /** A folder and its number of documents. */
   public record Folder(String name, int documents) {
     public Folder {
       name = name.intern();
@@ -28,7 +27,6 @@ public record ArchivedDocuments(
     return ArchiveCommand.nameOfDocuments(workspace, subject);
   }
 
-  /** The number of documents in a folder. */
   public int documentsIn(String folder) {
     for (Folder each : folders) {
       if (each.name.equals(folder)) {

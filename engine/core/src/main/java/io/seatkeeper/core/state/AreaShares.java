@@ -21,12 +21,11 @@ final class AreaShares {
     this.ownerHash = ownerHash;
   }
 
-  /** The hash of an owner's name. */
   interface OwnerHash {
     long of(long owner, int buyer);
   }
 
-  /** People of one owner in one allotment; the buyer is 0 for holds. */
+  /** One owner's quantity in one allotment; the buyer is 0 for holds. */
   static final class Share {
     final int channel;
     final int buyer;
@@ -42,12 +41,11 @@ final class AreaShares {
     }
   }
 
-  /** Sees all owners, in no particular order. */
+  /** Visits all owners, in no particular order. */
   interface Visitor {
     void visit(long owner, List<Share> shares);
   }
 
-  /** People of one owner. */
   int quantity(long owner) {
     int quantity = 0;
     for (Share share : of(owner)) {
@@ -87,7 +85,6 @@ final class AreaShares {
     }
   }
 
-  /** The sum of all terms, from the content. */
   long terms() {
     long[] sum = new long[1];
     forEach(

@@ -36,7 +36,7 @@ public final class AreaState {
   private int[] held = new int[1];
   private int[] booked = new int[1];
 
-  /** The sums of {@link #held} and {@link #booked}: every change of the area tells them. */
+  /** The sums of {@link #held} and {@link #booked}, cached because every change reports them. */
   private int heldTotal;
 
   private int bookedTotal;
@@ -66,7 +66,7 @@ public final class AreaState {
     hash.add(allotmentTerm(0));
   }
 
-  /** How many allotments there are, the general one included. */
+  /** The number of allotments, including the general one. */
   public int places() {
     return channels.length;
   }
@@ -81,22 +81,19 @@ public final class AreaState {
     return -1;
   }
 
-  /** People an allotment still has room for. */
   public int room(int place) {
     return capacities[place] - held[place] - booked[place];
   }
 
-  /** People held and booked in an allotment. */
+  /** The quantity held or booked in an allotment. */
   public int taken(int place) {
     return held[place] + booked[place];
   }
 
-  /** The channel number of the allotment at a place. */
   public int channelAt(int place) {
     return channels[place];
   }
 
-  /** The capacity of the allotment at a place. */
   public int capacityAt(int place) {
     return capacities[place];
   }
@@ -109,7 +106,6 @@ public final class AreaState {
     return bookedTotal;
   }
 
-  /** People a token holds here. */
   public int heldBy(long token) {
     return holds.quantity(token);
   }
@@ -121,12 +117,10 @@ public final class AreaState {
         .sum();
   }
 
-  /** People the order with a number has booked here. */
   int bookedBy(int order) {
     return bookings.quantity(order);
   }
 
-  /** Whether an order has booked people in the general allotment. */
   public boolean hasGeneralBooking(String order) {
     return bookings.of(orders.numberOf(order)).stream().anyMatch(share -> share.channel == GENERAL);
   }
@@ -167,7 +161,7 @@ public final class AreaState {
     }
   }
 
-  /** Gives back what an order booked, and takes it off its buyers. */
+  /** Releases an order's booking, and subtracts it from its buyers' counts. */
   void releaseBooked(int order, int quantity) {
     for (int left = quantity; left > 0; ) {
       Share share = first(bookings.of(order));
@@ -200,8 +194,8 @@ public final class AreaState {
   }
 
   /**
-   * Gives the general allotment what the channels leave of another capacity. With a capacity of 0
-   * the area is gone, and must be empty.
+   * Sets the capacity by resizing the general allotment. A capacity of 0 removes the area, which
+   * must be empty.
    */
   void resize(int capacity) {
     int[] sizes = capacity == 0 ? new int[1] : capacities.clone();
@@ -240,7 +234,6 @@ public final class AreaState {
     return views;
   }
 
-  /** The sum of all terms of this area, from its content. */
   long terms() {
     return allotmentTerms() + holds.terms() + bookings.terms();
   }
@@ -255,7 +248,7 @@ public final class AreaState {
         bookings.image());
   }
 
-  /** Takes an image over as it is; orders and buyers must be restored by now. */
+  /** Restores a snapshot; orders and buyers must be restored first. */
   void restore(StandingAreaSnapshot image) {
     hash.remove(allotmentTerms());
     channels = image.channels().clone();
@@ -269,12 +262,12 @@ public final class AreaState {
     bookings.restore(image.bookings());
   }
 
-  /** Sees the people of each token, in no particular order. */
+  /** Visits each token's quantity, in no particular order. */
   void forEachHold(HoldVisitor visitor) {
     holds.forEach((token, shares) -> visitor.visit(token, holds.quantity(token)));
   }
 
-  /** Sees the people of each order and buyer, in no particular order. */
+  /** Visits the quantity of each order and buyer, in no particular order. */
   void forEachBooking(BookingVisitor visitor) {
     bookings.forEach(
         (order, shares) -> {
@@ -284,17 +277,16 @@ public final class AreaState {
         });
   }
 
-  /** Sees what a token holds. */
   interface HoldVisitor {
     void visit(long token, int quantity);
   }
 
-  /** Sees what an order has booked for a buyer, by their numbers. */
+  /** Visits a booking; order and buyer are given by number. */
   interface BookingVisitor {
     void visit(int order, int buyer, int quantity);
   }
 
-  /** Whether the allotments' people are the sum of their shares. */
+  /** Whether the allotments' quantities are the sum of their shares. */
   boolean addsUp() {
     long[] left = new long[] {held(), booked()};
     holds.forEach((token, shares) -> left[0] -= holds.quantity(token));

@@ -6,10 +6,9 @@ import io.seatkeeper.core.outcome.Outcome;
 /**
  * The cached outcome of a request with an idempotency key.
  *
- * @param logMillis when; in exports, how long before the group's stop
+ * @param logMillis the time of the request; in exports, its age when the group was frozen
  * @param group the placement group it is about; empty for none
- * @param light whether it may be forgotten early, because the state itself refuses or absorbs the
- *     request should it come again
+ * @param light whether it may be evicted early, because the state itself rejects or absorbs a retry
  */
 public record CachedOutcome(
     RequestKey key, long logMillis, String group, boolean light, Outcome outcome) {}

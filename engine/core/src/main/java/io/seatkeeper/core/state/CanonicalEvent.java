@@ -23,7 +23,6 @@ final class CanonicalEvent {
     this.buyers = new Renumbering(image.buyers(), image.buyerCounts());
   }
 
-  /** The same event in a fixed order. */
   static EventStateSnapshot of(EventStateSnapshot image) {
     return new CanonicalEvent(image).image();
   }

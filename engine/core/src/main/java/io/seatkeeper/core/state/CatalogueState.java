@@ -22,7 +22,7 @@ public final class CatalogueState {
   }
 
   /**
-   * What a chart is found by, in the order of workspaces, then keys.
+   * A chart's lookup key. Sorts by workspace, chart and version.
    *
    * @param version the version that is copied; 0 otherwise
    */
@@ -53,7 +53,6 @@ public final class CatalogueState {
     hash.add(StateHashTerms.workspace(workspace));
   }
 
-  /** Takes a workspace's place, which has another key now, or one less. */
   public void replaceWorkspace(WorkspaceView workspace) {
     WorkspaceView before = workspaces.put(workspace.workspace(), workspace);
     if (before == null) {
@@ -62,13 +61,13 @@ public final class CatalogueState {
     hash.replace(StateHashTerms.workspace(before), StateHashTerms.workspace(workspace));
   }
 
-  /** The same as {@link #kept}, with its venue. */
+  /** Like {@link #kept}, with the venue decoded. */
   public @Nullable ChartVersion chart(String workspace, String chart, int version) {
     StoredChart kept = kept(workspace, chart, version);
     return kept == null ? null : kept.open();
   }
 
-  /** A version of a chart, the newest when 0 is asked for; null when there is none. */
+  /** A version of a chart, the newest for 0; null if there is none. */
   public @Nullable StoredChart kept(String workspace, String chart, int version) {
     List<StoredChart> versions = versions(workspace, chart);
     if (version == 0) {
@@ -84,7 +83,7 @@ public final class CatalogueState {
     return versions == null ? List.of() : versions;
   }
 
-  /** Where a version is in its list, or belongs. */
+  /** The index of a version in its list, or its insertion point. */
   private static int place(List<StoredChart> versions, int version) {
     int at = versions.size();
     while (at > 0 && versions.get(at - 1).version() >= version) {
@@ -93,17 +92,15 @@ public final class CatalogueState {
     return at;
   }
 
-  /** Versions of all charts together. */
   public int chartVersionCount() {
     return chartVersions;
   }
 
-  /** Objects of all charts' versions together. */
   public long chartObjectCount() {
     return chartObjects;
   }
 
-  /** Bytes of all charts on their way that were touched at a log time or later. */
+  /** Bytes of all chart uploads that were active at or after a log time. */
   public long uploadBytes(long sinceLogMillis) {
     long bytes = 0;
     for (ChunkedUpload upload : uploads.values()) {
@@ -112,16 +109,13 @@ public final class CatalogueState {
     return bytes;
   }
 
-  /** Bytes of a piece's chart on its way, if it was touched at a log time or later. */
+  /** Bytes of a chunk's upload, if it was active at or after a log time. */
   public long uploadBytes(ChartPiece piece, long sinceLogMillis) {
     ChunkedUpload upload = uploads.get(ChartName.of(piece));
     return upload == null || upload.touchedLogMillis() < sinceLogMillis ? 0 : upload.bytes();
   }
 
-  /**
-   * Whether a piece begins an upload, or is the one that must come next in one that was touched at
-   * a log time or later.
-   */
+  /** Whether a chunk starts an upload, or continues one that was active at or after a log time. */
   public boolean expects(ChartPiece piece, long sinceLogMillis) {
     ChunkedUpload upload = uploads.get(ChartName.of(piece));
     return piece.chunk() == 0
@@ -130,14 +124,13 @@ public final class CatalogueState {
             && upload.continuesWith(piece.upload(), piece.chunk(), piece.chunks()));
   }
 
-  /** Whether a piece is one that came already. */
   public boolean has(ChartPiece piece) {
     ChunkedUpload upload = uploads.get(ChartName.of(piece));
     return upload != null
         && upload.has(piece.upload(), piece.chunk(), piece.chunks(), piece.bytes());
   }
 
-  /** Keeps a piece; the first replaces what was there of another upload. */
+  /** Stores a chunk; the first one replaces any earlier upload. */
   public void addPiece(ChartPiece piece, long logMillis) {
     ChartName name = ChartName.of(piece);
     if (piece.chunk() == 0) {
@@ -155,18 +148,17 @@ public final class CatalogueState {
     hash.replace(before, term(name, upload));
   }
 
-  /** The bytes of a chart whose last piece is at hand. */
+  /** The bytes of the whole chart, given its last chunk. */
   public byte[] joinWith(ChartPiece last) {
     ChunkedUpload upload = last.chunk() == 0 ? null : uploads.get(ChartName.of(last));
     return ChunkedUpload.join(upload == null ? List.of() : upload.pieces(), last.bytes());
   }
 
-  /** The hash of a chart's bytes. */
   public static long contentHash(byte[] bytes) {
     return ChunkedUpload.foldPiece(0, Bytes.copyOf(bytes));
   }
 
-  /** Makes a version of a chart, which must not be there yet. */
+  /** Adds a chart version, which must not exist yet. */
   public void addChart(StoredChart version) {
     ChartName name = new ChartName(version.workspace(), version.chart(), 0);
     List<StoredChart> versions = charts.computeIfAbsent(name, key -> new ArrayList<>());
@@ -184,12 +176,10 @@ public final class CatalogueState {
     hash.remove(term(version));
   }
 
-  /** Drops the upload a piece belongs to. */
   public void dropUpload(ChartPiece piece) {
     drop(ChartName.of(piece));
   }
 
-  /** Drops uploads of which no piece has come since a log time. */
   public void dropUploadsUntouchedSince(long logMillis) {
     for (ChartName name : List.copyOf(uploads.keySet())) {
       ChunkedUpload upload = uploads.get(name);
@@ -214,7 +204,6 @@ public final class CatalogueState {
     return views;
   }
 
-  /** The sum of all terms, from the content. */
   long terms() {
     long[] sum = new long[1];
     workspaces.values().forEach(workspace -> sum[0] += StateHashTerms.workspace(workspace));

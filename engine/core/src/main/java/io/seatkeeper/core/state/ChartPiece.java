@@ -12,7 +12,6 @@ import io.seatkeeper.core.command.Command.StoreChartChunk;
 public record ChartPiece(
     String workspace, String chart, int version, long upload, int chunk, int chunks, Bytes bytes) {
 
-  /** The piece of a chart that is stored. */
   public static ChartPiece of(StoreChartChunk command) {
     return new ChartPiece(
         command.workspace(),
@@ -24,7 +23,6 @@ public record ChartPiece(
         command.bytes());
   }
 
-  /** The piece of a chart that is copied. */
   public static ChartPiece of(CopyChartChunk command) {
     return new ChartPiece(
         command.workspace(),
@@ -36,7 +34,6 @@ public record ChartPiece(
         command.bytes());
   }
 
-  /** Whether no piece comes after this one. */
   public boolean isLast() {
     return chunk == chunks - 1;
   }

@@ -7,8 +7,8 @@ import java.util.List;
  * An incomplete chart upload, for snapshots.
  *
  * @param version the version that is copied; 0 for a chart that gets its next version
- * @param touchedLogMillis when the last piece came
- * @param pieces the pieces so far, from the first
+ * @param touchedLogMillis the arrival of the latest chunk
+ * @param pieces the chunks so far, in order
  */
 public record ChartUploadSnapshot(
     String workspace,

@@ -6,8 +6,7 @@ import io.seatkeeper.core.chart.Venue;
 /**
  * One version of a chart while it is in use.
  *
- * @param kept what the catalogue has of it
- * @param drawn is there for as long as somebody has it
+ * @param drawn stays decoded while it is referenced
  */
 public record ChartVersion(StoredChart kept, IndexedVenue drawn) {
   public String workspace() {
@@ -27,12 +26,10 @@ public record ChartVersion(StoredChart kept, IndexedVenue drawn) {
     return drawn.venue();
   }
 
-  /** What best available knows of the venue. */
   public BestAvailableSeatIndex seatIndex() {
     return drawn.seatIndex();
   }
 
-  /** What readers see of it. */
   public ChartView view() {
     return new ChartView(workspace(), chart(), version(), kept.drawing().facts(), drawn::venue);
   }

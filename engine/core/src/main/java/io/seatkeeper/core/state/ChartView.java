@@ -9,22 +9,20 @@ import org.jspecify.annotations.Nullable;
  * One version of a chart.
  *
  * @param version counts from 1
- * @param facts what is known without reading the venue
- * @param drawing gives the venue
+ * @param facts available without decoding the venue
  */
 public record ChartView(
     String workspace, String chart, int version, VenueSummary facts, Supplier<Venue> drawing) {
-  /** A version whose venue is at hand. */
   public ChartView(String workspace, String chart, int version, Venue venue) {
     this(workspace, chart, version, VenueSummary.of(venue), () -> venue);
   }
 
-  /** The venue. It may have to be read: not under a shard's lock, and not on an event loop. */
+  /** May decode the venue: do not call it under a shard's lock or on an event loop. */
   public Venue venue() {
     return drawing.get();
   }
 
-  /** A version never changes, so its name tells it apart. */
+  /** Versions are immutable, so the name identifies one. */
   @Override
   public boolean equals(@Nullable Object other) {
     return other instanceof ChartView view

@@ -32,12 +32,10 @@ final class ChunkedUpload {
     touchedLogMillis = logMillis;
   }
 
-  /** Whether a piece is the one that must come next. */
   boolean continuesWith(long upload, int chunk, int ofChunks) {
     return number == upload && chunks == ofChunks && pieces.size() == chunk;
   }
 
-  /** Whether a piece came already. */
   boolean has(long upload, int chunk, int ofChunks, Bytes piece) {
     return number == upload
         && chunks == ofChunks
@@ -49,29 +47,27 @@ final class ChunkedUpload {
     return pieces;
   }
 
-  /** When the last piece came. */
+  /** The arrival of the latest chunk. */
   long touchedLogMillis() {
     return touchedLogMillis;
   }
 
-  /** The ordered hash of the pieces so far. */
+  /** The order-dependent hash of the chunks so far. */
   long contentHash() {
     return contentHash;
   }
 
-  /** Bytes of the pieces so far. */
   long bytes() {
     return bytes;
   }
 
-  /** The same upload with everything counted afresh. */
+  /** A copy whose size and hash are recomputed. */
   ChunkedUpload counted() {
     ChunkedUpload copy = new ChunkedUpload(number, chunks);
     pieces.forEach(piece -> copy.add(piece, touchedLogMillis));
     return copy;
   }
 
-  /** All bytes, with a last piece after those that are there. */
   static byte[] join(List<Bytes> first, Bytes last) {
     List<Bytes> pieces = new ArrayList<>(first);
     pieces.add(last);

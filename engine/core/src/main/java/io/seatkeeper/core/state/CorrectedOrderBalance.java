@@ -38,12 +38,11 @@ final class CorrectedOrderBalance {
     this.left = taken - back;
   }
 
-  /** What is to be returned now. */
   long due() {
     return Math.max(0, left - worth());
   }
 
-  /** What is to be returned now of one of its payments; the first ones are returned first. */
+  /** The refund due on one payment; earlier payments are refunded first. */
   long dueOf(String payment) {
     long due = due();
     for (FurtherPayment each : payments) {
@@ -56,12 +55,11 @@ final class CorrectedOrderBalance {
     return 0;
   }
 
-  /** What is still to be paid. */
   long owed() {
     return order.isPaid() ? Math.max(0, worth() - left) : 0;
   }
 
-  /** What the organiser has of it for places that were given back. */
+  /** The amount retained from returned places. */
   long kept() {
     long kept = 0;
     for (int event : order.events()) {
@@ -70,7 +68,7 @@ final class CorrectedOrderBalance {
     return kept;
   }
 
-  /** The order's money in one of its events: over all of them, the sums are right. */
+  /** The order's share in one event; the shares of all events add up to its totals. */
   EventRevenueView in(int event) {
     long worthLeft = Math.min(worth(), left);
     long out = returned + due();
@@ -94,7 +92,7 @@ final class CorrectedOrderBalance {
     return money;
   }
 
-  /** What the organiser may keep: the price of what the order has, or only what was kept. */
+  /** The amount that the organiser may keep: the order's total, or only the retained amounts. */
   private long worth() {
     long worth = 0;
     for (int event : order.events()) {
@@ -112,7 +110,7 @@ final class CorrectedOrderBalance {
     return corrections.keptIn(event) + atEnd;
   }
 
-  /** What the order gave up in an event. */
+  /** The value that the order returned in an event. */
   private long givenIn(int event) {
     long given = -corrections.adjustedIn(event);
     for (OrderLine line : corrections.returned()) {

@@ -9,7 +9,7 @@ final class DeadlineHeap {
   private final TokenTable tokens;
   private int[] heap = new int[16];
 
-  /** Where each slot is in the heap. */
+  /** The heap index of each slot. */
   private int[] places = new int[16];
 
   private int size;
@@ -33,7 +33,7 @@ final class DeadlineHeap {
     rise(size++, slot);
   }
 
-  /** Makes it a heap again after one slot's deadline has become earlier. */
+  /** Restores the heap order after one slot's deadline has become earlier. */
   void advanced(int slot) {
     rise(places[slot], slot);
   }
@@ -55,19 +55,18 @@ final class DeadlineHeap {
     return first;
   }
 
-  /** Makes it a heap again after one slot's deadline has become later. */
+  /** Restores the heap order after one slot's deadline has become later. */
   void postponed(int slot) {
     sink(places[slot], slot);
   }
 
-  /** Makes it a heap again after deadlines have changed. */
+  /** Restores the heap order after several deadlines have changed. */
   void reorder() {
     for (int at = size / 2 - 1; at >= 0; at--) {
       sink(at, heap[at]);
     }
   }
 
-  /** Puts a slot where it belongs in the part of the heap below a place that is free. */
   private void sink(int from, int slot) {
     int at = from;
     int child = 2 * at + 1;

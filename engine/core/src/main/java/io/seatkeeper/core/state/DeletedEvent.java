@@ -28,7 +28,7 @@ public record DeletedEvent(
     orders = List.copyOf(orders);
   }
 
-  /** What an event would leave behind now; null when there is no such event, or no order in it. */
+  /** Copies an event and its orders; null if it does not exist or has no orders. */
   public static @Nullable DeletedEvent of(ShardState state, int number) {
     EventState event = state.event(number);
     List<OrderView> orders = event == null ? List.of() : state.orders().of(number, event.group());
@@ -56,7 +56,6 @@ public record DeletedEvent(
     return event.number();
   }
 
-  /** How many parts there are. */
   public int parts() {
     return (orders.size() + PART_ORDERS - 1) / PART_ORDERS;
   }

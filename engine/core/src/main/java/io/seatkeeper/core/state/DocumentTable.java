@@ -17,7 +17,7 @@ public final class DocumentTable {
   private long bytes;
   private long highestRevision;
 
-  /** A paper, with its part of the state hash: its bytes are only read once for it. */
+  /** A document with its cached hash term, so that its bytes are hashed only once. */
   private record Paper(StoredDocument view, long term) {
     static Paper of(StoredDocument view) {
       return new Paper(view, StateHashTerms.paper(view));
@@ -28,28 +28,25 @@ public final class DocumentTable {
     this.hash = hash;
   }
 
-  /** The paper with a name, or null. */
   public @Nullable StoredDocument paper(String workspace, String name) {
     Paper paper = papers.get(new DocumentKey(workspace, name));
     return paper == null ? null : paper.view;
   }
 
-  /** How many papers there are. */
   public int size() {
     return papers.size();
   }
 
-  /** Bytes of all papers. */
   public long bytes() {
     return bytes;
   }
 
-  /** No paper has a higher one. Nothing is decided by it: a snapshot forgets removed papers. */
+  /** An upper bound only, on which nothing may depend: snapshots omit removed documents. */
   long highestRevision() {
     return highestRevision;
   }
 
-  /** Stores a paper, in place of the one with its name. */
+  /** Creates or replaces a document. */
   public void put(StoredDocument view) {
     DocumentKey key = DocumentKey.of(view);
     Paper paper = Paper.of(view);
@@ -69,7 +66,6 @@ public final class DocumentTable {
     return Objects.requireNonNull(papers.get(DocumentKey.of(document))).term;
   }
 
-  /** Forgets a paper, if it is there. */
   public void remove(String workspace, String name) {
     DocumentKey key = new DocumentKey(workspace, name);
     subtract(papers.remove(key));
@@ -87,7 +83,7 @@ public final class DocumentTable {
     }
   }
 
-  /** A workspace's papers whose names begin with a text, by name. */
+  /** A workspace's documents whose names have a prefix, by name. */
   List<StoredDocument> papers(String workspace, String beginning) {
     List<StoredDocument> found = new ArrayList<>();
     for (Paper paper : papers.tailMap(new DocumentKey(workspace, beginning)).values()) {
@@ -104,7 +100,6 @@ public final class DocumentTable {
     return papers.values().stream().map(Paper::view).toList();
   }
 
-  /** The sum of all terms, from the content. */
   long terms() {
     return papers.values().stream().mapToLong(paper -> StateHashTerms.paper(paper.view)).sum();
   }

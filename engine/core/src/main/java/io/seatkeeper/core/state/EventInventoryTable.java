@@ -15,7 +15,7 @@ import java.util.Arrays;
  * be taken.
  */
 public final class EventInventoryTable {
-  /** Free, for sale and not blocked: what the lowest eight bits of a word are then. */
+  /** The low eight bits of an object that is free, for sale and not blocked. */
   private static final long OPEN = 0;
 
   private static final long STATUS_MASK = 0x3F;
@@ -61,9 +61,8 @@ public final class EventInventoryTable {
   }
 
   /**
-   * The same objects in a newer venue, which {@link
-   * io.seatkeeper.core.chart.IndexPreservingVenueRevision#continues} this one. What is gone there
-   * must be untouched.
+   * Copies the objects to a newer venue that preserves their indexes. Objects that it removes must
+   * be in their initial state.
    */
   EventInventoryTable in(Venue newer) {
     EventInventoryTable renewed = new EventInventoryTable(hash, salt, orders, buyers, newer);
@@ -75,7 +74,7 @@ public final class EventInventoryTable {
     return renewed;
   }
 
-  /** Gives an untouched object what it has elsewhere. */
+  /** Sets the cell of an object that is in its initial state. */
   private void take(int object, long word, long owner) {
     if (isCounted(object)) {
       statusCounts[status(object)]--;
@@ -87,17 +86,15 @@ public final class EventInventoryTable {
     }
   }
 
-  /** The owner number of what an order booked for a buyer. */
+  /** Packs an order number and a buyer number into an owner. */
   static long bookedBy(int order, int buyer) {
     return ((long) order << 32) | buyer;
   }
 
-  /** The order in the owner number of a booked object. */
   static int orderOf(long owner) {
     return (int) (owner >>> 32);
   }
 
-  /** The buyer in the owner number of a booked object. */
   static int buyerOf(long owner) {
     return (int) owner;
   }
@@ -122,7 +119,6 @@ public final class EventInventoryTable {
     return word(object) >>> KIND_SHIFT == ObjectKind.AREA.number();
   }
 
-  /** Whether the object is gone from the venue. */
   public boolean isGone(int object) {
     return word(object) >>> KIND_SHIFT == EventStateSnapshot.GONE;
   }
@@ -151,32 +147,32 @@ public final class EventInventoryTable {
     return cells[2 * object + 1];
   }
 
-  /** Open seats, a bit each: bit {@code spot & 63} of word {@code spot >>> 6}. Not to change. */
+  /** Bit set of open seats: bit {@code spot & 63} of word {@code spot >>> 6}. Read-only. */
   public long[] openSeats() {
     return openSeats;
   }
 
-  /** Objects that belong to a channel, a bit for each spot. Not to change. */
+  /** Bit set of the spots that belong to a channel. Read-only. */
   public long[] channelled() {
     return channelled;
   }
 
-  /** How many objects are no areas, and not gone. */
+  /** The number of objects, excluding areas and removed ones. */
   int counted() {
     return counted;
   }
 
-  /** How many objects that are no areas have a status. */
+  /** The number of objects in a status, excluding areas. */
   public int count(int status) {
     return statusCounts[status];
   }
 
-  /** How many free objects that are no areas are blocked or not for sale. */
+  /** The number of free objects that are blocked or not for sale, excluding areas. */
   int withdrawnFree() {
     return withdrawnFree;
   }
 
-  /** How many objects that are no areas could be had, but belong to a channel. */
+  /** The number of open objects that belong to a channel, excluding areas. */
   int openOfChannels() {
     int open = 0;
     for (int word = 0; word < channelled.length; word++) {
@@ -188,7 +184,7 @@ public final class EventInventoryTable {
     return open;
   }
 
-  /** Gives an object another status and owner, which must have these until now. */
+  /** Changes an object's status and owner, which must have the expected values. */
   void move(int object, int statusBefore, long ownerBefore, int status, long owner) {
     long word = word(object);
     if ((word & STATUS_MASK) != statusBefore || owner(object) != ownerBefore) {
@@ -218,7 +214,7 @@ public final class EventInventoryTable {
     setBit(channelled, object, channel != 0);
   }
 
-  /** Takes back all that was said of an object that nobody has. */
+  /** Resets the status, for-sale flag and channel of an unowned object. */
   void clear(int object) {
     if (!isArea(object)) {
       move(object, status(object), 0, EventView.FREE, 0);
@@ -245,7 +241,7 @@ public final class EventInventoryTable {
   }
 
   /**
-   * Takes over what {@link #copyCells()} gave; orders and buyers must be restored by now.
+   * Restores the result of {@link #copyCells()}; orders and buyers must be restored first.
    *
    * @throws InvariantBrokenException when the cells are of other objects
    */
@@ -287,7 +283,7 @@ public final class EventInventoryTable {
     setBit(openSeats, object, seat && (word & STATE_MASK) == OPEN);
   }
 
-  /** 1 for a free object that is no area and cannot be had, else 0. */
+  /** 1 for a free object, other than an area, that is blocked or not for sale; otherwise 0. */
   private static int withdrawn(long word) {
     boolean free = (word & STATUS_MASK) == EventView.FREE;
     boolean area = word >>> KIND_SHIFT == ObjectKind.AREA.number();

@@ -8,7 +8,7 @@ package io.seatkeeper.core.state;
  */
 public record EventOrigin(String workspace, String key, long createdWallMillis) {
 
-  /** The placement group: what stands before the dot, or the whole key. */
+  /** The placement group: the part of the key before the dot, or the whole key. */
   public String group() {
     return groupOf(key);
   }

@@ -4,13 +4,10 @@ package io.seatkeeper.core.state;
  * The monetary totals of an event's orders, in minor units of its currency. An order for several
  * events contributes its share to each.
  *
- * @param open of orders that are open
- * @param authorised of confirmed orders whose money was not taken yet
- * @param captured of orders whose money was taken
- * @param refundDue to be returned
- * @param refunded returned
- * @param kept of what was taken for places that were given back
- * @param owed still to be paid for changed orders
+ * @param open of open orders
+ * @param authorised of confirmed orders that are not captured yet
+ * @param kept retained from returned places
+ * @param owed still to be paid for corrected orders
  */
 public record EventRevenueView(
     long open,
@@ -20,7 +17,6 @@ public record EventRevenueView(
     long refunded,
     long kept,
     long owed) {
-  /** None. */
   public static final EventRevenueView NONE = new EventRevenueView(0, 0, 0, 0, 0);
 
   /** Of orders that were never corrected. */
@@ -29,12 +25,10 @@ public record EventRevenueView(
     this(open, authorised, captured, refundDue, refunded, 0, 0);
   }
 
-  /** With what an order has in an event. */
   public EventRevenueView plus(OrderView order, int event) {
     return plus(of(order, event), 1);
   }
 
-  /** Without it. */
   EventRevenueView minus(OrderView order, int event) {
     return plus(of(order, event), -1);
   }
@@ -70,7 +64,7 @@ public record EventRevenueView(
     return money;
   }
 
-  /** Payments by mistake belong to the first of its events. */
+  /** Duplicate payments are attributed to the order's first event. */
   private static EventRevenueView ofCorrected(OrderView order, int event) {
     EventRevenueView money = new CorrectedOrderBalance(order).in(event);
     if (event == order.event()) {
@@ -82,7 +76,7 @@ public record EventRevenueView(
     return money;
   }
 
-  /** A payment that is to be returned, with what was returned of it already. */
+  /** Splits a payment into its refund due and its refunded amount. */
   private static EventRevenueView due(OrderView order, int event, String payment) {
     long returned = order.shareIn(event, order.ledger().returnedOf(payment));
     return new EventRevenueView(0, 0, 0, order.amountIn(event) - returned, returned);

@@ -21,7 +21,7 @@ public final class EventState {
   /** The highest code a custom status may have: with codes from 3, an event may have 60. */
   public static final int HIGHEST_STATUS = 62;
 
-  /** Channels an event may have, what belongs to none counted as one. */
+  /** The maximum number of channels, counting "no channel" as one. */
   public static final int CHANNELS = 1001;
 
   private static final List<String> GIVEN_STATUSES = List.of("free", "held", "booked");
@@ -53,7 +53,7 @@ public final class EventState {
   private boolean frozen;
   private Deletion deletion = Deletion.NONE;
 
-  /** A new event with every object free; its version is 0 until its creation is told. */
+  /** A new event with every object free; its version is 0 until its creation is published. */
   EventState(
       StateHash hash,
       OrderTable allOrders,
@@ -118,8 +118,8 @@ public final class EventState {
   }
 
   /**
-   * Goes over to another version of the chart, which continues this one and leaves what is taken
-   * where it is. What is gone there loses all that was said of it.
+   * Switches to a chart version that preserves the indexes and all taken places. Removed objects
+   * lose their properties.
    */
   void setChart(ChartVersion next) {
     Venue newer = next.venue();
@@ -171,12 +171,11 @@ public final class EventState {
     prices = newPrices;
   }
 
-  /** Its waiting room; null when it has none, and nothing is left of an earlier one. */
+  /** Null if the event has no waiting room, and no state of an earlier one. */
   public @Nullable WaitingRoomState room() {
     return room == null || room.isUnused() ? null : room;
   }
 
-  /** Its waiting room, which is there from now on. */
   WaitingRoomState openRoom() {
     if (room == null) {
       room = new WaitingRoomState(hash, salt);
@@ -184,7 +183,7 @@ public final class EventState {
     return room;
   }
 
-  /** When the draw of its waiting room closes; {@link Long#MAX_VALUE} when no time closes it. */
+  /** The scheduled close of its waiting room's draw; {@link Long#MAX_VALUE} for none. */
   public long drawClosesAtWallMillis() {
     return room == null
         ? Long.MAX_VALUE
@@ -208,7 +207,6 @@ public final class EventState {
     return frozen;
   }
 
-  /** Since when, and for how long, it is kept for its organiser only. */
   public Deletion deletion() {
     return deletion;
   }
@@ -243,7 +241,7 @@ public final class EventState {
     return areas[venue().areaOf(object)];
   }
 
-  /** How many people one object is for: the chairs of a whole table, otherwise 1. */
+  /** The quantity that an object counts as: the chairs of a whole table, otherwise 1. */
   public int people(int object) {
     return objects.isTable(object) ? venue().object(object).capacity() : 1;
   }
@@ -260,25 +258,23 @@ public final class EventState {
         : "";
   }
 
-  /** People an order has booked in an area. */
   public int areaBookedBy(int object, String order) {
     int number = orders.numberOf(order);
     return number < 0 ? 0 : area(object).bookedBy(number);
   }
 
-  /** The same for any object: 1 or 0 unless it is an area. */
+  /** The quantity booked by an order: 1 or 0 unless the object is an area. */
   public int bookedBy(int object, String order) {
     return objects.isArea(object)
         ? areaBookedBy(object, order)
         : orderOf(object).equals(order) ? 1 : 0;
   }
 
-  /** Whether an order has booked anything. */
   public boolean hasBookedUnder(String order) {
     return orders.count(order) > 0;
   }
 
-  /** People of a buyer, held and booked. */
+  /** A buyer's quantity, held plus booked. */
   public int peopleOf(String buyer) {
     return buyers.count(buyer);
   }
@@ -316,7 +312,7 @@ public final class EventState {
     buyers.add(buyer, people(object));
   }
 
-  /** Books what a token holds; the token's buyer goes on counting it. */
+  /** Books a held object, which still counts towards the token's buyer. */
   public void bookHeld(int object, long token, String buyer, String order) {
     int buyerNumber = buyers.numberOf(buyer);
     if (buyerNumber < 0) {
@@ -332,13 +328,11 @@ public final class EventState {
     objects.move(object, EventView.FREE, 0, EventView.BOOKED, owner);
   }
 
-  /** Takes a held object from its token. */
   public void takeFromToken(int object, long token, String buyer, int status) {
     objects.move(object, EventView.HELD, token, status, 0);
     buyers.remove(buyer, people(object));
   }
 
-  /** Takes a booked object from its order. */
   public void takeFromOrder(int object, int status) {
     long owner = objects.owner(object);
     objects.move(object, EventView.BOOKED, owner, status, 0);
@@ -404,7 +398,6 @@ public final class EventState {
     objects.setChannel(object, channels.numberFor(channel));
   }
 
-  /** Replaces an area's allotments. */
   public void setAllotments(int object, int[] channelNumbers, int[] capacities) {
     area(object).setAllotments(channelNumbers, capacities);
   }
@@ -446,7 +439,6 @@ public final class EventState {
     deletion = newDeletion;
   }
 
-  /** The sum of the event's terms, from its content. */
   long terms() {
     long sum = ownTerms() + orders.terms() + buyers.terms();
     sum += statuses.terms() + channels.terms();

@@ -18,16 +18,12 @@ import org.agrona.collections.Int2ObjectHashMap;
  * @param cells two numbers an object: its properties, and its owner (a token, or an order and a
  *     buyer number)
  * @param orders orders by number, empty for unused numbers
- * @param orderCounts people each order has booked
+ * @param orderCounts the quantity of each order
  * @param buyers buyers by number, empty for unused numbers
- * @param buyerCounts people each buyer has taken
- * @param blockReasons why objects are blocked
- * @param extraData the organiser's texts
+ * @param buyerCounts the quantity of each buyer
  * @param areas in the venue's order
- * @param room its waiting room
- * @param deletion since when it is deleted
  */
-@SuppressWarnings("ArrayRecordComponent") // compared by nobody
+@SuppressWarnings("ArrayRecordComponent") // never compared
 public record EventStateSnapshot(
     int number,
     EventOrigin origin,
@@ -52,13 +48,12 @@ public record EventStateSnapshot(
     WaitingRoomSnapshot room,
     Deletion deletion,
     WaitingListSnapshot waitingList) {
-  /** Where an object's properties say its kind. */
+  /** The bit offset of the kind in an object's properties. */
   static final int KIND_SHIFT = 24;
 
-  /** What stands there for an object that is gone. */
+  /** The kind of a removed object. */
   static final long GONE = 4;
 
-  /** The properties of an object to which nothing has happened. */
   public static long untouched(VenueObject drawn) {
     return (drawn.isGone() ? GONE : drawn.kind().number()) << KIND_SHIFT;
   }
@@ -69,7 +64,7 @@ public record EventStateSnapshot(
    * @param objects venue indexes, ascending
    * @param texts the text of each
    */
-  @SuppressWarnings("ArrayRecordComponent") // compared by nobody
+  @SuppressWarnings("ArrayRecordComponent") // never compared
   public record Texts(int[] objects, String[] texts) {
     static Texts of(Int2ObjectHashMap<String> all) {
       int[] objects = new int[all.size()];
@@ -116,7 +111,7 @@ public record EventStateSnapshot(
         event.waitingList().snapshot());
   }
 
-  /** The same event with so much more time: for those who were let in to it, or to come back. */
+  /** Shifts the deadlines of admitted visitors and of the purge. */
   EventStateSnapshot delayed(long millis) {
     return room.entries().isEmpty() && deletion.equals(Deletion.NONE)
         ? this
@@ -164,7 +159,7 @@ public record EventStateSnapshot(
     return event;
   }
 
-  /** Gives a new event the content of this image. */
+  /** Copies this snapshot into a new event. */
   void restoreInto(EventState event) {
     event.orders().restore(orders, orderCounts);
     event.buyers().restore(buyers, buyerCounts);

@@ -15,10 +15,8 @@ import org.jspecify.annotations.Nullable;
  * indexes.
  */
 public interface EventView {
-  /** The status code of a free object. */
   int FREE = 0;
 
-  /** The status code of a held object. */
   int HELD = 1;
 
   /** The status code of a booked object; custom statuses have higher codes, an event's own. */
@@ -43,13 +41,11 @@ public interface EventView {
 
   EventSettings settings();
 
-  /** Where its sale stands. */
   EventSale sale();
 
-  /** What its tickets cost. */
   Prices prices();
 
-  /** Its waiting room; null when it has none, and nothing is left of an earlier one. */
+  /** Null if the event has no waiting room, and no state of an earlier one. */
   @Nullable WaitingRoomView room();
 
   /** Its waiting list, which is closed and empty unless it was ever opened. */
@@ -86,12 +82,11 @@ public interface EventView {
 
   long createdWallMillis();
 
-  /** Since when it is deleted, and until when it can be brought back. */
   default Deletion deletion() {
     return Deletion.NONE;
   }
 
-  /** Whether it is deleted, and only its organiser can still have something of it. */
+  /** Whether it is deleted, and therefore visible only to its organiser. */
   default boolean deleted() {
     return !deletion().equals(Deletion.NONE);
   }
@@ -101,15 +96,11 @@ public interface EventView {
     return false;
   }
 
-  /** Its places by what can become of them. */
   default InventoryCounts counts() {
     return InventoryCounts.of(this);
   }
 
-  /**
-   * How many of its places anybody may take when it is on sale: free, for sale and set aside for no
-   * channel.
-   */
+  /** The number of places on public sale: free, for sale and in no channel. */
   default long freeToAll() {
     long free = 0;
     for (int object = 0; object < venue().objectCount(); object++) {
@@ -118,7 +109,7 @@ public interface EventView {
     return free;
   }
 
-  /** How many places of an object anybody may take when the event is on sale. */
+  /** The number of an object's places on public sale. */
   default int freeToAll(int object) {
     if (stateByte(object) != FREE) {
       return 0;
@@ -144,7 +135,7 @@ public interface EventView {
 
   boolean forSale(int object);
 
-  /** Why the object is blocked; empty when it is not. */
+  /** Empty if the object is not blocked. */
   String blockReason(int object);
 
   /** The channel; empty for none and for areas. */
@@ -162,10 +153,8 @@ public interface EventView {
   /** The order that booked the object; empty for none and for areas. */
   String order(int object);
 
-  /** People held in an area. */
   int areaHeld(int object);
 
-  /** People booked in an area. */
   int areaBooked(int object);
 
   /**
@@ -174,7 +163,7 @@ public interface EventView {
    */
   List<AllotmentView> allotments(int object);
 
-  /** Who has how much of an area, in a stable order. */
+  /** Each owner's quantity in an area, in a stable order. */
   List<AreaShareView> areaShares(int object);
 
   /** The quantity of an object that is booked under a reference; 1 or 0 for a seat. */
@@ -188,16 +177,16 @@ public interface EventView {
         .sum();
   }
 
-  /** People of one buyer held and booked together. */
+  /** A buyer's quantity, held plus booked. */
   int peopleOf(String buyer);
 
-  /** The codes that orders use now, by name, with how many and what they saved. */
+  /** The promo codes in use, by name. */
   List<PromoCodeUsage> codesUsed();
 
   /** The tickets of a type in open and booked orders, without complimentary ones. */
   int ticketsOrdered(String ticketType);
 
-  /** How many orders use a code now: open, confirmed and paid ones. */
+  /** The number of open, confirmed and paid orders that use a promo code. */
   default int usesOf(String code) {
     for (PromoCodeUsage use : codesUsed()) {
       if (use.code().equals(code)) {
@@ -215,7 +204,7 @@ public interface EventView {
   record AllotmentView(String channel, int capacity, int held, int booked) {}
 
   /**
-   * What one owner has of an area in one allotment.
+   * One owner's quantity in one allotment of an area.
    *
    * @param token 0 for a booking
    * @param order empty for a hold

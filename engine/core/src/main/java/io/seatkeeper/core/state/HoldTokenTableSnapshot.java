@@ -5,11 +5,10 @@ package io.seatkeeper.core.state;
  * of their holdings.
  *
  * @param ended whether each was ended before its deadline
- * @param uses what was done to each one's life
- * @param holdingCounts how many holdings of {@code holdings} are each token's, taken in turn
- * @param holdings event, object and people of each holding
+ * @param holdingCounts the number of each token's consecutive entries in {@code holdings}
+ * @param holdings event, object and quantity of each holding
  */
-@SuppressWarnings("ArrayRecordComponent") // compared by nobody
+@SuppressWarnings("ArrayRecordComponent") // never compared
 public record HoldTokenTableSnapshot(
     long[] tokens,
     long[] deadlines,

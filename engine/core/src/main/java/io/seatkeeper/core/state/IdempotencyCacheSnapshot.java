@@ -9,22 +9,19 @@ import java.util.NoSuchElementException;
  */
 public record IdempotencyCacheSnapshot(IdempotencyEntryStore rows)
     implements Iterable<CachedOutcome> {
-  /** Nothing yet. */
   public IdempotencyCacheSnapshot() {
     this(new IdempotencyEntryStore());
   }
 
-  /** Adds one behind all others of its kind, while the image is made. */
+  /** Appends an entry; only while the snapshot is being built. */
   public void add(CachedOutcome request) {
     rows.add(request);
   }
 
-  /** How many there are. */
   public int size() {
     return rows.size();
   }
 
-  /** How many of them are not light. */
   public int firmSize() {
     return rows.firmSize();
   }
@@ -34,7 +31,6 @@ public record IdempotencyCacheSnapshot(IdempotencyEntryStore rows)
     return new Each();
   }
 
-  /** Unpacks one after the other. */
   private final class Each implements Iterator<CachedOutcome> {
     private final IdempotencyEntryStore.Walk firm = rows.walk(false);
     private final IdempotencyEntryStore.Walk light = rows.walk(true);

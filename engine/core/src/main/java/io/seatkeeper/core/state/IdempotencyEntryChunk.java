@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
  * images can share it.
  */
 final class IdempotencyEntryChunk {
-  /** Requests of a full chunk: so few that none of its arrays is large for the collector. */
+  /** Small enough that none of a chunk's arrays is a large object for the garbage collector. */
   static final int FULL = 1 << 13;
 
   private static final int KEY = 4;
 
-  /** The number of a group that no request here is about. */
+  /** The number of a group without entries in this chunk. */
   static final int ABSENT = -1;
 
   private final long sinceLogMillis;
@@ -29,16 +29,12 @@ final class IdempotencyEntryChunk {
   private PackedNumbers numbers;
   private PackedOutcomes outcomes;
 
-  /** Finds groups while there is room; null in a full chunk. */
+  /** Looks up group numbers while appending; null once the chunk is full. */
   private @Nullable Object2IntHashMap<String> groupNumbers = new Object2IntHashMap<>(ABSENT);
 
   private int size;
 
-  /**
-   * Nothing yet.
-   *
-   * @param sinceLogMillis about the time of its requests
-   */
+  /** An empty chunk that stores times relative to {@code sinceLogMillis}. */
   IdempotencyEntryChunk(long sinceLogMillis) {
     this(
         sinceLogMillis,
@@ -103,7 +99,7 @@ final class IdempotencyEntryChunk {
     end();
   }
 
-  /** Adds what another chunk has at a place, without taking it apart. */
+  /** Copies an entry from another chunk without decoding it. */
   void add(IdempotencyEntryChunk other, int at) {
     int from = KEY * at;
     begin(other.keys[from], other.keys[from + 1], other.keys[from + 2], other.keys[from + 3]);
@@ -184,14 +180,12 @@ final class IdempotencyEntryChunk {
     return groups.indexOf(group);
   }
 
-  /** The number of the group that a request is about. */
   int groupNumber(int at) {
     PackedNumbers.Reader read = numbers.from(places[at]);
     read.number();
     return read.integer();
   }
 
-  /** What is remembered at a place. */
   CachedOutcome get(int at, boolean light) {
     PackedNumbers.Reader read = numbers.from(places[at]);
     long logMillis = sinceLogMillis + read.number();

@@ -13,16 +13,15 @@ final class IdempotencyEntryIndex {
   private static final int FEWEST_SLOTS = 16;
   private static final int MAX_SLOTS = 1024;
 
-  /** No bucket is told from others by more bits: it grows instead. */
+  /** The maximum depth; a bucket at this depth grows instead of splitting. */
   private static final int MAX_BITS = 24;
 
   private final Requests requests;
   private Bucket[] buckets = {new Bucket(0, FEWEST_SLOTS)};
 
-  /** How many of a hash's first bits are a place in {@code buckets}. */
+  /** The global depth: the number of leading hash bits that index {@code buckets}. */
   private int bits;
 
-  /** What the index is of. */
   interface Requests {
     long identityHigh(int number);
 
@@ -30,8 +29,8 @@ final class IdempotencyEntryIndex {
   }
 
   /**
-   * The requests whose hashes begin with the same bits: open addressing, with the number and five
-   * bits of the hash in each slot, of which one at least is set.
+   * The entries with a common hash prefix, in open addressing. Each slot has an entry number and a
+   * non-zero five-bit tag.
    */
   private static final class Bucket {
     private final int bits;
@@ -74,7 +73,7 @@ final class IdempotencyEntryIndex {
     return -1;
   }
 
-  /** Enters a request that is not known yet. */
+  /** Adds an entry that is not indexed yet. */
   void add(int number) {
     long hash = hash(number);
     Bucket bucket = bucket(hash);
@@ -89,7 +88,7 @@ final class IdempotencyEntryIndex {
     bucket.enter(hash, number);
   }
 
-  /** Takes a request out and closes the gap, so that every chain stays unbroken. */
+  /** Removes an entry and closes the gap, so that probe sequences stay unbroken. */
   void remove(int number) {
     long hash = hash(number);
     Bucket bucket = bucket(hash);
@@ -110,7 +109,6 @@ final class IdempotencyEntryIndex {
     bucket.used--;
   }
 
-  /** Forgets all, with the room that they took. */
   void clear() {
     bits = 0;
     buckets = new Bucket[] {new Bucket(0, FEWEST_SLOTS)};
@@ -131,7 +129,7 @@ final class IdempotencyEntryIndex {
     }
   }
 
-  /** Tells the requests of a bucket apart by one more bit. */
+  /** Splits a bucket on one more hash bit. */
   private void split(Bucket bucket, long hashInIt) {
     if (bucket.bits == bits) {
       Bucket[] twice = new Bucket[2 * buckets.length];
@@ -160,7 +158,7 @@ final class IdempotencyEntryIndex {
     return hash(requests.identityHigh(number), requests.identityLow(number));
   }
 
-  /** Identities are hashes already; mixing keeps a careless caller from lining them up. */
+  /** Identities should be hashes already; mixing guards against sequential ones. */
   private static long hash(long identityHigh, long identityLow) {
     return StateHash.mix(StateHash.fold(identityHigh, identityLow));
   }

@@ -10,16 +10,16 @@ import org.jspecify.annotations.Nullable;
  * the cost of growing or copying does not rise with their number.
  */
 final class IdempotencyEntrySequence {
-  /** The bits of a position, which tell it from all others of one row. */
+  /** The width of a position, which is unique within one sequence. */
   static final int POSITION_BITS = 25;
 
   private static final int CHUNK_BITS = Integer.numberOfTrailingZeros(IdempotencyEntryChunk.FULL);
   private static final int IN_CHUNK = IdempotencyEntryChunk.FULL - 1;
 
-  /** A ring: the chunk with a number is at the number's last bits. */
+  /** A ring buffer, indexed by the low bits of the chunk number. */
   private @Nullable IdempotencyEntryChunk[] chunks;
 
-  /** Which places of each chunk are empty; null where none is. */
+  /** The removed entries of each chunk; null if it has none. */
   private @Nullable BitSet[] empty;
 
   private long first;
@@ -40,22 +40,22 @@ final class IdempotencyEntrySequence {
     return (int) (end - first) - emptied;
   }
 
-  /** Places between the first request and the last that have none any more. */
+  /** The number of removed entries between the first and the last. */
   int emptied() {
     return emptied;
   }
 
-  /** The place of the oldest request. */
+  /** The offset of the oldest entry. */
   long first() {
     return first;
   }
 
-  /** The place behind the newest request. */
+  /** The offset after the newest entry. */
   long end() {
     return end;
   }
 
-  /** The place of the next request behind one; {@link #end} when there is none. */
+  /** The offset of the next entry; {@link #end} if there is none. */
   long after(long place) {
     long next = place + 1;
     while (next < end && isEmpty(next)) {
@@ -68,7 +68,6 @@ final class IdempotencyEntrySequence {
     return (int) place & ((1 << POSITION_BITS) - 1);
   }
 
-  /** The chunk that a position is in. */
   IdempotencyEntryChunk chunk(int position) {
     IdempotencyEntryChunk chunk = chunks[(position >>> CHUNK_BITS) & (chunks.length - 1)];
     if (chunk == null) {
@@ -77,18 +76,16 @@ final class IdempotencyEntrySequence {
     return chunk;
   }
 
-  /** The place of a position in its chunk. */
   static int in(int position) {
     return position & IN_CHUNK;
   }
 
-  /** When the request at a place was remembered. */
   long logMillis(long place) {
     int position = position(place);
     return chunk(position).logMillis(in(position));
   }
 
-  /** A row that this one's changes do not touch; it shares all full chunks. */
+  /** An independent copy that shares all full chunks. */
   IdempotencyEntrySequence copy() {
     @Nullable IdempotencyEntryChunk[] chunkCopies = chunks.clone();
     @Nullable BitSet[] emptyCopies = empty.clone();
@@ -105,7 +102,7 @@ final class IdempotencyEntrySequence {
     return copy;
   }
 
-  /** Makes a place for the next request, which must be added to the chunk that this gives. */
+  /** Reserves the next offset. The caller must add the entry to the returned chunk. */
   IdempotencyEntryChunk next(long logMillis) {
     int number = (int) (end >>> CHUNK_BITS);
     if ((end & IN_CHUNK) == 0) {
@@ -118,7 +115,6 @@ final class IdempotencyEntrySequence {
     return chunk(position(end - 1));
   }
 
-  /** Empties a position. */
   void remove(int position) {
     if (position == position(first)) {
       removeFirst();
@@ -134,7 +130,7 @@ final class IdempotencyEntrySequence {
     emptied++;
   }
 
-  /** Lets the row begin at the next request, and gives back the chunks before it. */
+  /** Advances to the next entry, and releases the chunks before it. */
   private void removeFirst() {
     long next = after(first);
     emptied -= (int) (next - first) - 1;
@@ -151,7 +147,7 @@ final class IdempotencyEntrySequence {
     return places != null && places.get(in((int) place));
   }
 
-  /** Gives the positions of all requests about a group. */
+  /** Visits the positions of a group's entries. */
   void each(String group, IntConsumer consumer) {
     IdempotencyEntryChunk chunk = null;
     int wanted = IdempotencyEntryChunk.ABSENT;

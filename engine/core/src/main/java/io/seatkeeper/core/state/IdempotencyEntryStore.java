@@ -8,10 +8,10 @@ import java.util.function.IntConsumer;
  * entries.
  */
 final class IdempotencyEntryStore {
-  /** The bits of a number: the row's place in {@code rows}, then the position in it. */
+  /** The width of an entry number: the index of its sequence, then its position there. */
   static final int NUMBER_BITS = IdempotencyEntrySequence.POSITION_BITS + 2;
 
-  /** What {@link Walk#next} gives at the end. */
+  /** Returned by {@link Walk#next} at the end. */
   static final int NONE = -1;
 
   private static final int POSITION = (1 << IdempotencyEntrySequence.POSITION_BITS) - 1;
@@ -48,7 +48,7 @@ final class IdempotencyEntryStore {
     return rows[kind].size() + rows[kind | ARRIVED].size();
   }
 
-  /** Places that have no request any more, and still take memory. */
+  /** The number of removed entries that still take memory. */
   int emptied() {
     int emptied = 0;
     for (IdempotencyEntrySequence row : rows) {
@@ -57,13 +57,13 @@ final class IdempotencyEntryStore {
     return emptied;
   }
 
-  /** Rows that these ones' changes do not touch. */
+  /** An independent copy. */
   IdempotencyEntryStore copy() {
     return new IdempotencyEntryStore(
         rows[0].copy(), rows[1].copy(), rows[2].copy(), rows[3].copy());
   }
 
-  /** Adds a request that was answered now; returns its number. */
+  /** Appends a local entry, and returns its number. */
   int add(CachedOutcome request) {
     int kind = request.light() ? LIGHT : 0;
     add(rows[kind], request);
@@ -75,7 +75,7 @@ final class IdempotencyEntryStore {
         .add(request.key(), request.logMillis(), request.group(), request.outcome());
   }
 
-  /** Adds what others have under a number; returns its number here. */
+  /** Copies an entry from another store, and returns its number here. */
   int add(IdempotencyEntryStore others, int number) {
     int kind = number >>> IdempotencyEntrySequence.POSITION_BITS & LIGHT;
     add(rows[kind], others, number);
@@ -119,7 +119,7 @@ final class IdempotencyEntryStore {
     return chunk(number).get(IdempotencyEntrySequence.in(number), isLight(number));
   }
 
-  /** Gives the numbers of all requests about a group. */
+  /** Visits the numbers of a group's entries. */
   void each(String group, IntConsumer consumer) {
     for (int row = 0; row < rows.length; row++) {
       int itsRow = row;
@@ -130,10 +130,10 @@ final class IdempotencyEntryStore {
   }
 
   /**
-   * Takes in what came with a group, of each kind by time.
+   * Merges the entries that arrived with a group, each kind in time order.
    *
-   * @param gone told the numbers of those that came earlier, which get others now
-   * @param added told the numbers of all that ever came
+   * @param gone receives the old numbers of earlier arrivals, which are renumbered
+   * @param added receives the new numbers of all arrivals
    */
   void arrive(IdempotencyEntryStore arriving, IntConsumer gone, IntConsumer added) {
     for (int kind = 0; kind <= LIGHT; kind += LIGHT) {
@@ -156,14 +156,14 @@ final class IdempotencyEntryStore {
     }
   }
 
-  /** The requests of one kind, the oldest first. */
+  /** Iterates over the entries of one kind, oldest first. */
   Walk walk(boolean light) {
     return new Walk(light ? LIGHT : 0);
   }
 
   /**
-   * Gives numbers in the order of time. Of one time, those come first that arrived last: so the
-   * order is the same when a snapshot has made one row of two.
+   * Returns entry numbers in time order. On a tie the latest arrivals come first, so that the order
+   * is the same after a snapshot has merged the two sequences.
    */
   final class Walk {
     private final int kind;

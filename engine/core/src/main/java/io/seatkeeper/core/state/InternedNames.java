@@ -16,11 +16,7 @@ public final class InternedNames {
   private final List<String> names = new ArrayList<>();
   private final Object2IntHashMap<String> numbers = new Object2IntHashMap<>(ABSENT);
 
-  /**
-   * The names every event has, which are not part of the hash.
-   *
-   * @param terms how a number and its name make a term
-   */
+  /** Starts with the names that every event has, which are not hashed. */
   InternedNames(StateHash hash, Terms terms, List<String> given) {
     this.hash = hash;
     this.given = given.size();
@@ -30,7 +26,6 @@ public final class InternedNames {
     }
   }
 
-  /** Makes the term of a numbered name. */
   interface Terms {
     long term(int number, String name);
   }
@@ -40,7 +35,7 @@ public final class InternedNames {
     return numbers.getValue(name);
   }
 
-  /** The number of a name, which gets the next one when it has none. */
+  /** The number of a name, assigning the next one if it has none. */
   public int numberFor(String name) {
     int number = numbers.getValue(name);
     if (number == ABSENT) {
@@ -54,7 +49,7 @@ public final class InternedNames {
     return names.get(number);
   }
 
-  /** How many names there are: one more than the highest number. */
+  /** One more than the highest number. */
   public int size() {
     return names.size();
   }
@@ -70,7 +65,6 @@ public final class InternedNames {
     }
   }
 
-  /** The sum of all terms, from the names. */
   long terms() {
     long sum = 0;
     for (int number = given; number < names.size(); number++) {

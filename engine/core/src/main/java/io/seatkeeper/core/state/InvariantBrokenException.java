@@ -6,7 +6,6 @@ public final class InvariantBrokenException extends RuntimeException {
 
   private final String invariant;
 
-  /** Says which invariant broke; the same text on every replica. */
   public InvariantBrokenException(String invariant) {
     super("invariant broken: " + invariant);
     this.invariant = invariant;

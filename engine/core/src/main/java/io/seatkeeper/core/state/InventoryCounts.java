@@ -6,11 +6,11 @@ import io.seatkeeper.core.chart.Venue;
  * An event's inventory counts by availability. An area counts its standing places; every other
  * object counts as one.
  *
- * @param free to be had
+ * @param free available
  * @param held by hold tokens and open orders
  * @param booked by orders
  * @param blocked free, but blocked or not for sale
- * @param other with a status of the organiser's own
+ * @param other in a custom status
  */
 public record InventoryCounts(long free, long held, long booked, long blocked, long other) {
   private static final int STATUS = 0x3F;
@@ -43,7 +43,6 @@ public record InventoryCounts(long free, long held, long booked, long blocked, l
     return counts;
   }
 
-  /** With an area's people. */
   InventoryCounts plusArea(int capacity, int areaHeld, int areaBooked, boolean withdrawn) {
     return plus(new InventoryCounts(0, areaHeld, areaBooked, 0, 0))
         .plusFree(capacity - areaHeld - areaBooked, withdrawn);
@@ -56,7 +55,6 @@ public record InventoryCounts(long free, long held, long booked, long blocked, l
             : new InventoryCounts(places, 0, 0, 0, 0));
   }
 
-  /** Both together. */
   public InventoryCounts plus(InventoryCounts more) {
     return new InventoryCounts(
         free + more.free,

@@ -45,7 +45,7 @@ public final class OrderInvariants {
     }
   }
 
-  /** Uses of codes are counted, and no receipt has another's number. */
+  /** Checks the usage counts of promo codes, and that receipt numbers are unique. */
   private void checkMarks() {
     PromoCodeUsageTable codes = new PromoCodeUsageTable();
     OrderTable.Receipts receipts = new OrderTable.Receipts();
@@ -80,9 +80,9 @@ public final class OrderInvariants {
   }
 
   /**
-   * Checks what an order must satisfy by itself.
+   * Checks the invariants that involve only the order itself.
    *
-   * @throws InvariantBrokenException when it does not
+   * @throws InvariantBrokenException when one is broken
    */
   public static void checkAmounts(OrderView order) {
     long total = order.orderFee() + order.corrections().adjusted();

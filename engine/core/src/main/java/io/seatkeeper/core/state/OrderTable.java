@@ -58,12 +58,10 @@ public final class OrderTable {
     this.groups = groups;
   }
 
-  /** Orders known. */
   public int size() {
     return size;
   }
 
-  /** The order with a reference in a group, or null. */
   public @Nullable OrderView find(String group, String reference) {
     PlacementGroupOrders ofGroup = orders.get(group);
     return ofGroup == null ? null : ofGroup.find(reference);
@@ -75,7 +73,7 @@ public final class OrderTable {
     return open == null ? List.of() : open;
   }
 
-  /** People (or one object) of what a token holds that its open orders keep. */
+  /** The quantity of an object in a token's open orders. */
   public int keptOf(long token, int event, int object) {
     int kept = 0;
     if (!openByToken.isEmpty()) {
@@ -86,7 +84,7 @@ public final class OrderTable {
     return kept;
   }
 
-  /** When the next open order ends; {@link Long#MAX_VALUE} when there is none. */
+  /** The earliest deadline of an open order; {@link Long#MAX_VALUE} for none. */
   public long firstDeadline() {
     return deadlines.isEmpty() ? Long.MAX_VALUE : deadlines.first().payByLogMillis();
   }
@@ -96,13 +94,12 @@ public final class OrderTable {
     return deadlines.first();
   }
 
-  /** Keeps an order, in place of what it was. */
   public void put(OrderView order) {
     load(order);
     journal.add(OrderKey.of(order));
   }
 
-  /** The same for an order that readers already see. */
+  /** Like {@link #put}, without a journal entry: readers already see the order. */
   void load(OrderView order) {
     OrderView before = replace(order);
     if (before == null) {
@@ -142,12 +139,11 @@ public final class OrderTable {
     return found;
   }
 
-  /** Orders whose money is to be returned, by group and reference. */
+  /** The orders with a refund due, by group and reference. */
   List<OrderView> refundsDue() {
     return List.copyOf(refundsDue);
   }
 
-  /** How many orders use a code of an event. */
   public int usesOf(int event, String code) {
     return codes.usesOf(event, code);
   }
@@ -206,7 +202,6 @@ public final class OrderTable {
     return known == null ? EventRevenueView.NONE : known;
   }
 
-  /** Whether an event has orders of a kind. */
   public boolean has(int event, String group, Predicate<OrderView> kind) {
     for (OrderView order : ofGroup(group)) {
       if (kind.test(order) && order.isIn(event)) {
@@ -217,9 +212,9 @@ public final class OrderTable {
   }
 
   /**
-   * Forgets the orders of which an event was the last that is left.
+   * Removes the orders that have no other event left.
    *
-   * @param left whether an event is still here
+   * @param left whether an event still exists
    */
   void forgetEvent(int event, String group, IntPredicate left) {
     for (OrderView order : of(event, group)) {
@@ -233,7 +228,7 @@ public final class OrderTable {
     receipts.forgetEvent(event);
   }
 
-  /** Stops the time of a group's orders; the group must be frozen by now. */
+  /** Suspends the deadlines of a group's orders; the group must already be frozen. */
   void freeze(String group) {
     for (OrderView order : ofGroup(group)) {
       if (order.state() == OrderState.OPEN) {
@@ -242,7 +237,7 @@ public final class OrderTable {
     }
   }
 
-  /** Lets the time of a group's orders go on, which must not be frozen any more. */
+  /** Resumes the deadlines of a group's orders; the group must already be unfrozen. */
   void unfreeze(String group, long stoodMillis) {
     for (OrderView order : ofGroup(group)) {
       if (order.state() == OrderState.OPEN) {
@@ -252,14 +247,14 @@ public final class OrderTable {
     }
   }
 
-  /** A group's orders by reference, with what is left until they end since a log time. */
+  /** A group's orders by reference, with deadlines relative to a log time. */
   List<OrderView> content(String group, long sinceLogMillis) {
     return ofGroup(group).stream()
         .map(order -> order.payableUntil(order.payByLogMillis() - sinceLogMillis))
         .toList();
   }
 
-  /** Forgets a group that has left. */
+  /** Removes a group that has moved away. */
   void forgetGroup(String group) {
     ofGroup(group).forEach(order -> journal.add(OrderKey.of(order)));
     unloadGroup(group);
@@ -283,7 +278,6 @@ public final class OrderTable {
     return all;
   }
 
-  /** The sum of all terms, from the content. */
   long terms() {
     return all().stream().mapToLong(StateHashTerms::order).sum();
   }

@@ -16,17 +16,15 @@ import java.util.stream.Stream;
  * @param token the hold token it was opened on
  * @param buyer the token's buyer, a pseudonym
  * @param currency empty when all is free
- * @param lines in the order in which they were asked for
+ * @param lines in request order
  * @param orderFee the booking fee for the order, in minor units
  * @param total of lines and fee, in minor units
- * @param payByLogMillis when it ends, or would have, if it is not confirmed, in log time
+ * @param payByLogMillis the deadline for confirming it, in log time
  * @param openedWallMillis for display
- * @param changedWallMillis when it came into its state, for display
- * @param idempotencyId under which the provider was asked
+ * @param changedWallMillis the time of its last change, for display
+ * @param idempotencyId the idempotency key for the payment provider
  * @param payment the provider's reference of the payment; empty until one is known
  * @param refund the provider's reference of the refund that settled it; empty until one is known
- * @param ledger what else became of its money
- * @param marks what else it remembers
  */
 public record OrderView(
     String workspace,
@@ -51,7 +49,6 @@ public record OrderView(
     lines = List.copyOf(lines);
   }
 
-  /** An order without marks. */
   public OrderView(
       String workspace,
       String group,
@@ -96,27 +93,27 @@ public record OrderView(
     return marks.receipt();
   }
 
-  /** The name of the code it was opened with; empty for none. */
+  /** Its promo code; empty for none. */
   public String code() {
     return marks.code();
   }
 
-  /** How much less it cost because of its code, with fees, in minor units. */
+  /** The promo code's discount including fees, in minor units. */
   public long saved() {
     return marks.saved();
   }
 
-  /** Whether it takes one of the uses that its code has. */
+  /** Whether it counts towards its promo code's usage limit. */
   public boolean usesCode() {
     return !code().isEmpty() && (state == OrderState.OPEN || state.isBooked());
   }
 
-  /** The first of its events, of which its changes are told. */
+  /** Its first event, in which its changes are published. */
   public int event() {
     return isCorrected() ? corrections().firstEvent() : lines.getFirst().event();
   }
 
-  /** Whether something of it is in an event, or was when it was paid. */
+  /** Whether it has tickets for an event, or had when it was paid. */
   public boolean isIn(int event) {
     for (OrderLine line : lines) {
       if (line.event() == event) {
@@ -126,7 +123,7 @@ public record OrderView(
     return isCorrected() && events().contains(event);
   }
 
-  /** The numbers of its events, the first one first. */
+  /** The numbers of its events, starting with {@link #event}. */
   public List<Integer> events() {
     if (isCorrected()) {
       return Stream.concat(
@@ -144,7 +141,6 @@ public record OrderView(
     return List.of(event());
   }
 
-  /** How many tickets it has for an object. */
   public int quantityOf(int event, int object) {
     int quantity = 0;
     for (OrderLine line : lines) {
@@ -153,7 +149,7 @@ public record OrderView(
     return quantity;
   }
 
-  /** What it costs in one event: the order's fee belongs to the first. */
+  /** Its share of the total in one event; the order fee belongs to the first. */
   public long amountIn(int event) {
     long amount = corrections().adjustedIn(event) + (event == event() ? orderFee : 0);
     for (OrderLine line : lines) {
@@ -167,34 +163,33 @@ public record OrderView(
     return charged() == 0;
   }
 
-  /** What became of parts of it. */
   public OrderCorrectionHistory corrections() {
     return ledger.corrections();
   }
 
-  /** Whether something else was paid for it, or a part of it was changed. */
+  /** Whether it has a correction or an additional payment. */
   public boolean isCorrected() {
     return !corrections().isNone();
   }
 
-  /** What its own payment took, or is to take. */
+  /** The amount of its own payment, captured or not. */
   public long charged() {
     return isCorrected() ? corrections().charged() : total;
   }
 
-  /** Whether it has its places, and its own payment is still to come. */
+  /** Whether its places are booked, and its own payment is not captured yet. */
   public boolean awaitsPayment() {
     return state == OrderState.CONFIRMED && !isFree();
   }
 
-  /** Whether its own payment was taken, whatever became of it. */
+  /** Whether its own payment was captured, even if it was refunded later. */
   public boolean isTaken() {
     return state == OrderState.CAPTURED
         || state == OrderState.REFUND_DUE
         || state == OrderState.REFUNDED;
   }
 
-  /** All that was taken for it, in minor units, whatever became of it. */
+  /** The sum of all captured payments before refunds, in minor units. */
   public long paid() {
     long paid = charged() * (ledger.secondPayments().size() + (isTaken() ? 1 : 0));
     for (OrderCorrectionHistory.FurtherPayment further : corrections().payments()) {
@@ -203,22 +198,22 @@ public record OrderView(
     return paid;
   }
 
-  /** What its buyer still has to pay for what was changed, in minor units. */
+  /** The amount still to be paid after corrections, in minor units. */
   public long owed() {
     return isCorrected() ? new CorrectedOrderBalance(this).owed() : 0;
   }
 
-  /** What the organiser keeps for places that were given back. */
+  /** The amount retained from returned places. */
   public long kept() {
     return isCorrected() ? new CorrectedOrderBalance(this).kept() : 0;
   }
 
-  /** Whether something is still to come: a payment, its capture, or its return. */
+  /** Whether a payment, capture or refund is pending. */
   public boolean isUnsettled() {
     return state.isUnsettled(isFree()) || refundDue() > 0 || owed() > 0;
   }
 
-  /** What a payment besides its own took; 0 when it is unknown. */
+  /** The amount of a payment other than the order's own; 0 if it is unknown. */
   public long taken(String further) {
     for (OrderCorrectionHistory.FurtherPayment each : corrections().payments()) {
       if (each.payment().equals(further)) {
@@ -228,7 +223,6 @@ public record OrderView(
     return ledger.secondPayments().contains(further) ? charged() : 0;
   }
 
-  /** What is to be returned now of one of its payments. */
   public long dueOf(String ofPayment) {
     if (ledger.secondPayments().contains(ofPayment)) {
       return charged() - ledger.returnedOf(ofPayment);
@@ -240,7 +234,7 @@ public record OrderView(
     return due ? total - ledger.returnedOf(ofPayment) : 0;
   }
 
-  /** The payments of which something is to be returned now: its own first. */
+  /** The payments with a refund due, the order's own first. */
   public List<String> paymentsDue() {
     Stream<String> counted =
         Stream.concat(
@@ -251,7 +245,7 @@ public record OrderView(
         .toList();
   }
 
-  /** What is to be returned now, in minor units. */
+  /** The total refund due, in minor units. */
   public long refundDue() {
     if (ledger.isEmpty()) {
       return state == OrderState.REFUND_DUE ? total : 0;
@@ -259,7 +253,7 @@ public record OrderView(
     return paymentsDue().stream().mapToLong(this::dueOf).sum();
   }
 
-  /** Everything that was returned. */
+  /** All refunds, including the one that settled the order. */
   public List<OrderLedger.Refund> refunds() {
     if (state != OrderState.REFUNDED || isCorrected()) {
       return ledger.refunds();
@@ -273,7 +267,7 @@ public record OrderView(
     return refunds().stream().mapToLong(OrderLedger.Refund::amount).sum();
   }
 
-  /** How much of an amount of its money belongs to an event: the first lines' is returned first. */
+  /** An event's share of a refunded amount; earlier events are refunded first. */
   long shareIn(int event, long amount) {
     long left = amount;
     for (int each : events()) {
@@ -286,32 +280,28 @@ public record OrderView(
     return 0;
   }
 
-  /** Whether money was taken for what it has. */
+  /** Whether it is booked and captured. */
   public boolean isPaid() {
     return state == OrderState.CAPTURED;
   }
 
-  /** The order in another state. */
   public OrderView in(OrderState newState, long wallMillis) {
     return paid(newState, wallMillis, payment, refund);
   }
 
-  /** The order in another state, with what is known of its money. */
   public OrderView paid(OrderState newState, long wallMillis, String newPayment, String newRefund) {
     return with(newState, payByLogMillis, wallMillis, newPayment, newRefund, ledger);
   }
 
-  /** The order with something new about its money. */
   public OrderView with(OrderLedger newLedger, long wallMillis) {
     return with(state, payByLogMillis, wallMillis, payment, refund, newLedger);
   }
 
-  /** The order with another deadline. */
   public OrderView payableUntil(long newPayByLogMillis) {
     return with(state, newPayByLogMillis, changedWallMillis, payment, refund, ledger);
   }
 
-  /** The order with the more time that it gets once. */
+  /** Applies the single extension that an open order may get. */
   public OrderView prolonged(long newPayByLogMillis) {
     return payableUntil(newPayByLogMillis).with(marks.withMoreTime());
   }
@@ -321,17 +311,15 @@ public record OrderView(
     return in(state, wallMillis).with(marks.extendedUntil(untilWallMillis));
   }
 
-  /** The order with the number of its receipt. */
   public OrderView withReceipt(int series, int number) {
     return with(marks.withReceipt(series, number));
   }
 
-  /** The order with what its code saves for the places that it has now. */
   public OrderView saving(long saved) {
     return with(marks.withSaved(saved));
   }
 
-  /** The order after a correction that left it places. */
+  /** The order after a correction that leaves it some places. */
   public OrderView corrected(
       List<OrderLine> newLines, OrderCorrectionHistory corrections, long wallMillis) {
     long newTotal = orderFee + corrections.adjusted();
@@ -349,20 +337,20 @@ public record OrderView(
         ledgerWith(corrections));
   }
 
-  /** A corrected order whose own payment is of another amount; at 0 it needs none. */
+  /** Sets the amount of a corrected order's own payment; at 0 it needs none. */
   public OrderView charging(long amount) {
     OrderLedger charged = ledger.with(corrections().charging(amount));
     return with(
         state, payByLogMillis, changedWallMillis, amount == 0 ? "" : payment, refund, charged);
   }
 
-  /** The order after a correction that gave all of its places back. */
+  /** The order after a correction that returned all its places. */
   public OrderView givenBack(long kept, long wallMillis) {
     OrderView ended = with(ledgerWith(correctionsSoFar().atEnd(kept)), wallMillis);
     return ended.in(ended.stateWithoutPlaces(), wallMillis);
   }
 
-  /** The state it has once its places are given back. */
+  /** The order's state once its places are released. */
   public OrderState stateWithoutPlaces() {
     if (state != OrderState.CAPTURED) {
       return OrderState.CANCELLED;
@@ -373,19 +361,19 @@ public record OrderView(
     return due ? OrderState.REFUND_DUE : OrderState.REFUNDED;
   }
 
-  /** Its ledger with other corrections; all that was returned is in its list then. */
+  /** The order's ledger with other corrections, listing all refunds explicitly. */
   private OrderLedger ledgerWith(OrderCorrectionHistory corrections) {
     return new OrderLedger(ledger.secondPayments(), refunds(), corrections);
   }
 
-  /** The order with a payment that counts for what it costs. */
+  /** Adds a payment that counts towards the total. */
   public OrderView paidFurther(String further, long amount, long wallMillis) {
     OrderCorrectionHistory.FurtherPayment taken =
         new OrderCorrectionHistory.FurtherPayment(further, amount);
     return with(ledgerWith(correctionsSoFar().with(taken)), wallMillis);
   }
 
-  /** The order after a refund of a part, or of a payment besides its own. */
+  /** Adds a partial refund, or a refund of a payment other than the order's own. */
   public OrderView refunded(OrderLedger.Refund returned, long wallMillis) {
     OrderView noted = with(ledger.with(returned), wallMillis);
     boolean settled =
@@ -397,7 +385,7 @@ public record OrderView(
         : noted;
   }
 
-  /** The order after a refund that came back: what it returned is due again. */
+  /** Records a failed refund, whose amount is due again. */
   public OrderView refundFailed(String failed, long wallMillis) {
     List<OrderLedger.Refund> left =
         refunds().stream().filter(each -> !each.refund().equals(failed)).toList();
@@ -416,12 +404,12 @@ public record OrderView(
         .paid(state, wallMillis, payment, refund.equals(failed) ? "" : refund);
   }
 
-  /** What is to be returned now of the payments that were not taken by mistake. */
+  /** The refund due, excluding duplicate payments. */
   private long dueOfOwn() {
     return isCorrected() ? new CorrectedOrderBalance(this).due() : dueOf(payment);
   }
 
-  /** The corrections that another one is added to. */
+  /** The history to which the next correction is added. */
   public OrderCorrectionHistory correctionsSoFar() {
     return isCorrected()
         ? corrections()

@@ -17,21 +17,19 @@ import org.agrona.collections.IntArrayList;
  * outcome records its placement group, if any, so that it can move with the group.
  */
 public final class OutcomeCache {
-  /** Outcomes remembered at most, unless configured. */
   public static final int DEFAULT_CAPACITY = 2_000_000;
 
-  /** How long an outcome is remembered in log time, unless configured: a day. */
+  /** The default retention of an outcome, in log time. */
   public static final long DEFAULT_WINDOW_MILLIS = 24L * 60 * 60 * 1000;
 
   /**
-   * Light outcomes that one new outcome drives out at most: where a capacity became smaller, no
-   * command waits until all that is too much is forgotten.
+   * Bounds the evictions per new outcome, so that no command stalls after the capacity is lowered.
    */
   public static final int DRIVEN_OUT_AT_ONCE = 16;
 
   /**
-   * Light outcomes that are looked at when a group leaves: the newest. Of the others no retry is to
-   * be expected, and a long sale has too many of them to be sent anywhere.
+   * Only this many of the newest evictable outcomes are considered for a group's export. Older ones
+   * are unlikely to be retried, and a long sale has too many to send.
    */
   private static final int TOLD_ELSEWHERE = 500_000;
 
@@ -39,7 +37,7 @@ public final class OutcomeCache {
   private final IdempotencyEntryIndex index = new IdempotencyEntryIndex(new Identities());
   private IdempotencyEntryStore rows = new IdempotencyEntryStore();
 
-  /** The sum of all terms, which the state hash has in it. */
+  /** This cache's share of the state hash. */
   private long sum;
 
   OutcomeCache(StateHash hash) {
@@ -50,12 +48,12 @@ public final class OutcomeCache {
     return rows.size();
   }
 
-  /** How many are remembered for the whole window, whatever else is to be. */
+  /** The number of outcomes that are never evicted before their window ends. */
   public int firmSize() {
     return rows.firmSize();
   }
 
-  /** What is known of a request's identity: a number to ask about, or -1. */
+  /** The entry number for a request's identity, or -1. */
   public int find(RequestKey key) {
     return index.find(key.identityHigh(), key.identityLow());
   }
@@ -65,12 +63,12 @@ public final class OutcomeCache {
     return rows.chunk(number).hasDigestOf(IdempotencyEntrySequence.in(number), key);
   }
 
-  /** The outcome remembered under a number {@link #find} gave. */
+  /** The outcome for an entry number from {@link #find}. */
   public Outcome outcome(int number) {
     return rows.get(number).outcome();
   }
 
-  /** Forgets light outcomes until there is room for one more, or as many as one may drive out. */
+  /** Evicts outcomes until one more fits, but at most {@link #DRIVEN_OUT_AT_ONCE}. */
   public void makeRoom(int capacity) {
     int left = DRIVEN_OUT_AT_ONCE;
     while (left > 0 && size() >= capacity && rows.lightSize() > 0) {
@@ -79,13 +77,13 @@ public final class OutcomeCache {
     }
   }
 
-  /** Remembers an outcome; the key must not be known yet. */
+  /** Caches an outcome; its key must be new. */
   public void remember(CachedOutcome request) {
     index.add(rows.add(request));
     changeSum(sum + StateHashTerms.request(request));
   }
 
-  /** Forgets what was remembered at or before a log time. */
+  /** Evicts the outcomes cached at or before a log time. */
   public void forgetUntil(long lastLogMillis) {
     forgetUntil(false, lastLogMillis);
     forgetUntil(true, lastLogMillis);
@@ -110,7 +108,6 @@ public final class OutcomeCache {
     sum = newSum;
   }
 
-  /** The sum of all terms, from the content. */
   long terms() {
     return terms(rows);
   }
@@ -123,15 +120,15 @@ public final class OutcomeCache {
     return terms;
   }
 
-  /** A copy, which costs next to nothing: it shares what can change no more. */
+  /** A cheap copy that shares the immutable chunks. */
   IdempotencyCacheSnapshot image() {
     return new IdempotencyCacheSnapshot(rows.copy());
   }
 
   /**
-   * What was answered about a group, and about none.
+   * Exports the outcomes of a group, and those without a group.
    *
-   * @param sinceLogMillis the time that all others in the image are given from
+   * @param sinceLogMillis the time to which all exported times are relative
    */
   IdempotencyCacheSnapshot about(String group, long sinceLogMillis) {
     IdempotencyCacheSnapshot about = new IdempotencyCacheSnapshot();
@@ -159,7 +156,6 @@ public final class OutcomeCache {
     }
   }
 
-  /** Forgets what was answered about a group. */
   void forgetGroup(String group) {
     if (group.isEmpty()) {
       return;
@@ -173,7 +169,7 @@ public final class OutcomeCache {
     }
   }
 
-  /** Begins anew with what stays, where that is less than what leaves. */
+  /** Rebuilds the cache without a group, which is cheaper when most entries leave. */
   private void keepAllBut(String group) {
     IdempotencyEntryStore staying = new IdempotencyEntryStore();
     for (boolean light : new boolean[] {false, true}) {
@@ -187,7 +183,7 @@ public final class OutcomeCache {
     restore(staying);
   }
 
-  /** How many of those that {@link #about} gave would be firm here, and are not yet. */
+  /** The number of pinned entries that merging an export would add. */
   public int firmAmong(IdempotencyCacheSnapshot others) {
     int more = 0;
     for (CachedOutcome request : others) {
@@ -198,8 +194,8 @@ public final class OutcomeCache {
   }
 
   /**
-   * Remembers what {@link #about} gave, each as long ago as it was then; of two with one identity
-   * the later one stays.
+   * Merges the result of {@link #about}, preserving each entry's age. Of two entries with the same
+   * identity, the later one wins.
    *
    * @param keepOwn whether an outcome of no group never replaces one that is here: it is only a
    *     copy, and a retry on this shard must get this shard's first outcome
@@ -246,7 +242,7 @@ public final class OutcomeCache {
     }
   }
 
-  /** What becomes of an outcome's deadline when it is told in another time. */
+  /** Translates an outcome's deadline to another shard's log time. */
   private static Outcome postponed(Outcome outcome, long millis) {
     return switch (outcome) {
       case ObjectsHeld held ->
@@ -262,7 +258,6 @@ public final class OutcomeCache {
     };
   }
 
-  /** Tells the index of the requests that it has entered. */
   private final class Identities implements IdempotencyEntryIndex.Requests {
     @Override
     public long identityHigh(int number) {

@@ -18,7 +18,6 @@ final class PackedNumbers {
     this.end = end;
   }
 
-  /** Where the next number will be. */
   int end() {
     return end;
   }
@@ -28,7 +27,7 @@ final class PackedNumbers {
     addBits((number << 1) ^ (number >> 63));
   }
 
-  /** Adds a number of which every bit is as likely as any other. */
+  /** Adds a fixed-width number, for uniformly distributed values. */
   void addLong(long number) {
     makeRoom(Long.BYTES);
     for (int shift = 0; shift < Long.SIZE; shift += Byte.SIZE) {
@@ -43,7 +42,7 @@ final class PackedNumbers {
     }
   }
 
-  /** Adds what others have from one place to another. */
+  /** Appends a byte range of another buffer. */
   void add(PackedNumbers others, int from, int to) {
     makeRoom(to - from);
     System.arraycopy(others.bytes, from, bytes, end, to - from);
@@ -66,12 +65,11 @@ final class PackedNumbers {
     }
   }
 
-  /** A copy with no room for more than there is. */
+  /** A copy without spare capacity. */
   PackedNumbers copy() {
     return new PackedNumbers(Arrays.copyOf(bytes, end), end);
   }
 
-  /** Reads from a place on. */
   Reader from(int place) {
     return new Reader(bytes, place);
   }
@@ -86,7 +84,6 @@ final class PackedNumbers {
       this.at = at;
     }
 
-    /** Where the next number is. */
     int at() {
       return at;
     }

@@ -30,22 +30,13 @@ final class PackedOutcomes {
   private final PackedNumbers numbers;
   private final List<Outcome> others;
 
-  /**
-   * Packs outcomes.
-   *
-   * @param numbers where they go
-   * @param others where those go that are kept as they are
-   */
+  /** Appends packed outcomes to {@code numbers}, and all others to {@code others}. */
   PackedOutcomes(PackedNumbers numbers, List<Outcome> others) {
     this.numbers = numbers;
     this.others = others;
   }
 
-  /**
-   * Adds an outcome.
-   *
-   * @param logMillis its time, from which deadlines are not far
-   */
+  /** Adds an outcome, with its deadline relative to {@code logMillis}. */
   void add(Outcome outcome, long logMillis) {
     switch (outcome) {
       case ObjectsHeld held -> {
@@ -118,12 +109,11 @@ final class PackedOutcomes {
     }
   }
 
-  /** Whether the outcome at a place is one of those in few bytes. */
   boolean isPacked(int place) {
     return numbers.from(place).number() != 0;
   }
 
-  /** The outcome at a place, which was added with this time. */
+  /** Reads the outcome at an offset, given the time with which it was added. */
   Outcome read(int place, long logMillis) {
     PackedNumbers.Reader from = numbers.from(place);
     int kind = from.integer();

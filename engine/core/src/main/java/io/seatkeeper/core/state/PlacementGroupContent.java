@@ -10,14 +10,14 @@ import java.util.List;
  *
  * @param epoch of the move
  * @param charts those that the events are pinned to, by workspace, key and version
- * @param events by number, deleted ones too, with everything in them in a fixed order; until when
- *     people who were let in may hold places, and deleted events stay, is how long after the freeze
- * @param parked what is held of the group, by token
+ * @param events by number and in canonical form, including deleted ones; admission and purge
+ *     deadlines are relative to the freeze
+ * @param parked the group's holds, by token
  * @param ended tokens the shard knows to have been ended before their deadline, by token
- * @param orders of the group, by reference; their deadlines are how long after the freeze
- * @param wallMillis the latest wall time the shard has seen; 0 when its behaviour takes no care
- * @param requests what was answered to the group's requests, and to those of no group; the times
- *     are how long before the freeze, and deadlines in outcomes are how long after it
+ * @param orders by reference; deadlines are relative to the freeze
+ * @param wallMillis the shard's latest wall time; 0 if its behaviour version does not track that
+ * @param requests the cached outcomes of the group and of no group; their times are ages at the
+ *     freeze, and their deadlines are relative to it
  */
 public record PlacementGroupContent(
     String group,
@@ -37,7 +37,7 @@ public record PlacementGroupContent(
     orders = List.copyOf(orders);
   }
 
-  /** Whether there is something in it that only orders and sale states bring. */
+  /** Whether it uses orders, prices, sale states or token extensions. */
   public boolean sellsWithOrders() {
     return !orders.isEmpty()
         || wallMillis != 0
@@ -49,7 +49,6 @@ public record PlacementGroupContent(
         || ended.stream().anyMatch(token -> !token.use().equals(TokenLifecycle.NONE));
   }
 
-  /** Whether it tells of outcomes that may be forgotten early. */
   public boolean hasLightRequests() {
     return requests.size() > requests.firmSize();
   }
@@ -70,17 +69,16 @@ public record PlacementGroupContent(
         || orders.stream().anyMatch(order -> !order.marks().tickets().changes().isEmpty());
   }
 
-  /** Whether there are deleted events among them. */
   public boolean hasDeletedEvents() {
     return events.stream().anyMatch(event -> !event.deletion().equals(Deletion.NONE));
   }
 
-  /** Whether orders have codes, receipts, more time, or refunds that came back. */
+  /** Whether any order has a promo code, receipt, extension, failed refund or other annotation. */
   public boolean hasMarks() {
     return orders.stream().anyMatch(order -> !order.marks().isNone());
   }
 
-  /** Whether orders have second payments, or refunds of parts. */
+  /** Whether any order has duplicate payments, partial refunds or corrections. */
   public boolean hasLedgers() {
     return orders.stream().anyMatch(order -> !order.ledger().isEmpty());
   }

@@ -8,13 +8,13 @@ import org.jspecify.annotations.Nullable;
  * A shard's immutable record of a placement group that is moving, has left or has arrived.
  *
  * @param epoch the one at which the group became active here
- * @param moveEpoch the highest epoch of a move that the shard has heard of
- * @param toShard where it goes or went; empty for an active group
- * @param frozenLogMillis when time stopped for it; 0 unless it is frozen
- * @param parked what is held of it, by token (unsigned); empty unless it is frozen
+ * @param moveEpoch the highest move epoch that the shard has seen
+ * @param toShard the destination; empty for an active group
+ * @param frozenLogMillis 0 unless it is frozen
+ * @param parked its holds, by token (unsigned); empty unless it is frozen
  * @param movedEvents the numbers of the events that left with it, ascending
  */
-@SuppressWarnings("ArrayRecordComponent") // compared by nobody
+@SuppressWarnings("ArrayRecordComponent") // never compared
 public record PlacementGroupMoveRecord(
     String group,
     GroupState state,
@@ -58,13 +58,13 @@ public record PlacementGroupMoveRecord(
         group, GroupState.MOVED, epoch, moveEpoch, toShard, 0, List.of(), events);
   }
 
-  /** As it is, with moves up to an epoch given up. */
+  /** Marks the moves up to an epoch as abandoned. */
   PlacementGroupMoveRecord refusingUntil(long givenUp) {
     return new PlacementGroupMoveRecord(
         group, state, epoch, givenUp, toShard, frozenLogMillis, parked, movedEvents);
   }
 
-  /** What is parked of a token; null when nothing is. */
+  /** Null if the token has no parked holds. */
   @Nullable ParkedToken parkedOf(long token) {
     int low = 0;
     int high = parked.size() - 1;

@@ -23,25 +23,22 @@ public final class PlacementGroupMoveTable {
     this.hash = hash;
   }
 
-  /** A group of which some pieces are there. */
   private record GroupUpload(String group, long epoch, ChunkedUpload pieces) {
     long term() {
       return StateHashTerms.groupUpload(group, epoch, pieces);
     }
   }
 
-  /** What the shard knows of a group; every group is active at epoch 1 until something is known. */
+  /** A group's record; an unknown group is active at epoch 1. */
   public PlacementGroupMoveRecord group(String group) {
     PlacementGroupMoveRecord known = groups.get(group);
     return known == null ? PlacementGroupMoveRecord.active(group, 1, 1) : known;
   }
 
-  /** Whether something is known of a group. */
   public boolean knows(String group) {
     return groups.containsKey(group);
   }
 
-  /** How many groups something is known of. */
   public int size() {
     return groups.size();
   }
@@ -68,7 +65,7 @@ public final class PlacementGroupMoveTable {
     return null;
   }
 
-  /** Bytes of all groups on their way that were touched at a log time or later. */
+  /** Bytes of all group uploads that were active at or after a log time. */
   public long uploadBytes(long sinceLogMillis) {
     long bytes = 0;
     for (GroupUpload upload : uploads.values()) {
@@ -78,14 +75,14 @@ public final class PlacementGroupMoveTable {
     return bytes;
   }
 
-  /** Bytes of one group on its way, if it was touched at a log time or later. */
+  /** Bytes of one group's upload, if it was active at or after a log time. */
   public long uploadBytes(String group, long sinceLogMillis) {
     GroupUpload upload = uploads.get(group);
     boolean alive = upload != null && upload.pieces().touchedLogMillis() >= sinceLogMillis;
     return upload != null && alive ? upload.pieces().bytes() : 0;
   }
 
-  /** Whether a piece may come now: the first always, then the next one of an upload still alive. */
+  /** Whether a chunk starts an upload, or continues one that was active at or after a log time. */
   public boolean expects(ActivateGroupChunk piece, long sinceLogMillis) {
     GroupUpload upload = uploads.get(piece.group());
     return piece.chunk() == 0
@@ -95,7 +92,6 @@ public final class PlacementGroupMoveTable {
             && upload.pieces().continuesWith(piece.upload(), piece.chunk(), piece.chunks()));
   }
 
-  /** Whether a piece is one that came already. */
   public boolean has(ActivateGroupChunk piece) {
     GroupUpload upload = uploads.get(piece.group());
     return upload != null
@@ -103,7 +99,7 @@ public final class PlacementGroupMoveTable {
         && upload.pieces().has(piece.upload(), piece.chunk(), piece.chunks(), piece.bytes());
   }
 
-  /** Keeps a piece; the first replaces what was there of another upload. */
+  /** Stores a chunk; the first one replaces any earlier upload. */
   public void addPiece(ActivateGroupChunk piece, long logMillis) {
     if (piece.chunk() == 0) {
       dropUpload(piece.group());
@@ -118,13 +114,12 @@ public final class PlacementGroupMoveTable {
     hash.replace(before, upload.term());
   }
 
-  /** The bytes of a group whose last piece is at hand. */
+  /** The bytes of the whole group, given its last chunk. */
   public byte[] joinWith(ActivateGroupChunk last) {
     GroupUpload upload = last.chunk() == 0 ? null : uploads.get(last.group());
     return ChunkedUpload.join(upload == null ? List.of() : upload.pieces().pieces(), last.bytes());
   }
 
-  /** Drops what came of a group on its way. */
   public void dropUpload(String group) {
     GroupUpload upload = uploads.remove(group);
     if (upload != null) {
@@ -132,7 +127,6 @@ public final class PlacementGroupMoveTable {
     }
   }
 
-  /** Drops uploads of which no piece has come since a log time. */
   public void dropUploadsUntouchedSince(long logMillis) {
     for (GroupUpload upload : List.copyOf(uploads.values())) {
       if (upload.pieces().touchedLogMillis() < logMillis) {
@@ -141,7 +135,6 @@ public final class PlacementGroupMoveTable {
     }
   }
 
-  /** Replaces what is known of a group. */
   void put(PlacementGroupMoveRecord group) {
     PlacementGroupMoveRecord before = groups.put(group.group(), group);
     if (before != null) {
@@ -163,7 +156,7 @@ public final class PlacementGroupMoveTable {
     }
   }
 
-  /** All groups something is known of, by name. */
+  /** All records, by group. */
   List<PlacementGroupMoveRecord> images() {
     return List.copyOf(groups.values());
   }
@@ -189,7 +182,6 @@ public final class PlacementGroupMoveTable {
     add(new GroupUpload(image.group(), image.epoch(), pieces));
   }
 
-  /** The sum of all terms, from the content. */
   long terms() {
     long sum = groups.values().stream().mapToLong(StateHashTerms::group).sum();
     for (GroupUpload upload : uploads.values()) {

@@ -26,7 +26,7 @@ final class PlacementGroupOrders {
     return byReference.get(reference);
   }
 
-  /** Keeps an order; returns what it was before, or null. */
+  /** Stores an order, and returns the one it replaces, or null. */
   @Nullable OrderView put(OrderView order) {
     list = null;
     return byReference.put(order.reference(), order);
@@ -41,7 +41,7 @@ final class PlacementGroupOrders {
     return byReference.isEmpty();
   }
 
-  /** All of them as they are now; later changes do not show in it. */
+  /** An immutable copy. */
   List<OrderView> list() {
     if (list == null) {
       list = List.copyOf(byReference.values());

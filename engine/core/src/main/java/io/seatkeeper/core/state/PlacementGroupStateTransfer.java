@@ -24,7 +24,7 @@ public final class PlacementGroupStateTransfer {
     return state.events().stream().filter(event -> event.group().equals(group)).toList();
   }
 
-  /** Stops a group, and parks what is held of it; one that is frozen already gets a later epoch. */
+  /** Freezes a group and parks its holds. An already frozen group gets the later epoch. */
   public void freeze(String group, long epoch, String toShard) {
     PlacementGroupMoveRecord before = state.groups().group(group);
     if (before.state() == GroupState.FROZEN) {
@@ -43,10 +43,10 @@ public final class PlacementGroupStateTransfer {
   }
 
   /**
-   * Lets a frozen group go on, with what was held of it.
+   * Unfreezes a group and resumes its holds.
    *
-   * @param epoch of the move that is given up; freezes up to it are refused from now on
-   * @return the tokens that hold something of it again
+   * @param epoch of the abandoned move; freezes up to it are rejected from now on
+   * @return the tokens whose holds were resumed
    */
   public long[] unfreeze(String group, long epoch) {
     PlacementGroupMoveRecord frozen = state.groups().group(group);
@@ -64,7 +64,7 @@ public final class PlacementGroupStateTransfer {
     return give(frozen.parked());
   }
 
-  /** Refuses a freeze or an activation with this epoch, should one come later. */
+  /** Rejects any later freeze or activation with this epoch. */
   public void refuseMovesUntil(String group, long epoch) {
     state.groups().put(state.groups().group(group).refusingUntil(epoch));
   }
@@ -94,9 +94,9 @@ public final class PlacementGroupStateTransfer {
   }
 
   /**
-   * Makes a group active with everything in it.
+   * Loads an exported group and activates it.
    *
-   * @return the tokens that hold something of it, or were ended where it comes from
+   * @return the tokens that have holds in it, or were ended on its previous shard
    */
   public long[] activate(PlacementGroupContent content) {
     for (EventStateSnapshot event : content.events()) {
@@ -133,9 +133,9 @@ public final class PlacementGroupStateTransfer {
   }
 
   /**
-   * Whether what an export says of a group hangs together.
+   * Checks that an exported group is consistent.
    *
-   * @throws InvariantBrokenException when it does not
+   * @throws InvariantBrokenException when it is not
    */
   public static void verify(PlacementGroupContent content, List<ChartVersion> charts) {
     ShardState alone = new ShardState();
@@ -154,7 +154,6 @@ public final class PlacementGroupStateTransfer {
     alone.verify();
   }
 
-  /** Brings back what is known of a group. */
   void restore(PlacementGroupMoveRecord group) {
     state.groups().put(group);
     if (group.state() == GroupState.FROZEN) {

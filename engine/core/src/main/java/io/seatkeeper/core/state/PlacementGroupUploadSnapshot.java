@@ -6,8 +6,8 @@ import java.util.List;
 /**
  * An incomplete upload of a placement group to a shard, for snapshots.
  *
- * @param touchedLogMillis when the last piece came
- * @param pieces the pieces so far, from the first
+ * @param touchedLogMillis the arrival of the latest chunk
+ * @param pieces the chunks so far, in order
  */
 public record PlacementGroupUploadSnapshot(
     String group, long epoch, long upload, int chunks, long touchedLogMillis, List<Bytes> pieces) {

@@ -11,7 +11,6 @@ final class PromoCodeUsageTable {
   private final Int2ObjectHashMap<TreeMap<String, PromoCodeUsage>> events =
       new Int2ObjectHashMap<>();
 
-  /** How many orders use a code of an event. */
   int usesOf(int event, String code) {
     TreeMap<String, PromoCodeUsage> codes = events.get(event);
     PromoCodeUsage use = codes == null ? null : codes.get(code);
@@ -45,7 +44,7 @@ final class PromoCodeUsageTable {
     }
   }
 
-  /** Forgets the codes of an event that is deleted; orders of other events may still name them. */
+  /** Removes the codes of a purged event; orders of other events may still name them. */
   void forgetEvent(int event) {
     events.remove(event);
   }

@@ -6,7 +6,6 @@ import java.util.TreeSet;
 final class PurgeSchedule {
   private final TreeSet<End> ends = new TreeSet<>();
 
-  /** When an event is forgotten. */
   private record End(long untilLogMillis, int event) implements Comparable<End> {
     static End of(EventState event) {
       return new End(event.deletion().untilLogMillis(), event.number());
@@ -19,7 +18,7 @@ final class PurgeSchedule {
     }
   }
 
-  /** When the next event is forgotten; {@link Long#MAX_VALUE} when none is. */
+  /** The time of the next purge; {@link Long#MAX_VALUE} for none. */
   long nextLogMillis() {
     return ends.isEmpty() ? Long.MAX_VALUE : ends.first().untilLogMillis;
   }
@@ -29,7 +28,7 @@ final class PurgeSchedule {
     return ends.first().event;
   }
 
-  /** Notes when an event is forgotten, unless it is not deleted or stands still. */
+  /** Schedules the purge of an event, if it is deleted and not frozen. */
   void add(EventState event) {
     if (event.isDeleted() && !event.isFrozen()) {
       ends.add(End.of(event));

@@ -13,7 +13,6 @@ import org.agrona.collections.Object2IntHashMap;
  * and is never counted. Numbers are table indexes, not state: the hash covers names and counts.
  */
 final class RefCountedNames {
-  /** The number of the empty name. */
   static final int NONE = 0;
 
   private static final int ABSENT = -1;
@@ -29,7 +28,7 @@ final class RefCountedNames {
   private int end = 1;
 
   /**
-   * No names yet.
+   * Creates an empty table.
    *
    * @param salt sets these names' terms apart from all others in the state hash
    * @param invariant the name of the invariant that breaks when a count would fall below zero
@@ -59,7 +58,7 @@ final class RefCountedNames {
     return number;
   }
 
-  /** Takes {@code fewer} off the count of the name with a number; at zero the number is gone. */
+  /** Decrements the count of a name; at zero its number is freed. */
   void remove(int number, int fewer) {
     if (number == NONE) {
       return;
@@ -77,7 +76,6 @@ final class RefCountedNames {
     }
   }
 
-  /** Takes {@code fewer} off the count of a name. */
   void remove(String name, int fewer) {
     if (!name.isEmpty()) {
       int number = numbers.getValue(name);
@@ -123,7 +121,7 @@ final class RefCountedNames {
     return Arrays.copyOf(counts, end);
   }
 
-  /** Takes over what {@link #copyNames()} and {@link #copyCounts()} gave. */
+  /** Restores the results of {@link #copyNames()} and {@link #copyCounts()}. */
   void restore(String[] restoredNames, int[] restoredCounts) {
     for (int number = 1; number < restoredNames.length; number++) {
       makeRoomFor(number);
@@ -148,7 +146,6 @@ final class RefCountedNames {
     return same;
   }
 
-  /** The sum of all terms, from names and counts. */
   long terms() {
     long sum = 0;
     for (int number = 1; number < end; number++) {

@@ -6,7 +6,6 @@ import java.util.TreeSet;
 final class SaleAndDrawTimers {
   private final TreeSet<SaleTime> times = new TreeSet<>();
 
-  /** When time does something to an event's sale next. */
   private record SaleTime(long wallMillis, int event) implements Comparable<SaleTime> {
     static SaleTime of(EventState event) {
       long next = Math.min(event.sale().opensAtWallMillis(), event.drawClosesAtWallMillis());
@@ -24,17 +23,17 @@ final class SaleAndDrawTimers {
     return times.isEmpty();
   }
 
-  /** When time does something next; {@link Long#MAX_VALUE} when it never does. */
+  /** The time of the next timer; {@link Long#MAX_VALUE} for none. */
   long nextWallMillis() {
     return times.isEmpty() ? Long.MAX_VALUE : times.first().wallMillis();
   }
 
-  /** The number of the event to whose sale that is; there must be one. */
+  /** The event of the next timer; there must be one. */
   int nextEvent() {
     return times.first().event();
   }
 
-  /** Notes when time does something to an event, unless it stands still or is deleted. */
+  /** Schedules an event's next timer, unless the event is frozen or deleted. */
   void add(EventState event) {
     SaleTime next = SaleTime.of(event);
     if (next.wallMillis() < Long.MAX_VALUE && !event.isFrozen() && !event.isDeleted()) {

@@ -21,7 +21,6 @@ public final class ShardPlacementTable {
     return placements.size();
   }
 
-  /** Where a group is, or null. */
   public @Nullable ShardPlacementView placement(String group) {
     ShardPlacementSnapshot placement = placements.get(group);
     return placement == null ? null : placement.view();
@@ -79,7 +78,6 @@ public final class ShardPlacementTable {
     images.forEach(this::put);
   }
 
-  /** The sum of all terms, from the content. */
   long terms() {
     return placements.values().stream().mapToLong(StateHashTerms::placement).sum();
   }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * @param epoch 1 for a group that never moved, then that of its last finished move
  * @param movingTo the shard it is moving to; null when it is not moving
  * @param movingEpoch the epoch of that move; 0 when it is not moving
- * @param lastEpoch the highest epoch it was ever given, also to a move that was given up
+ * @param lastEpoch the highest epoch ever assigned, including those of abandoned moves
  */
 public record ShardPlacementView(
     String group,

@@ -18,7 +18,6 @@ final class ShardReader implements ShardView {
   private final ShardState state;
   private final ArchiveLookup archive;
 
-  /** See {@link ArchiveLookup#ArchiveLookup}. */
   ShardReader(ShardState state, @Nullable ArchiveSource source) {
     this.state = state;
     this.archive = new ArchiveLookup(state, source);
@@ -157,7 +156,7 @@ final class ShardReader implements ShardView {
     return choosing;
   }
 
-  /** A token that has held nothing yet is not known. */
+  /** A token that has held nothing yet may not be registered. */
   private boolean isChoosing(EventView event, AdmittedVisitor entry) {
     TokenTable tokens = state.tokens();
     int slot = tokens.slotOf(entry.token());
@@ -310,7 +309,7 @@ final class ShardReader implements ShardView {
     return new ShardIndexes(state, archive);
   }
 
-  /** What a token holds: events in the order of their first holding. */
+  /** A token's holds, with the events in the order of their first hold. */
   private List<Selection> selections(int slot) {
     TokenTable tokens = state.tokens();
     int count = tokens.holdings(slot);

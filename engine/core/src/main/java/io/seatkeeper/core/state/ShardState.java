@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The whole state of one shard. Only the engine may change it. */
 public final class ShardState {
-  /** The first event's number, unless the shard's numbers were given. */
+  /** The default first event number. */
   static final int FIRST_EVENT = 1;
 
-  /** The last event's number, unless the shard's numbers were given. */
+  /** The default last event number. */
   static final int LAST_EVENT = Integer.MAX_VALUE - 1;
 
   private final StateHash hash = new StateHash();
@@ -52,7 +52,6 @@ public final class ShardState {
   private long clockTermNow;
   private long eventObjects;
 
-  /** The state of a shard that has seen nothing. */
   public ShardState() {
     clockTermNow = clockTerm();
     hash.add(clockTermNow + boundsTerm());
@@ -90,7 +89,6 @@ public final class ShardState {
     return archives;
   }
 
-  /** What takes placement groups out of this state and into it. */
   public PlacementGroupStateTransfer moves() {
     return moves;
   }
@@ -110,32 +108,28 @@ public final class ShardState {
     return eventByKey.get(key);
   }
 
-  /** Whether another event can have a number of its own. */
+  /** Whether an unused event number is left. */
   public boolean hasEventNumbers() {
     return nextFreeEvent() <= lastEvent;
   }
 
-  /** Whether the shard has ever created an event. */
   public boolean hasCreatedEvents() {
     return nextEvent > firstEvent;
   }
 
-  /** The first number of the shard's events. */
   public int firstEvent() {
     return firstEvent;
   }
 
-  /** The last number of the shard's events. */
   public int lastEvent() {
     return lastEvent;
   }
 
-  /** How many events there are, deleted ones included. */
+  /** The number of events, including deleted ones. */
   public int eventCount() {
     return events.size();
   }
 
-  /** Objects of all events together. */
   public long eventObjectCount() {
     return eventObjects;
   }
@@ -208,7 +202,7 @@ public final class ShardState {
     clockTermNow = term;
   }
 
-  /** Wall time goes on from here, should it be later than the latest the shard has seen. */
+  /** Advances the wall time to another shard's, if that is later. */
   void seeWallMillis(long elsewhereWallMillis) {
     wallMillis = Math.max(wallMillis, elsewhereWallMillis);
     long term = clockTerm();
@@ -216,30 +210,25 @@ public final class ShardState {
     clockTermNow = term;
   }
 
-  /** The latest wall time the shard has seen; 0 while its behaviour takes no care of that. */
+  /** The latest wall time seen; 0 if the behaviour version does not track it. */
   long latestWallMillis() {
     return isWallSteady() ? wallMillis : 0;
   }
 
-  /**
-   * When time next opens a sale or closes the draw of a waiting room; {@link Long#MAX_VALUE} when
-   * it does neither.
-   */
+  /** The time at which the next sale opens or draw closes; {@link Long#MAX_VALUE} for none. */
   public long nextOpeningWallMillis() {
     return saleTimes.nextWallMillis();
   }
 
-  /** Whether time has yet to do something to a sale. */
   public boolean hasOpenings() {
     return !saleTimes.isEmpty();
   }
 
-  /** The event to whose sale time does something next; there must be one. */
+  /** The event whose sale opens or draw closes next; there must be one. */
   public EventState nextToOpen() {
     return Objects.requireNonNull(eventByNumber.get(saleTimes.nextEvent()));
   }
 
-  /** Changes an event's name and settings. */
   public void describe(EventState event, String name, EventSettings settings) {
     event.describe(name, settings);
     eventJournal.add(event.number());
@@ -249,12 +238,10 @@ public final class ShardState {
     return eventJournal;
   }
 
-  /** Changes where an event's sale stands. */
   public void setSale(EventState event, EventSale sale) {
     saleTimes.change(event, () -> event.setSale(sale));
   }
 
-  /** Changes how an event's waiting room works. */
   public void setRoom(EventState event, WaitingRoomSettings plan) {
     saleTimes.change(event, () -> event.openRoom().setPlan(plan));
   }
@@ -264,27 +251,24 @@ public final class ShardState {
     saleTimes.change(event, () -> event.openRoom().setDraw(number, draw));
   }
 
-  /** Lets time do nothing to an event that stands still, until it goes on. */
+  /** A frozen event's timers are suspended. */
   void setFrozen(EventState event, boolean frozen) {
     deletionTimes.remove(event);
     saleTimes.change(event, () -> event.setFrozen(frozen));
     deletionTimes.add(event);
   }
 
-  /** When time next forgets a deleted event; {@link Long#MAX_VALUE} when it never does. */
+  /** The time of the next purge; {@link Long#MAX_VALUE} for none. */
   public long nextForgettingLogMillis() {
     return deletionTimes.nextLogMillis();
   }
 
-  /** The event that time forgets next; there must be one. */
+  /** The event to purge next; there must be one. */
   public EventState nextToForget() {
     return Objects.requireNonNull(eventByNumber.get(deletionTimes.nextEvent()));
   }
 
-  /**
-   * Deletes an event, which keeps all that is in it but its key, or brings it back. Its key must be
-   * free then.
-   */
+  /** Deletes an event, which loses only its key, or restores it, for which the key must be free. */
   public void setDeletion(EventState event, Deletion deletion) {
     leaveLists(event);
     event.setDeletion(deletion);
@@ -292,7 +276,7 @@ public final class ShardState {
     eventJournal.add(event.number());
   }
 
-  /** From some behaviour on, wall time never falls, so that no sale shuts again. */
+  /** Wall time must not fall once sales are scheduled, or an open sale could close again. */
   private boolean isWallSteady() {
     return VersionedFeature.SELLING.isIn(behaviourVersion);
   }
@@ -332,14 +316,14 @@ public final class ShardState {
     return event;
   }
 
-  /** Takes an event over to another version of its chart, which continues its own. */
+  /** Switches an event to a chart version that preserves its indexes. */
   public void setChart(EventState event, ChartVersion next) {
     eventObjects -= event.objects().size();
     event.setChart(next);
     eventObjects += event.objects().size();
   }
 
-  /** Forgets an event; tokens lose what they held in it. */
+  /** Purges an event, including its holds and orders. */
   public void forgetEvent(EventState event) {
     removeEvent(event);
     tokens.forgetEvent(event.number());
@@ -352,7 +336,7 @@ public final class ShardState {
     eventJournal.add(event.number());
   }
 
-  /** The same for an event that readers will find in its archive. */
+  /** Removes an event without a journal entry: readers will find it in its archive. */
   void unloadEvent(EventState event) {
     eventByNumber.remove(event.number());
     leaveLists(event);
@@ -367,16 +351,15 @@ public final class ShardState {
   }
 
   /**
-   * Holds everything that is counted or cached against what it is worked out from; walks over the
-   * whole state.
+   * Checks all counts and caches against their sources. Scans the whole state.
    *
-   * @throws InvariantBrokenException when something does not fit
+   * @throws InvariantBrokenException on a mismatch
    */
   public void verify() {
     new StateInvariants(this).run();
   }
 
-  /** Makes the incremental hash what the state has become, when an event broke halfway. */
+  /** Recomputes the state hash after a command failed halfway. */
   public void rehash() {
     hash.set(FullStateHash.of(this));
   }
@@ -386,7 +369,7 @@ public final class ShardState {
     return nextEvent;
   }
 
-  /** Takes the clocks and bounds of a snapshot, before anything is in the state. */
+  /** Restores a snapshot's clocks and settings into an empty state. */
   void restoreHead(ShardStateSnapshot image) {
     hash.remove(clockTerm() + boundsTerm());
     index = image.index();
@@ -419,7 +402,7 @@ public final class ShardState {
         + StateHashTerms.receiptSeries(receiptSeries);
   }
 
-  /** The next number that no event has here or left with. */
+  /** The next number that belongs to no local or moved event. */
   private int nextFreeEvent() {
     int number = nextEvent;
     while (number <= lastEvent && (hasEvent(number) || groups.movedWith(number) != null)) {
@@ -428,13 +411,13 @@ public final class ShardState {
     return number;
   }
 
-  /** Brings an event back from its image, for a chart that is here. */
+  /** Restores an event from its snapshot; its chart must exist. */
   void restoreEvent(EventStateSnapshot image) {
     loadEvent(image);
     eventJournal.add(image.number());
   }
 
-  /** The same for an event that readers already see. */
+  /** Restores an event without a journal entry: readers already see it. */
   void loadEvent(EventStateSnapshot image) {
     ChartVersion chart =
         catalogue.chart(image.origin().workspace(), image.chart(), image.chartVersion());

@@ -50,7 +50,6 @@ public record ShardStateSnapshot(
     IdempotencyCacheSnapshot requests,
     List<Archive> archives) {
 
-  /** Copies a state. */
   public static ShardStateSnapshot of(ShardState state) {
     return new ShardStateSnapshot(
         state.index(),

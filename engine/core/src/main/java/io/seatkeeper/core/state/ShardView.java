@@ -25,10 +25,9 @@ public interface ShardView extends StateMachineProgressView {
   /** All workspaces, by name. */
   List<WorkspaceView> workspaces();
 
-  /** A workspace's paper with a name, or null. */
   @Nullable StoredDocument paper(String workspace, String name);
 
-  /** A workspace's papers whose names begin with a text, by name. */
+  /** A workspace's documents whose names have a prefix, by name. */
   List<StoredDocument> papers(String workspace, String beginning);
 
   /** The document with a name, and those that continue it with {@link ArchiveDocuments#PART}. */
@@ -39,7 +38,7 @@ public interface ShardView extends StateMachineProgressView {
         .toList();
   }
 
-  /** No paper has a higher revision. Cheap, for who follows papers. */
+  /** An upper bound of all document revisions; cheap enough for polling. */
   default long paperRevision() {
     return position();
   }
@@ -56,7 +55,7 @@ public interface ShardView extends StateMachineProgressView {
   /** The newest versions of a workspace's charts, by key. */
   List<ChartView> charts(String workspace);
 
-  /** The event with a number, also when it is deleted and can be brought back, or null. */
+  /** The event with a number, even if it is deleted but not yet purged, or null. */
   @Nullable EventView event(int event);
 
   /** The event with a key, or null; a deleted one has none any more. */
@@ -73,7 +72,7 @@ public interface ShardView extends StateMachineProgressView {
     return events();
   }
 
-  /** The events of all workspaces that are deleted and can be brought back, by number. */
+  /** The deleted events of all workspaces that can be restored, by number. */
   default List<EventView> deletedEvents() {
     return List.of();
   }
@@ -82,21 +81,21 @@ public interface ShardView extends StateMachineProgressView {
   List<EventView> eventsWithRooms();
 
   /**
-   * How many were let in to an event from its waiting room, or past it, and have neither ordered
-   * nor bought, nor ended their time. Costs a look at each who ever was.
+   * The number of admitted visitors and guests who have not yet ordered, booked or run out of time.
+   * Scans all of the event's admissions.
    */
   int choosing(int event);
 
   /** Events in memory of all workspaces, deleted ones included. */
   int eventCount();
 
-  /** The order with a reference that has something of an event in it, or null. */
+  /** The order with a reference that includes an event, or null. */
   @Nullable OrderView order(int event, String reference);
 
-  /** The orders that have something of an event in them, by reference. */
+  /** The orders that include an event, by reference. */
   List<OrderView> orders(int event);
 
-  /** A workspace's orders whose money is to be returned, by group and reference. */
+  /** A workspace's orders with a refund due, by group and reference. */
   List<OrderView> refundsDue(String workspace);
 
   /**
@@ -120,39 +119,36 @@ public interface ShardView extends StateMachineProgressView {
     return claimed;
   }
 
-  /** The money of an event's orders. */
   EventRevenueView money(int event);
 
   /** Orders in memory. */
   int orderCount();
 
-  /** How much is archived. */
   default Archived archived() {
     return new Archived(0, 0, 0);
   }
 
-  /** Where a placement group is, or null: the catalogue's part. */
+  /** A placement group's location, or null. Only the catalogue has placements. */
   @Nullable ShardPlacementView placement(String group);
 
-  /** All placements, by group: the catalogue's part. */
+  /** All placements, by group. Only the catalogue has them. */
   List<ShardPlacementView> placements();
 
-  /** How this shard stands to a placement group; active at epoch 1 when it never heard of it. */
+  /** A placement group's state on this shard; an unknown group is active at epoch 1. */
   PlacementGroupView group(String group);
 
   /** The groups that move, have moved or came, by name. */
   List<PlacementGroupView> groups();
 
-  /** What the shard knows of a hold token, or null; what is parked is not listed. */
+  /** A hold token without its parked holds, or null if it is unknown. */
   @Nullable TokenView token(long token);
 
-  /** The remembered outcome of a request whose identity and digest match, or null. */
+  /** The cached outcome of a request whose identity and digest match, or null. */
   @Nullable Outcome outcomeOf(RequestKey key);
 
-  /** Outcomes remembered now. */
   int requestCount();
 
-  /** Those of them that no other outcome can drive out: at the capacity, changes are refused. */
+  /** The number of cached outcomes that cannot be evicted. At capacity, changes are rejected. */
   int firmRequestCount();
 
   int requestCapacity();
@@ -193,7 +189,6 @@ public interface ShardView extends StateMachineProgressView {
     /** The placements that have a move in progress, by group. */
     List<ShardPlacementView> movingPlacements();
 
-    /** How many placement groups a shard has. */
     int placementsOn(String shard);
 
     /** A document, if it is in memory. */
@@ -205,7 +200,6 @@ public interface ShardView extends StateMachineProgressView {
     /** The archives that may have documents whose names begin with a text, by subject. */
     List<ArchivedDocuments> documentArchives(String workspace, String beginning);
 
-    /** The archive with a name, or null. */
     @Nullable Archive archive(String name);
 
     List<Archive> archives();

@@ -5,30 +5,28 @@ package io.seatkeeper.core.state;
  *
  * @param channels the channel number of each allotment, 0 (general) first
  * @param capacities the capacity of each allotment
- * @param held people held in each allotment
- * @param booked people booked in each allotment
+ * @param held per allotment
+ * @param booked per allotment
  * @param holds shares by token
  * @param bookings shares by order number
  */
-@SuppressWarnings("ArrayRecordComponent") // compared by nobody
+@SuppressWarnings("ArrayRecordComponent") // never compared
 public record StandingAreaSnapshot(
     int[] channels, int[] capacities, int[] held, int[] booked, Shares holds, Shares bookings) {
 
   /**
-   * Who has how much: five arrays of equal length, in no particular order.
+   * Each owner's quantity, as parallel arrays in no particular order.
    *
    * @param owners tokens or order numbers
    * @param channels channel numbers of the allotments
    * @param buyers buyer numbers; 0 for none and in holds
-   * @param quantities people
    */
-  @SuppressWarnings("ArrayRecordComponent") // compared by nobody
+  @SuppressWarnings("ArrayRecordComponent") // never compared
   public record Shares(long[] owners, int[] channels, int[] buyers, int[] quantities) {
     static Shares ofSize(int size) {
       return new Shares(new long[size], new int[size], new int[size], new int[size]);
     }
 
-    /** How many shares there are. */
     public int size() {
       return owners.length;
     }

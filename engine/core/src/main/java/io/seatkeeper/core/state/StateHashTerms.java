@@ -25,7 +25,7 @@ import java.util.List;
  * since its event was created, has the term 0.
  */
 final class StateHashTerms {
-  /** Keeps neighbours so far apart that no properties can bridge the gap. */
+  /** Spreads object indexes so far apart that no properties can make two collide. */
   private static final long SPREAD = 0x9FB21C651E98DF25L;
 
   private static final long INDEX = 0x4D8F1C5B3A297E61L;
@@ -122,14 +122,13 @@ final class StateHashTerms {
     return StateHash.mix(StateHash.fold(StateHash.fold(term, version), content));
   }
 
-  /** The term of a chart on its way; the version is 0 for one that is not copied. */
+  /** The term of an incomplete chart upload; the version is 0 unless it is a copy. */
   static long upload(String workspace, String chart, int version, ChunkedUpload upload) {
     long term = StateHash.fold(UPLOAD, StateHash.of(workspace));
     term = pieces(StateHash.fold(term, StateHash.of(chart)), upload);
     return StateHash.mix(version == 0 ? term : StateHash.fold(term, version));
   }
 
-  /** The term of a placement group on its way. */
   static long groupUpload(String group, long epoch, ChunkedUpload upload) {
     long term = StateHash.fold(GROUP_UPLOAD, StateHash.of(group));
     return StateHash.mix(pieces(StateHash.fold(term, epoch), upload));
@@ -151,7 +150,7 @@ final class StateHashTerms {
     return StateHash.mix(StateHash.fold(term, placement.lastEpoch()));
   }
 
-  /** The term of what a shard knows of a group, with what is parked of it. */
+  /** The term of a group's move record, including its parked holds. */
   static long group(PlacementGroupMoveRecord group) {
     long term = StateHash.fold(GROUP, StateHash.of(group.group()));
     term = StateHash.fold(term, number(group.state()));
@@ -196,7 +195,7 @@ final class StateHashTerms {
     return series == 0 ? 0 : StateHash.mix(StateHash.fold(~NUMBERING, series));
   }
 
-  /** What sets one event's terms apart from another's. */
+  /** Distinguishes one event's terms from another's. */
   static long eventSalt(int event) {
     return StateHash.mix(StateHash.fold(EVENT, event));
   }
@@ -225,7 +224,6 @@ final class StateHashTerms {
     return StateHash.mix(term);
   }
 
-  /** The term of where an event's sale stands. */
   static long sale(long salt, EventSale sale) {
     if (sale.equals(EventSale.OPEN)) {
       return 0;
@@ -248,7 +246,6 @@ final class StateHashTerms {
     return StateHash.mix(term);
   }
 
-  /** The term of when an event was deleted. */
   static long deletion(long salt, Deletion deletion) {
     if (deletion.equals(Deletion.NONE)) {
       return 0;
@@ -257,7 +254,6 @@ final class StateHashTerms {
     return StateHash.mix(StateHash.fold(term, deletion.untilLogMillis()));
   }
 
-  /** The term of what an event's tickets cost. */
   static long prices(long salt, Prices prices) {
     if (prices.equals(Prices.FREE)) {
       return 0;
@@ -285,7 +281,6 @@ final class StateHashTerms {
     return StateHash.fold(term, StateHash.of(tier.after()));
   }
 
-  /** The term of an order with all that is known of it. */
   static long order(OrderView order) {
     long term = StateHash.fold(ORDER, StateHash.of(order.workspace()));
     term = StateHash.fold(term, StateHash.of(order.group()));
@@ -399,7 +394,6 @@ final class StateHashTerms {
     return StateHash.mix(salt ^ BUYERS);
   }
 
-  /** The term of a counted name. */
   static long name(long salt, long nameHash, int count) {
     return count == 0 ? 0 : StateHash.mix(StateHash.fold(salt, nameHash) + count);
   }
@@ -420,7 +414,6 @@ final class StateHashTerms {
     return StateHash.mix(StateHash.fold(term, ((long) held << 32) | booked));
   }
 
-  /** The term of what one owner has of an area in one allotment. */
   static long share(long salt, int object, int channel, long ownerHash, int quantity) {
     if (quantity == 0) {
       return 0;
@@ -429,12 +422,10 @@ final class StateHashTerms {
     return StateHash.mix(StateHash.fold(StateHash.fold(term, ownerHash), quantity));
   }
 
-  /** The hash of an owner that is a token. */
   static long tokenOwner(long token) {
     return token;
   }
 
-  /** The hash of an owner that is an order, booked for a buyer. */
   static long orderOwner(long orderHash, long buyerHash) {
     return StateHash.mix(StateHash.fold(orderHash, buyerHash));
   }
@@ -465,7 +456,6 @@ final class StateHashTerms {
     return StateHash.fold(StateHash.fold(hash, ((long) event << 32) | object), people);
   }
 
-  /** The term of a remembered request. */
   static long request(CachedOutcome request) {
     RequestKey key = request.key();
     long term = StateHash.fold(REQUEST, key.identityHigh());

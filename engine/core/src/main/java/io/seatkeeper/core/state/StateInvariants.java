@@ -37,9 +37,9 @@ final class StateInvariants {
         });
   }
 
-  /** Who holds what: the tokens' list, or for a frozen event what is parked of its group. */
+  /** Looks up holds in the token table or, for a frozen event, among the parked tokens. */
   private interface Holders {
-    /** The buyer of a token that is listed as holding these people of an object. */
+    /** The buyer of a token, which must list this holding. */
     String buyer(long token, int event, int object, int people);
   }
 

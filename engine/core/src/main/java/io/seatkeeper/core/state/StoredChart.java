@@ -8,12 +8,10 @@ package io.seatkeeper.core.state;
  */
 public record StoredChart(
     String workspace, String chart, int version, StoredVenue drawing, long contentHash) {
-  /** The version with its venue. */
   public ChartVersion open() {
     return new ChartVersion(this, drawing.open());
   }
 
-  /** What readers see of it. */
   public ChartView view() {
     return new ChartView(workspace, chart, version, drawing.facts(), () -> drawing.open().venue());
   }

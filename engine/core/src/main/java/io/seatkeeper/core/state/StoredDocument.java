@@ -6,7 +6,7 @@ import io.seatkeeper.core.command.Bytes;
  * A small document that the engine stores but does not interpret: a draft seating chart, event
  * details, an image.
  *
- * @param name what sort of paper it is, and its name among them: {@code drawing/theatre}
+ * @param name its prefix and name, such as {@code drawing/theatre}
  * @param revision the position of the command that stored it: rises with each change, and is never
  *     used again for the same name
  */

@@ -6,12 +6,8 @@ import io.seatkeeper.core.command.Bytes;
 public interface StoredVenue {
   Bytes bytes();
 
-  /** What is told of it without reading it. */
   VenueSummary facts();
 
-  /**
-   * The venue itself: the same one for all who have it now, and read anew for who asks after that.
-   * Any thread may ask.
-   */
+  /** The decoded venue, shared while it is referenced and decoded again afterwards. Thread-safe. */
   IndexedVenue open();
 }

@@ -3,15 +3,14 @@ package io.seatkeeper.core.state;
 /**
  * The recorded changes to a hold token's lifetime.
  *
- * @param extensions how often it was extended
- * @param extendedMillis by how much in all
- * @param orders how many orders were opened on it
+ * @param extensions the number of extensions
+ * @param extendedMillis their total length
+ * @param orders the number of orders opened on it
  */
 public record TokenLifecycle(int extensions, long extendedMillis, int orders) {
-  /** Nothing yet. */
   public static final TokenLifecycle NONE = new TokenLifecycle(0, 0, 0);
 
-  /** Of each the greater: what two shards know of one token. */
+  /** Merges two shards' records of one token, taking the maximum of each field. */
   TokenLifecycle merged(TokenLifecycle other) {
     return new TokenLifecycle(
         Math.max(extensions, other.extensions),

@@ -17,7 +17,6 @@ public final class TokenTable {
   /** The slot of a token the shard does not know. */
   public static final int UNKNOWN = -1;
 
-  /** Tokens known at once, at most. */
   public static final int CAPACITY = 4_000_000;
 
   private static final String HOLDINGS_KNOWN = "tokens hold what the objects say";
@@ -53,7 +52,6 @@ public final class TokenTable {
     return (int) slots.get(token);
   }
 
-  /** How many tokens are known. */
   public int size() {
     return slots.size();
   }
@@ -79,32 +77,27 @@ public final class TokenTable {
     return buyers[slot];
   }
 
-  /** What was done to the token's life. */
   public TokenLifecycle use(int slot) {
     return uses[slot];
   }
 
-  /** How many objects the token holds; an area is one. */
+  /** The number of objects that the token holds; an area is one. */
   public int holdings(int slot) {
     return holdingCounts[slot];
   }
 
-  /** The event of the holding at a position. */
   public int event(int slot, int position) {
     return holdings[slot][HOLDING * position];
   }
 
-  /** The object of the holding at a position. */
   public int object(int slot, int position) {
     return holdings[slot][HOLDING * position + 1];
   }
 
-  /** People of the holding at a position. */
   public int people(int slot, int position) {
     return holdings[slot][HOLDING * position + 2];
   }
 
-  /** People the token holds in one event. */
   public int peopleIn(int slot, int event) {
     int people = 0;
     int[] held = holdings[slot];
@@ -125,7 +118,7 @@ public final class TokenTable {
     return slot == UNKNOWN ? Long.MAX_VALUE : deadlines[slot];
   }
 
-  /** Makes the acquaintance of a token and returns its slot. */
+  /** Registers a token, and returns its slot. */
   public int learn(long token, String workspace, String buyer, long deadline) {
     int slot = freeSlots.isEmpty() ? end++ : freeSlots.removeAt(freeSlots.size() - 1);
     makeRoomFor(slot);
@@ -144,7 +137,6 @@ public final class TokenTable {
     return slot;
   }
 
-  /** Adds people to what a token holds of an object. */
   public void hold(int slot, int event, int object, int people) {
     int at = find(slot, event, object);
     int count = holdingCounts[slot];
@@ -162,7 +154,6 @@ public final class TokenTable {
     rehash(slot);
   }
 
-  /** Takes people off what a token holds of an object. */
   public void release(int slot, int event, int object, int people) {
     int at = find(slot, event, object);
     int[] held = holdings[slot];
@@ -177,7 +168,7 @@ public final class TokenTable {
     rehash(slot);
   }
 
-  /** Empties a token's list; what becomes of the objects is the caller's matter. */
+  /** Clears a token's holdings; the caller must release the objects. */
   public void releaseAll(int slot) {
     holdingCounts[slot] = 0;
     rehash(slot);
@@ -190,7 +181,7 @@ public final class TokenTable {
     rehash(slot);
   }
 
-  /** Gives a token a deadline that is not earlier, and notes what was done to its life. */
+  /** Sets a token's lifecycle and its deadline, which must not be earlier. */
   public void prolong(int slot, long deadline, TokenLifecycle use) {
     deadlines[slot] = deadline;
     uses[slot] = use;
@@ -205,7 +196,6 @@ public final class TokenTable {
     heap.advanced(slot);
   }
 
-  /** Forgets the token whose deadline is the first. */
   public void forgetFirst() {
     int slot = heap.removeFirst();
     hash.remove(terms[slot]);
@@ -217,7 +207,7 @@ public final class TokenTable {
     freeSlots.addInt(slot);
   }
 
-  /** Forgets what any token holds in an event that is no more. */
+  /** Removes all holdings in a purged event. */
   public void forgetEvent(int event) {
     for (int slot = 0; slot < end; slot++) {
       int kept = 0;
@@ -237,9 +227,9 @@ public final class TokenTable {
   }
 
   /**
-   * Takes what a token holds in some events off its list.
+   * Removes a token's holdings in some events.
    *
-   * @return event, object and people of each holding, in their order
+   * @return event, object and quantity of each holding, in order
    */
   int[] takeHoldings(int slot, IntPredicate events) {
     int[] held = holdings[slot];
@@ -263,12 +253,12 @@ public final class TokenTable {
     return Arrays.copyOf(taken, takenEnd);
   }
 
-  /** Event, object and people of each holding of a token, in their order. */
+  /** Event, object and quantity of each of a token's holdings, in order. */
   int[] copyHoldings(int slot) {
     return Arrays.copyOf(holdings[slot], HOLDING * holdingCounts[slot]);
   }
 
-  /** Puts what {@link #takeHoldings} took at the end of a token's list. */
+  /** Appends the result of {@link #takeHoldings} to a token's holdings. */
   void giveHoldings(int slot, int[] taken) {
     int used = HOLDING * holdingCounts[slot];
     holdings[slot] = Arrays.copyOf(holdings[slot], used + taken.length);
@@ -277,12 +267,7 @@ public final class TokenTable {
     rehash(slot);
   }
 
-  /**
-   * Gives tokens later deadlines, where the new ones are later.
-   *
-   * @param slots the tokens' slots
-   * @param newDeadlines the deadline of each
-   */
+  /** Sets each token's deadline, if the new one is later. */
   void prolong(int[] slots, long[] newDeadlines) {
     for (int at = 0; at < slots.length; at++) {
       int slot = slots[at];
@@ -295,7 +280,6 @@ public final class TokenTable {
     heap.reorder();
   }
 
-  /** Takes in what another shard knows of a token's life. */
   void merge(int slot, TokenLifecycle use) {
     uses[slot] = uses[slot].merged(use);
     ownHashes[slot] = ownHash(slot);
@@ -311,13 +295,12 @@ public final class TokenTable {
     }
   }
 
-  /** Whether the token is listed as holding these people of an object. */
+  /** Whether the token holds exactly this quantity of an object. */
   boolean holds(int slot, int event, int object, int people) {
     int at = find(slot, event, object);
     return at >= 0 && holdings[slot][at + 2] == people;
   }
 
-  /** The sum of all terms, from the content. */
   long terms() {
     long[] sum = new long[1];
     slots.forEachLong((token, slot) -> sum[0] += term((int) slot, ownHash((int) slot)));

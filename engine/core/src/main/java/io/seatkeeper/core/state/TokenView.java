@@ -7,9 +7,7 @@ import java.util.List;
  * A hold token that a shard has seen.
  *
  * @param ended whether it was ended before its deadline
- * @param use what was done to its life
- * @param selections what it holds, a selection for each event, objects in the order in which they
- *     were held
+ * @param selections its holds, one selection per event, in the order in which they were held
  */
 public record TokenView(
     long token,

@@ -7,10 +7,9 @@ import io.seatkeeper.core.chart.Venue;
  *
  * @param objects indexes, those of objects that are gone included
  * @param places objects that are not gone; an area is one
- * @param seats places for people
+ * @param seats see {@link Venue#seatCount}
  */
 public record VenueSummary(String name, int objects, int places, long seats) {
-  /** Those of a venue. */
   public static VenueSummary of(Venue venue) {
     return new VenueSummary(
         venue.name(), venue.objectCount(), venue.spotCount(), venue.seatCount());

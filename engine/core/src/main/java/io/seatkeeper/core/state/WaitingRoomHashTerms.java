@@ -51,7 +51,7 @@ final class WaitingRoomHashTerms {
     return StateHash.fold(term, of(draw.milestones()));
   }
 
-  /** What draws have since behaviour version 14. */
+  /** The fields that draws have since behaviour version 14. */
   private static long later(long before, QueueDraw draw) {
     long term = StateHash.fold(before, draw.firstBatch());
     term = StateHash.fold(term, draw.closedWallMillis());

@@ -33,12 +33,12 @@ public record WaitingRoomSnapshot(
     entries = List.copyOf(entries);
   }
 
-  /** Whether it has no more than a room had before behaviour version 14. */
+  /** Whether it uses nothing that behaviour version 14 added. */
   boolean isPlain() {
     return plan.beacon().isEmpty() && draws.stream().allMatch(QueueDraw::isPlain);
   }
 
-  /** The same with every deadline so much later. */
+  /** Shifts every admission deadline. */
   WaitingRoomSnapshot delayed(long millis) {
     return new WaitingRoomSnapshot(
         plan,

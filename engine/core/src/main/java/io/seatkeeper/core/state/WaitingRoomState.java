@@ -36,10 +36,9 @@ public final class WaitingRoomState {
   private long people;
   private int guests;
 
-  /** Whether it says no more than that there is none. */
+  /** Whether the state equals that of an event without a waiting room. */
   private boolean unused = true;
 
-  /** The waiting room of an event that has had none. */
   WaitingRoomState(StateHash hash, long salt) {
     this.hash = hash;
     this.salt = salt;
@@ -98,12 +97,12 @@ public final class WaitingRoomState {
     return guests;
   }
 
-  /** How a slip was let in; null when it was not. */
+  /** Null if the queue entry was not admitted. */
   public @Nullable AdmittedVisitor entryOf(Bytes slip) {
     return entryOfSlip.get(slip);
   }
 
-  /** How a hold token was let in; null when it was not. */
+  /** Null if the hold token was not admitted. */
   public @Nullable AdmittedVisitor entryOf(long token) {
     return entryOfToken.get(token);
   }
@@ -135,7 +134,6 @@ public final class WaitingRoomState {
         });
   }
 
-  /** Lets people join. */
   public void add(JoinBatch batch) {
     hash.add(WaitingRoomHashTerms.batch(salt, batches.size(), batch));
     enlist(batches, batch);
@@ -143,7 +141,6 @@ public final class WaitingRoomState {
     people += batch.people();
   }
 
-  /** Lets somebody in. */
   public void add(AdmittedVisitor entry) {
     hash.add(WaitingRoomHashTerms.entry(salt, entries.size(), entry));
     enlist(entries, entry);
@@ -151,14 +148,13 @@ public final class WaitingRoomState {
     guests += entry.isGuest() ? 1 : 0;
   }
 
-  /** Gives everybody who was let in so much more time. */
+  /** Shifts every admission deadline. */
   void delay(long millis) {
     for (int at = 0; at < entries.size(); at++) {
       setDeadline(at, entries.get(at).deadlineLogMillis() + millis);
     }
   }
 
-  /** Changes until when somebody is inside. */
   public void setDeadline(int entry, long deadlineLogMillis) {
     AdmittedVisitor before = entries.get(entry);
     AdmittedVisitor after = before.until(deadlineLogMillis);
@@ -182,7 +178,6 @@ public final class WaitingRoomState {
     image.entries().forEach(this::add);
   }
 
-  /** The sum of the room's terms, from its content. */
   long terms() {
     long sum = ownTerm();
     for (int at = 0; at < batches.size(); at++) {
@@ -201,7 +196,7 @@ public final class WaitingRoomState {
     entryOfToken.put(entry.token(), entry);
   }
 
-  /** The first of either makes a room used, also one that is switched off: its own term counts. */
+  /** The first batch or admission makes even a disabled room used, which adds its hash term. */
   private <T> void enlist(List<T> list, T one) {
     if (unused) {
       change(() -> list.add(one));

@@ -22,7 +22,7 @@ public interface WaitingRoomView {
     return draws().getLast();
   }
 
-  /** The closed draw that a batch is in; null where its people stand in order of coming. */
+  /** The closed draw that includes a batch; null if its visitors queue in order of arrival. */
   default @Nullable QueueDraw drawOf(int batch) {
     return draws().stream()
         .filter(draw -> draw.firstBatch() <= batch && batch < draw.batches())
@@ -30,15 +30,15 @@ public interface WaitingRoomView {
         .orElse(null);
   }
 
-  /** Whether everybody in line has a place. */
+  /** Whether every visitor in the queue has a position. */
   default boolean isDrawn() {
     return draws().stream().allMatch(QueueDraw::isDrawn);
   }
 
   /**
-   * When the draw closes; {@link Long#MAX_VALUE} when it is closed, or no time closes it.
+   * The scheduled close of the draw; {@link Long#MAX_VALUE} if it is closed or has none.
    *
-   * @param opensAtWallMillis when the sale opens
+   * @param opensAtWallMillis the start of the sale
    */
   default long drawClosesAtWallMillis(long opensAtWallMillis) {
     return !plan().on() || draw().closed() || opensAtWallMillis == Long.MAX_VALUE
@@ -46,32 +46,31 @@ public interface WaitingRoomView {
         : opensAtWallMillis - plan().drawBeforeMillis();
   }
 
-  /** How many places of the line are called: all below this one. */
+  /** All queue positions below this one are called. */
   long called();
 
-  /** How many may have come in through the line so far. */
+  /** The total number of admissions from the queue allowed so far. */
   long admitted();
 
-  /** How many have joined. */
+  /** The number of visitors who have joined. */
   long people();
 
-  /** How many batches they came in. */
   int batches();
 
   JoinBatch batch(int number);
 
-  /** How many had joined before a batch. */
+  /** The number of visitors who joined before a batch. */
   long peopleBefore(int batch);
 
-  /** How many were let in, guests included. */
+  /** The number of admitted visitors, including guests. */
   int entries();
 
-  /** Who was let in, in that order. */
+  /** Visitors are numbered in order of admission. */
   AdmittedVisitor entry(int number);
 
-  /** How many came past the line. */
+  /** The number of visitors who bypassed the queue. */
   int guests();
 
-  /** How a hold token was let in; null when it was not. */
+  /** Null if the hold token was not admitted. */
   @Nullable AdmittedVisitor entryOf(long token);
 }

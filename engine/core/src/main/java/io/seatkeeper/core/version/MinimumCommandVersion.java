@@ -104,7 +104,6 @@ public final class MinimumCommandVersion {
 
   private MinimumCommandVersion() {}
 
-  /** What a command needs. */
   public static int of(Command command) {
     return switch (command) {
       case Command.CatalogueCommand catalogue -> ofCatalogue(catalogue);

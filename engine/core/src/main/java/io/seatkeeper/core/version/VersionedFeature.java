@@ -6,42 +6,40 @@ import java.util.stream.Stream;
  * A feature that a shard has from a given feature version on, so that old logs replay unchanged.
  */
 public enum VersionedFeature {
-  /** The request log knows the placement groups of what it remembers, so that groups can move. */
+  /** Cached outcomes record their placement group, so that groups can move. */
   MOVING(2),
 
-  /**
-   * Prices, sale states, orders and tokens that can be extended, at which wall time never falls.
-   */
+  /** Prices, sale states, orders and token extensions. Wall time never falls. */
   SELLING(3),
 
-  /** Workspaces get further keys, and lose some. */
+  /** API keys can be added and revoked. */
   KEYS(4),
 
-  /** Charts have labels for buyers besides their own, and companions' seats. */
+  /** Charts have displayed labels and companion seats. */
   DISPLAYING(5),
 
   /** A ticket that costs nothing has no fee. */
   FREE_TICKETS(5),
 
   /**
-   * An event with paid orders in it is deleted only when the organiser says that it is over, and
-   * orders know second payments and refunds of parts.
+   * An event with paid orders can be deleted only if it is declared finished. Orders record
+   * duplicate payments and partial refunds.
    */
   MONEY(5),
 
-  /** Nobody orders what was blocked or taken off sale while it was held. */
+  /** A held object that was blocked or taken off sale cannot be ordered. */
   WITHDRAWING(5),
 
   /** A sale can be stopped for the organiser, too. */
   STOPPING(5),
 
-  /** A full request log forgets what may be forgotten early, instead of refusing what is new. */
+  /** A full idempotency cache evicts what it safely can, instead of rejecting new requests. */
   FORGETTING(6),
 
   /** Waiting rooms. */
   WAITING(7),
 
-  /** The catalogue keeps what organisers write: drawings, shows, pictures. */
+  /** The catalogue stores documents: draft charts, event details and images. */
   PAPERS(8),
 
   /** Charts have places with a restricted view, and decorations of any shape. */
@@ -59,21 +57,18 @@ public enum VersionedFeature {
   /** A cluster keeps personal data, in a log of its own. */
   PEOPLE(9),
 
-  /**
-   * Orders have codes that make them cheaper, more time for a payment, numbered receipts, and
-   * refunds that came back.
-   */
+  /** Orders have promo codes, payment extensions, numbered receipts and failed refunds. */
   MARKING(10),
 
-  /** Changes name the key that asked for them. */
+  /** Changes record the calling API key. */
   NAMING(10),
 
-  /** Deleted events can be brought back, and none is deleted while it sells. */
+  /** Deleted events can be restored, and none is deleted while it is selling. */
   KEEPING(11),
 
   /**
-   * The first full payment pays an order, also under another reference than that of its
-   * authorisation, and a code saves less once places are given back.
+   * The first full payment pays an order, even under another reference than its authorisation's.
+   * Returning places reduces a promo code's discount.
    */
   CAPTURING(12),
 
@@ -86,11 +81,11 @@ public enum VersionedFeature {
   /** Several places get different statuses in one command. */
   STEPPING(13),
 
-  /** A phone's scans say when each of them was stored. */
+  /** A scanner's scans record when each was stored. */
   DATING_SCANS(13),
 
   /**
-   * People inside get more time, a postponed sale has a further draw, a beacon is mixed into seeds,
+   * Admissions can be extended, a postponed sale has another draw, a beacon is mixed into seeds,
    * and a named buyer has one turn.
    */
   FAIR_WAITING(14),
@@ -156,7 +151,6 @@ public enum VersionedFeature {
     this.since = since;
   }
 
-  /** The newest version there is. */
   public static int newest() {
     return Stream.of(values()).mapToInt(VersionedFeature::since).max().orElseThrow();
   }
@@ -166,7 +160,6 @@ public enum VersionedFeature {
     return since;
   }
 
-  /** Whether a shard of a version has it. */
   public boolean isIn(int version) {
     return version >= since;
   }

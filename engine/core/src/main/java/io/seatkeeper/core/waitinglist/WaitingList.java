@@ -186,7 +186,6 @@ public final class WaitingList implements WaitingListView {
     snapshot.usedSlips().forEach(this::useSlip);
   }
 
-  /** The sum of the list's terms of the state hash, from its content. */
   public long terms() {
     return term(header)
         + entries.values().stream().mapToLong(this::term).sum()

@@ -27,7 +27,6 @@ public record WaitingListEntry(
         : Long.compare(one.rank, other.rank);
   }
 
-  /** The stages of an entry. */
   public enum Status {
     WAITING(0),
     /** Places are held for it, but the offer's time has not started. */

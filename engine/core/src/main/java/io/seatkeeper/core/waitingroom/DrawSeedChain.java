@@ -11,25 +11,23 @@ import org.jspecify.annotations.Nullable;
  * <p>Intermediate milestones let anyone verify the segments in parallel, on any number of cores.
  */
 public final class DrawSeedChain {
-  /** How many milestones there are; the last one is the seed. */
+  /** The number of milestones; the last one is the seed. */
   public static final int MILESTONES = 64;
 
   private DrawSeedChain() {}
 
-  /**
-   * Where the way to the seed begins: at the line's hash, with a beacon's value if there is one.
-   */
+  /** The start of the chain: the queue hash, combined with the beacon's value if there is one. */
   public static byte[] start(byte[] line, byte[] beaconValue) {
     return beaconValue.length == 0 ? line.clone() : new QueueDrawHasher().both(line, beaconValue);
   }
 
   /**
-   * All milestones, one after the other.
+   * Computes all milestones, concatenated.
    *
    * @param line the {@link #start}
-   * @param steps how often it is hashed in all
-   * @param wanted asked at each milestone whether to go on
-   * @return null when it was not wanted any more
+   * @param steps the total number of hash iterations
+   * @param wanted polled at each milestone; false cancels
+   * @return null if cancelled
    */
   public static byte @Nullable [] milestones(byte[] line, long steps, BooleanSupplier wanted) {
     QueueDrawHasher hashes = new QueueDrawHasher();
@@ -52,7 +50,6 @@ public final class DrawSeedChain {
     return Arrays.equals(hash, milestone(milestones, part));
   }
 
-  /** The seed that milestones lead to. */
   public static byte[] seed(byte[] milestones) {
     return milestone(milestones, MILESTONES - 1);
   }

@@ -5,7 +5,7 @@ import io.seatkeeper.core.command.Bytes;
 /**
  * A batch of visitors who joined a waiting room together.
  *
- * @param root of the tree of their slips
- * @param people how many they are
+ * @param root the Merkle root of their queue entries
+ * @param people the batch size
  */
 public record JoinBatch(Bytes root, int people) {}

@@ -11,11 +11,7 @@ import java.util.List;
 public final class MerkleTree {
   private final List<byte[]> levels = new ArrayList<>();
 
-  /**
-   * The tree of a batch.
-   *
-   * @param slips at least one
-   */
+  /** Builds the tree of at least one hashed queue entry. */
   public MerkleTree(QueueDrawHasher hashes, List<byte[]> slips) {
     byte[] level = new byte[slips.size() * QueueDrawHasher.BYTES];
     for (int at = 0; at < slips.size(); at++) {
@@ -43,12 +39,11 @@ public final class MerkleTree {
     return above;
   }
 
-  /** What stands for all slips. */
   public byte[] root() {
     return levels.getLast().clone();
   }
 
-  /** The hashes beside a slip's way up, as {@link QueueDrawHasher#root} takes them. */
+  /** The sibling hashes from a leaf to the root, for {@link QueueDrawHasher#root}. */
   public byte[] path(int leaf) {
     byte[] path = new byte[(levels.size() - 1) * QueueDrawHasher.BYTES];
     int used = 0;

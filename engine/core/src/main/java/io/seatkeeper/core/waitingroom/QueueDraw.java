@@ -5,15 +5,14 @@ import io.seatkeeper.core.command.Bytes;
 /**
  * A draw of a waiting room's queue.
  *
- * @param closed whether nobody gets into it any more
- * @param firstBatch the first batch in it; people of earlier ones stand before
- * @param batches how many batches had joined when it closed; people of later ones stand behind
- * @param people how many are in it
- * @param line the hash of all who had joined by then; empty until the draw is closed
- * @param closedWallMillis when that was; 0 while it is open, and before behaviour version 14
- * @param beacon the one that was named then; empty for none
- * @param beaconValue what it said; empty until the seed is known, and where it was given up
- * @param milestones the way to the seed, which is the last; empty until it is known
+ * @param firstBatch visitors of earlier batches queue before the draw
+ * @param batches the number of batches when it closed; later ones queue behind it
+ * @param people the number of visitors in it
+ * @param line the queue hash when it closed; empty until then
+ * @param closedWallMillis 0 while it is open, and before behaviour version 14
+ * @param beacon the beacon configured when it closed; empty for none
+ * @param beaconValue empty until the seed is known, and if the beacon was abandoned
+ * @param milestones the hash chain that ends in the seed; empty until it is known
  */
 public record QueueDraw(
     boolean closed,
@@ -26,7 +25,7 @@ public record QueueDraw(
     Bytes beaconValue,
     Bytes milestones) {
 
-  /** The first draw, while people can get into it. */
+  /** The first draw, while it is open. */
   public static final QueueDraw OPEN = openFrom(0);
 
   /** A draw for those who join with a batch, or later. */
@@ -34,14 +33,12 @@ public record QueueDraw(
     return new QueueDraw(false, firstBatch, 0, 0, Bytes.EMPTY, 0, "", Bytes.EMPTY, Bytes.EMPTY);
   }
 
-  /** The same draw once it is closed. */
   public QueueDraw closedWith(
       int allBatches, long itsPeople, Bytes hash, long wallMillis, String named) {
     return new QueueDraw(
         true, firstBatch, allBatches, itsPeople, hash, wallMillis, named, Bytes.EMPTY, Bytes.EMPTY);
   }
 
-  /** The same draw once its seed is known. */
   public QueueDraw seeded(Bytes value, Bytes way) {
     return new QueueDraw(
         closed, firstBatch, batches, people, line, closedWallMillis, beacon, value, way);
@@ -52,7 +49,7 @@ public record QueueDraw(
     return closed && (people == 0 || milestones.length() > 0);
   }
 
-  /** Whether it has no more than a draw had before behaviour version 14. */
+  /** Whether it uses nothing that behaviour version 14 added. */
   public boolean isPlain() {
     return firstBatch == 0
         && closedWallMillis == 0

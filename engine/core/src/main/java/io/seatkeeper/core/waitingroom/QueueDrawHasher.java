@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
  * joins has a secret and is identified by its hash (the slip). Not thread-safe.
  */
 public final class QueueDrawHasher {
-  /** Bytes of a slip, a root or a seed. */
+  /** Bytes of a hashed queue entry, a root or a seed. */
   public static final int BYTES = 32;
 
-  /** Bytes of the secret behind a slip. */
+  /** Bytes of a visitor's secret. */
   public static final int SECRET_BYTES = 16;
 
   private static final byte LEAF = 0;
@@ -32,26 +32,24 @@ public final class QueueDrawHasher {
     }
   }
 
-  /** The slip of a secret: of no use at another event. */
+  /** Hashes a visitor's secret into a queue entry, which is valid only for this event. */
   public byte[] slip(String event, byte[] secret) {
     return text("seatkeeper slip\n", event).digest(secret);
   }
 
-  /** What the line's hash begins with, before anybody has joined. */
+  /** The hash of an empty queue. */
   public byte[] line(String event, byte[] puzzle) {
     return text("seatkeeper line\n", event).digest(puzzle);
   }
 
-  /** The line's hash once a batch of people has joined. */
+  /** The queue hash after a batch has joined. */
   public byte[] line(byte[] before, byte[] root, int people) {
     sha.update(before);
     sha.update(root);
     return sha.digest(ByteBuffer.allocate(4).putInt(people).array());
   }
 
-  /**
-   * Where the draw puts a slip: each place from 0 to {@code people - 1} is as likely as any other.
-   */
+  /** The drawn position of an entry, uniformly distributed from 0 to {@code people - 1}. */
   public long position(byte[] seed, byte[] slip, long people) {
     sha.update(seed);
     long drawn = ByteBuffer.wrap(sha.digest(slip)).getLong();
@@ -59,12 +57,12 @@ public final class QueueDrawHasher {
   }
 
   /**
-   * The root of the batch that a slip is in.
+   * Computes a batch's Merkle root from one entry and its proof.
    *
-   * @param leaf the slip's number in the batch, from 0
-   * @param people how many are in the batch
-   * @param path the hashes beside the slip's way up, one after the other
-   * @return null when such a batch has no such leaf, or its path another length
+   * @param leaf the entry's number in the batch, from 0
+   * @param people the batch size
+   * @param path the concatenated sibling hashes, from leaf to root
+   * @return null if the leaf is out of range, or the path has the wrong length
    */
   public byte @Nullable [] root(byte[] slip, int leaf, int people, byte[] path) {
     if (leaf < 0 || leaf >= people) {
@@ -96,7 +94,7 @@ public final class QueueDrawHasher {
     return sha.digest(slip);
   }
 
-  /** Hashes a pair of neighbours into the first of two places. */
+  /** Hashes two adjacent nodes into their parent. */
   void pair(byte[] from, int at, byte[] to, int toAt) {
     sha.update(PAIR);
     sha.update(from, at, 2 * BYTES);
@@ -115,7 +113,6 @@ public final class QueueDrawHasher {
     digest(hash, 0);
   }
 
-  /** Hashes bytes over and over. */
   void repeat(byte[] hash, long times) {
     for (long time = 0; time < times; time++) {
       sha.update(hash, 0, BYTES);

@@ -8,10 +8,10 @@ import java.util.List;
 /**
  * A tenant.
  *
- * @param secretKeyHash SHA-256 of the secret key it was founded with, hexadecimal
- * @param publicKeyHash SHA-256 of the public key it was founded with, hexadecimal
+ * @param secretKeyHash SHA-256 of its initial secret key, hexadecimal
+ * @param publicKeyHash SHA-256 of its initial public key, hexadecimal
  * @param tokenSecret signs the workspace's hold tokens
- * @param keys those that open it, in the order in which they came
+ * @param keys its valid keys, oldest first
  */
 public record WorkspaceView(
     String workspace,
@@ -24,7 +24,7 @@ public record WorkspaceView(
     keys = List.copyOf(keys);
   }
 
-  /** A tenant as it was founded. */
+  /** A workspace with its initial keys. */
   public WorkspaceView(
       String workspace, Mode mode, String secretKeyHash, String publicKeyHash, Bytes tokenSecret) {
     this(
@@ -42,24 +42,21 @@ public record WorkspaceView(
         new WorkspaceKey("public", false, publicKeyHash, 0));
   }
 
-  /** Whether just the keys open it that it was founded with. */
+  /** Whether it has exactly its initial keys. */
   public boolean hasFoundingKeys() {
     return keys.equals(foundingKeys(secretKeyHash, publicKeyHash));
   }
 
-  /** The same with other keys. */
   public WorkspaceView withKeys(List<WorkspaceKey> others) {
     return new WorkspaceView(workspace, mode, secretKeyHash, publicKeyHash, tokenSecret, others);
   }
 
-  /** The same with one key more. */
   public WorkspaceView with(WorkspaceKey key) {
     List<WorkspaceKey> more = new ArrayList<>(keys);
     more.add(key);
     return withKeys(more);
   }
 
-  /** The same without the key of a name. */
   public WorkspaceView without(String key) {
     return withKeys(keys.stream().filter(each -> !each.name().equals(key)).toList());
   }

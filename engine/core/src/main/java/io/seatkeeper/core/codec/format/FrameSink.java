@@ -5,6 +5,6 @@ import java.io.IOException;
 /** Receives a snapshot's frames, in order. */
 @FunctionalInterface
 public interface FrameSink {
-  /** Takes the next frame, of at most {@code SnapshotFraming#LARGEST_BYTES}; it is the sink's. */
+  /** Takes ownership of the next frame, of at most 1 MiB. */
   void frame(byte[] frame) throws IOException;
 }

@@ -8,7 +8,6 @@ package io.seatkeeper.core.codec.format;
 public final class UnknownFormatException extends UnreadableException {
   private static final long serialVersionUID = 1L;
 
-  /** Says what is not known. */
   public UnknownFormatException(String message) {
     super(message);
   }
