@@ -1,9 +1,9 @@
 package io.seatkeeper.core.codec;
 
 import io.seatkeeper.core.chart.BestAvailableSeatIndex;
+import io.seatkeeper.core.chart.IndexedVenue;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.command.Bytes;
-import io.seatkeeper.core.state.IndexedVenue;
 import io.seatkeeper.core.state.StoredVenue;
 import io.seatkeeper.core.state.VenueSummary;
 import java.lang.ref.WeakReference;

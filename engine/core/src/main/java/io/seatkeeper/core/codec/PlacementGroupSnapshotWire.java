@@ -15,9 +15,9 @@ import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.state.ParkedToken;
 import io.seatkeeper.core.state.PlacementGroupMoveRecord;
-import io.seatkeeper.core.state.PlacementGroupUploadSnapshot;
 import io.seatkeeper.core.state.ShardPlacementSnapshot;
 import io.seatkeeper.core.state.TokenLifecycle;
+import io.seatkeeper.core.upload.PlacementGroupUploadSnapshot;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -2,6 +2,8 @@ package io.seatkeeper.core.state;
 
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.hash.StateHash;
+import io.seatkeeper.core.upload.ChartPiece;
+import io.seatkeeper.core.upload.ChartUploadSnapshot;
 import io.seatkeeper.core.workspace.WorkspaceView;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.seatkeeper.core.state;
 
 import io.seatkeeper.core.chart.BestAvailableSeatIndex;
+import io.seatkeeper.core.chart.IndexedVenue;
 import io.seatkeeper.core.chart.Venue;
 
 /**

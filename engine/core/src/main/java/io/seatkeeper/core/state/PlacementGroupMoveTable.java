@@ -3,6 +3,7 @@ package io.seatkeeper.core.state;
 import io.seatkeeper.core.command.Command.ActivateGroupChunk;
 import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.hash.StateHash;
+import io.seatkeeper.core.upload.PlacementGroupUploadSnapshot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;

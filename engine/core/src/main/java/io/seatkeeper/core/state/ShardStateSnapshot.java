@@ -1,5 +1,7 @@
 package io.seatkeeper.core.state;
 
+import io.seatkeeper.core.upload.ChartUploadSnapshot;
+import io.seatkeeper.core.upload.PlacementGroupUploadSnapshot;
 import io.seatkeeper.core.workspace.WorkspaceView;
 import java.util.List;
 

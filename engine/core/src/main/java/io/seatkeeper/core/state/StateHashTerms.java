@@ -11,6 +11,7 @@ import io.seatkeeper.core.command.Prices.TicketType;
 import io.seatkeeper.core.command.Prices.Tier;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.command.SaleSchedule.PresaleWindow;
+import io.seatkeeper.core.hash.OutcomeHash;
 import io.seatkeeper.core.hash.StateHash;
 import io.seatkeeper.core.order.OrderAnnotations;
 import io.seatkeeper.core.order.OrderCorrectionHistory;

@@ -1,5 +1,6 @@
 package io.seatkeeper.core.state;
 
+import io.seatkeeper.core.chart.IndexedVenue;
 import io.seatkeeper.core.command.Bytes;
 
 /** A venue as the catalogue stores it: encoded, which takes a fraction of the decoded size. */

@@ -1,7 +1,4 @@
-package io.seatkeeper.core.state;
-
-import io.seatkeeper.core.chart.BestAvailableSeatIndex;
-import io.seatkeeper.core.chart.Venue;
+package io.seatkeeper.core.chart;
 
 /** A venue with derived data that is computed once for all its events. */
 public record IndexedVenue(Venue venue, BestAvailableSeatIndex seatIndex) {}

@@ -1,4 +1,4 @@
-package io.seatkeeper.core.state;
+package io.seatkeeper.core.upload;
 
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command.CopyChartChunk;

@@ -1,8 +1,7 @@
-package io.seatkeeper.core.state;
+package io.seatkeeper.core.hash;
 
 import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.command.Selection;
-import io.seatkeeper.core.hash.StateHash;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.BehaviourSwitched;
@@ -57,10 +56,10 @@ import io.seatkeeper.core.outcome.Outcome.TokenExtended;
 import io.seatkeeper.core.outcome.Outcome.WorkspaceCreated;
 
 /** The hash of an outcome; the same on every machine, which {@code hashCode} does not promise. */
-final class OutcomeHash {
+public final class OutcomeHash {
   private OutcomeHash() {}
 
-  static long of(Outcome outcome) {
+  public static long of(Outcome outcome) {
     return switch (outcome) {
       case ObjectsHeld held -> held(held);
       case ObjectsBooked booked -> hash(1, StateHash.of(booked.order()), booked.objects());
@@ -162,7 +161,7 @@ final class OutcomeHash {
     return StateHash.mix(StateHash.fold(StateHash.fold(kind, first), second));
   }
 
-  static int number(SaleState state) {
+  public static int number(SaleState state) {
     return switch (state) {
       case DRAFT -> 0;
       case SCHEDULED -> 1;
@@ -172,7 +171,7 @@ final class OutcomeHash {
     };
   }
 
-  static int number(OrderState state) {
+  public static int number(OrderState state) {
     return switch (state) {
       case OPEN -> 0;
       case CONFIRMED -> 1;
