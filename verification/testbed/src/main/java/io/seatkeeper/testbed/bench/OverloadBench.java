@@ -5,7 +5,7 @@ import io.seatkeeper.server.cli.NodeProcess;
 import io.seatkeeper.testbed.bench.OverloadReport.Storm;
 import io.seatkeeper.testbed.cluster.KeysFile;
 import io.seatkeeper.testbed.cluster.ShutdownCleanup;
-import io.seatkeeper.testbed.comparison.ThreadStatistics;
+import io.seatkeeper.testbed.harness.ThreadStatistics;
 import io.seatkeeper.testbed.load.EventSetup;
 import io.seatkeeper.testbed.load.OnSaleException;
 import io.seatkeeper.testbed.load.OpenLoopLoadGenerator;

@@ -2,7 +2,7 @@ package io.seatkeeper.testbed.bench;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.seatkeeper.testbed.comparison.ProcessorTime;
+import io.seatkeeper.testbed.harness.ProcessorTime;
 import io.seatkeeper.testbed.load.NonBlockingConnectionPool;
 import io.seatkeeper.testbed.load.PaddedNumber;
 import io.seatkeeper.testbed.load.RawHttpResponse;

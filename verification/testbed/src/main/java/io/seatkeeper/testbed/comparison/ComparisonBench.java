@@ -4,6 +4,7 @@ import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.cli.ProgramClasspath;
 import io.seatkeeper.testbed.cluster.ShutdownCleanup;
 import io.seatkeeper.testbed.comparison.ComparisonLoadGenerator.Window;
+import io.seatkeeper.testbed.harness.ThreadStatistics;
 import io.seatkeeper.testbed.load.OnSaleException;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package io.seatkeeper.testbed.comparison;
 
+import io.seatkeeper.testbed.harness.ProcessorTime;
 import io.seatkeeper.testbed.load.NonBlockingConnectionPool;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;

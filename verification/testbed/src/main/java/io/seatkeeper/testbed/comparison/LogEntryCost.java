@@ -1,5 +1,8 @@
 package io.seatkeeper.testbed.comparison;
 
+import io.seatkeeper.testbed.harness.ProcessorTime;
+import io.seatkeeper.testbed.harness.ThreadStatistics;
+
 /**
  * The cost of one log entry and its requests, summed over all nodes. All values are 0 for a system
  * that does not count entries.

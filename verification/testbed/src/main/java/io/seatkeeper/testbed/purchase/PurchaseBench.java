@@ -1,5 +1,6 @@
 package io.seatkeeper.testbed.purchase;
 
+import io.seatkeeper.testbed.harness.CpuMeter;
 import io.seatkeeper.testbed.load.OnSaleException;
 import io.seatkeeper.testbed.purchase.PurchaseReport.Figure;
 import java.io.IOException;

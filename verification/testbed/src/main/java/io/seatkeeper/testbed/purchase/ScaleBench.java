@@ -3,6 +3,7 @@ package io.seatkeeper.testbed.purchase;
 import io.seatkeeper.server.cli.NodeProcess;
 import io.seatkeeper.server.cli.ProgramClasspath;
 import io.seatkeeper.testbed.cluster.ShutdownCleanup;
+import io.seatkeeper.testbed.harness.CpuMeter;
 import io.seatkeeper.testbed.load.OnSaleException;
 import java.io.IOException;
 import java.time.Duration;

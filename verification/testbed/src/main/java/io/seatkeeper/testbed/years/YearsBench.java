@@ -1,8 +1,8 @@
 package io.seatkeeper.testbed.years;
 
 import io.seatkeeper.testbed.cluster.ShutdownCleanup;
-import io.seatkeeper.testbed.comparison.ProcessorTime;
-import io.seatkeeper.testbed.comparison.ThreadStatistics;
+import io.seatkeeper.testbed.harness.ProcessorTime;
+import io.seatkeeper.testbed.harness.ThreadStatistics;
 import io.seatkeeper.testbed.load.Median;
 import io.seatkeeper.testbed.years.PageRequests.PageRequest;
 import io.seatkeeper.testbed.years.YearsReport.Cost;

@@ -1,4 +1,4 @@
-package io.seatkeeper.testbed.comparison;
+package io.seatkeeper.testbed.harness;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
@@ -57,7 +57,7 @@ public final class ThreadStatistics {
   }
 
   /** Those of threads that have ended meanwhile are missing. */
-  long switchesSince(ThreadStatistics before) {
+  public long switchesSince(ThreadStatistics before) {
     return since(before, Figures::switches);
   }
 

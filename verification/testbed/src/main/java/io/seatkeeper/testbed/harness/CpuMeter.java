@@ -1,12 +1,10 @@
-package io.seatkeeper.testbed.purchase;
+package io.seatkeeper.testbed.harness;
 
-import io.seatkeeper.testbed.comparison.ProcessorTime;
-import io.seatkeeper.testbed.comparison.ThreadStatistics;
 import java.time.Duration;
 import java.util.List;
 
 /** The CPU time of a target's processes since its creation, without their JIT compilers. */
-final class CpuMeter {
+public final class CpuMeter {
   private static final double NANOS_PER_SECOND = 1e9;
   private static final double NANOS_PER_MICRO = 1e3;
 
@@ -15,7 +13,7 @@ final class CpuMeter {
   private final ThreadStatistics threads;
   private final long beganNanos;
 
-  CpuMeter(List<Long> processes) {
+  public CpuMeter(List<Long> processes) {
     this.processes = processes;
     threads = new ThreadStatistics(processes);
     total = new ProcessorTime(processes);
@@ -23,15 +21,15 @@ final class CpuMeter {
     beganNanos = System.nanoTime();
   }
 
-  double seconds() {
+  public double seconds() {
     return (System.nanoTime() - beganNanos) / NANOS_PER_SECOND;
   }
 
-  Duration compiling() {
+  public Duration compiling() {
     return new ThreadStatistics(processes).compilingSince(threads);
   }
 
-  double microsEach(int count) {
+  public double microsEach(int count) {
     return Math.max(0, total.sinceBegin().minus(compiling()).toNanos()) / NANOS_PER_MICRO / count;
   }
 }

@@ -1,4 +1,4 @@
-package io.seatkeeper.testbed.comparison;
+package io.seatkeeper.testbed.harness;
 
 import java.time.Duration;
 import java.util.LinkedHashMap;

@@ -1,0 +1,5 @@
+/** The parts that benchmarks share: a load driver, a node launcher and CPU meters. */
+@NullMarked
+package io.seatkeeper.testbed.harness;
+
+import org.jspecify.annotations.NullMarked;
