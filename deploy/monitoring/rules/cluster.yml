@@ -1,21 +1,21 @@
-# Alerts about nodes and what they keep together. Each has a test in ../tests and a runbook in docs/OPERATIONS.md;
+# Node and replication alerts. Each has a test in ../tests and a runbook in docs/OPERATIONS.md;
 # docs/operators/monitoring.md says where its address comes from.
 groups:
   - name: seatkeeper-cluster
     rules:
       - alert: SeatkeeperNodeDown
-        # Gateways come and go; they have an alert of their own. Only they show how many nodes they were told of.
+        # Gateways have their own alert. Only they export seatkeeper_gateway_nodes.
         expr: |
           up{job="seatkeeper"} == 0
           unless on (cluster, instance) last_over_time(seatkeeper_gateway_nodes[1d])
-        # Two scrapes in a row without an answer.
+        # Two consecutive failed scrapes.
         for: 5s
         labels:
           severity: page
           node: '{{ $labels.instance }}'
         annotations:
-          summary: 'Node {{ $labels.instance }} of {{ $labels.cluster }} does not answer.'
-          action: 'See whether its supervisor starts it again. Until it is back, let nothing else be stopped.'
+          summary: 'Node {{ $labels.instance }} of {{ $labels.cluster }} is down.'
+          action: 'Check that its supervisor restarts it. Stop no other node until it is back.'
           runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeepernodedown'
 
       - alert: SeatkeeperNotMonitored
@@ -24,8 +24,8 @@ groups:
         labels:
           severity: page
         annotations:
-          summary: 'Prometheus knows no Seatkeeper node: no other alert can fire.'
-          action: 'Put the nodes into targets.yml.'
+          summary: 'Prometheus has no Seatkeeper targets: no other alert can fire.'
+          action: 'Add the nodes to targets.yml.'
           runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeepernotmonitored'
 
       - alert: SeatkeeperNodeRestarts
@@ -34,12 +34,12 @@ groups:
           severity: ticket
           node: '{{ $labels.instance }}'
         annotations:
-          summary: 'Node {{ $labels.instance }} of {{ $labels.cluster }} was started {{ $value }} times within 30 minutes.'
-          action: 'Find in its log why it ends. Drain it if it does not stay up.'
+          summary: 'Node {{ $labels.instance }} of {{ $labels.cluster }} restarted {{ $value }} times in 30 minutes.'
+          action: 'Check its log for the cause. Drain it if it keeps restarting.'
           runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeepernoderestarts'
 
       - alert: SeatkeeperNodeFailed
-        # The reason is shown for as long as the next process runs; it is news for an hour.
+        # The reason is exported for the life of the next process, so alert only in its first hour.
         expr: |
           max by (cluster, instance, reason) (seatkeeper_last_stop{reason=~"disk|stuck|log"}) == 1
           and on (cluster, instance) time() - process_start_time_seconds < 3600
@@ -47,23 +47,23 @@ groups:
           severity: ticket
           node: '{{ $labels.instance }}'
         annotations:
-          summary: 'Node {{ $labels.instance }} of {{ $labels.cluster }} had ended itself and was started again. Reason: {{ $labels.reason }}.'
-          action: 'Look at its disk and its log before it happens again.'
+          summary: 'Node {{ $labels.instance }} of {{ $labels.cluster }} restarted after a fatal error. Reason: {{ $labels.reason }}.'
+          action: 'Check its disk and its log.'
           runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeepernodefailed'
 
       - alert: SeatkeeperNoLeader
-        # An election takes a second or two; no node knows of one for longer than that.
+        # An election normally takes one or two seconds.
         expr: max by (cluster, shard) (seatkeeper_leader_known) == 0
         for: 5s
         labels:
           severity: page
         annotations:
-          summary: 'Nobody leads shard {{ $labels.shard }} of {{ $labels.cluster }}: its events sell nothing.'
-          action: 'Bring a majority of its voters back: start nodes, mend the network between them.'
+          summary: 'Shard {{ $labels.shard }} of {{ $labels.cluster }} has no leader: its sales have stopped.'
+          action: 'Restore quorum: start its voters, or repair the network between them.'
           runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeepernoleader'
 
       - alert: SeatkeeperQuorumAtRisk
-        # As the leader sees them: without one more there is no majority. One node, or two, never had one to lose.
+        # Requires an unreachable voter, because clusters of one or two nodes never tolerate a failure.
         expr: |
           max by (cluster, shard) (seatkeeper_voters_reachable) < max by (cluster, shard) (seatkeeper_voters)
           and max by (cluster, shard) (seatkeeper_voters_reachable) - 1 <= floor(max by (cluster, shard) (seatkeeper_voters) / 2)
@@ -71,8 +71,8 @@ groups:
         labels:
           severity: page
         annotations:
-          summary: 'One more loss stops shard {{ $labels.shard }} of {{ $labels.cluster }}: {{ $value }} voters are left.'
-          action: 'Stop nothing. Start the missing node again, or give the cluster a spare one.'
+          summary: 'Shard {{ $labels.shard }} of {{ $labels.cluster }} is one failure from losing quorum: {{ $value }} voters are reachable.'
+          action: 'Stop no other node. Restart the missing node, or add a spare one.'
           runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeeperquorumatrisk'
 
       - alert: SeatkeeperFaultToleranceReduced
@@ -87,15 +87,15 @@ groups:
           runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeeperfaulttolerancereduced'
 
       - alert: SeatkeeperVoteAwaited
-        # A vote is given within seconds, or after repair-after-millis where a voter stays away.
+        # Promotion takes seconds, or repair-after-millis when replacing an unreachable voter.
         expr: max by (cluster, instance, shard) (seatkeeper_vote_awaited) == 1
         for: 15m
         labels:
           severity: ticket
           node: '{{ $labels.instance }}'
         annotations:
-          summary: 'Node {{ $labels.instance }} of {{ $labels.cluster }} has waited for its vote in shard {{ $labels.shard }} for 15 minutes.'
-          action: 'Ask it why: curl http://{{ $labels.instance }}:8080/health/ready. Stop or replace no other node.'
+          summary: 'Node {{ $labels.instance }} of {{ $labels.cluster }} has waited 15 minutes to become a voter in shard {{ $labels.shard }}.'
+          action: 'Check the reason: curl http://{{ $labels.instance }}:8080/health/ready. Do not stop or replace another node.'
           runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeepervoteawaited'
 
       - alert: SeatkeeperReplicaLagging
@@ -105,7 +105,7 @@ groups:
           severity: ticket
         annotations:
           summary: 'Node {{ $labels.node }} is {{ $value }} log entries behind in shard {{ $labels.shard }} of {{ $labels.cluster }}.'
-          action: 'Look at its processor, its disk and its network. Do not make it leader, stop no other node.'
+          action: 'Check its CPU, disk and network. Do not make it leader or stop another node.'
           runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeeperreplicalagging'
 
       - alert: SeatkeeperReplicaNotReady
@@ -115,8 +115,8 @@ groups:
           severity: ticket
           node: '{{ $labels.instance }}'
         annotations:
-          summary: 'Node {{ $labels.instance }} of {{ $labels.cluster }} runs and has not been ready in shard {{ $labels.shard }} for two minutes.'
-          action: 'See whether it catches up.'
+          summary: 'Node {{ $labels.instance }} of {{ $labels.cluster }} is running, but its replica of shard {{ $labels.shard }} has not been ready for two minutes.'
+          action: 'Check whether it is catching up.'
           runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeeperreplicanotready'
 
       - alert: SeatkeeperNodeDrained
@@ -127,12 +127,12 @@ groups:
           severity: ticket
           node: '{{ $labels.instance }}'
         annotations:
-          summary: 'Node {{ $labels.instance }} of {{ $labels.cluster }} has been drained for ten minutes: it runs and takes no work.'
-          action: 'Was it forgotten: seatkeeper admin drain --config FILE --node {{ $labels.instance }} --end.'
+          summary: 'Node {{ $labels.instance }} of {{ $labels.cluster }} has been drained for ten minutes.'
+          action: 'If maintenance is over, run `seatkeeper admin drain --config FILE --node {{ $labels.instance }} --end`.'
           runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeepernodedrained'
 
       - alert: SeatkeeperGatewayDown
-        # One that is left does the work of all; none is an outage.
+        # The remaining gateways take over, so only losing all of them is an outage.
         expr: |
           max by (cluster) (
             up{job="seatkeeper"} and on (cluster, instance) last_over_time(seatkeeper_gateway_nodes[1d])
@@ -141,12 +141,12 @@ groups:
         labels:
           severity: page
         annotations:
-          summary: 'No gateway of {{ $labels.cluster }} answers: whoever comes through them is refused.'
-          action: 'Start gateways. See why they ended.'
+          summary: 'All gateways of {{ $labels.cluster }} are down: requests through them fail.'
+          action: 'Start the gateways, and check why they exited.'
           runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeepergatewaydown'
 
       - alert: SeatkeeperGatewayDown
-        # One that was scaled in is forgotten by its service discovery long before.
+        # Service discovery drops a scaled-in gateway well within this time.
         expr: |
           up{job="seatkeeper"} == 0
           and on (cluster, instance) last_over_time(seatkeeper_gateway_nodes[1d])
@@ -155,8 +155,8 @@ groups:
           severity: ticket
           node: '{{ $labels.instance }}'
         annotations:
-          summary: 'Gateway {{ $labels.instance }} of {{ $labels.cluster }} has not answered for five minutes.'
-          action: 'Start it again, or take it out of targets.yml.'
+          summary: 'Gateway {{ $labels.instance }} of {{ $labels.cluster }} has been down for five minutes.'
+          action: 'Restart it, or remove it from targets.yml.'
           runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeepergatewaydown'
 
       - alert: SeatkeeperGatewayWithoutNodes
@@ -166,12 +166,12 @@ groups:
           severity: page
           node: '{{ $labels.instance }}'
         annotations:
-          summary: 'Gateway {{ $labels.instance }} of {{ $labels.cluster }} reaches no data node that is ready: whoever comes to it is refused.'
-          action: 'See whether the nodes are ready. If so: their gateway ports, the certificates, the network between.'
+          summary: 'Gateway {{ $labels.instance }} of {{ $labels.cluster }} cannot reach a ready data node and is rejecting requests.'
+          action: 'Check that the nodes are ready, then their gateway ports, the certificates and the network.'
           runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeepergatewaywithoutnodes'
 
       - alert: SeatkeeperClockOffset
-        # Nodes that do not answer agree with nobody either: it must have measured an offset.
+        # Unreachable peers also make a clock untrusted, so require a measured offset.
         expr: |
           min by (cluster, instance) (seatkeeper_clock_trusted) == 0
           and max by (cluster, instance) (abs(seatkeeper_clock_offset_millis)) > 1000
@@ -180,8 +180,8 @@ groups:
           severity: page
           node: '{{ $labels.instance }}'
         annotations:
-          summary: 'No majority agrees with the wall clock of node {{ $labels.instance }} of {{ $labels.cluster }}.'
-          action: 'Set its clock by NTP before the next sale opens at an announced time.'
+          summary: 'The clock of node {{ $labels.instance }} of {{ $labels.cluster }} is out of sync with the majority.'
+          action: 'Synchronise its clock with NTP before the next scheduled on-sale.'
           runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeeperclockoffset'
 
       - alert: SeatkeeperClockOffset
@@ -190,12 +190,12 @@ groups:
         labels:
           severity: ticket
         annotations:
-          summary: 'The wall clock of node {{ $labels.node }} of {{ $labels.cluster }} is {{ $value }} ms off another node''s.'
-          action: 'See whether NTP runs on each node, and against which servers.'
+          summary: 'The clock of node {{ $labels.node }} of {{ $labels.cluster }} is offset by {{ $value }} ms from another node.'
+          action: 'Check that NTP runs on each node, and which servers it uses.'
           runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeeperclockoffset'
 
       - alert: SeatkeeperStateHashMismatch
-        # The node that found it shows it for seconds only; for an hour after its supervisor has started it again.
+        # The mismatch is exported for only seconds before the node exits. The exit reason covers the hour after its restart.
         expr: |
           max by (cluster, instance) (max_over_time(seatkeeper_state_hash_mismatch[15m])) == 1
           or max by (cluster, instance) (seatkeeper_last_stop{reason="hash-mismatch"}) == 1
@@ -204,6 +204,6 @@ groups:
           severity: page
           node: '{{ $labels.instance }}'
         annotations:
-          summary: 'The state of node {{ $labels.instance }} of {{ $labels.cluster }} differed from the log''s checkpoint; it stopped itself.'
-          action: 'Keep its directory and its log. See that the others go on, and how it comes back.'
+          summary: 'Node {{ $labels.instance }} of {{ $labels.cluster }} stopped because its state hash did not match the log''s checkpoint.'
+          action: 'Preserve its data directory and its log. Check that the other nodes are healthy, and that it recovers.'
           runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeeperstatehashmismatch'

@@ -1,8 +1,8 @@
-# What buyers notice. Each alert has a test in ../tests and a runbook in docs/OPERATIONS.md;
+# Sales alerts. Each alert has a test in ../tests and a runbook in docs/OPERATIONS.md;
 # docs/operators/monitoring.md says where its address comes from.
 groups:
-  # The objective: 99 of 100 requests for a hold are answered within a second. Requests that are refused for overload are
-  # quick and would flatter it, so they are left out here and have an alert of their own.
+  # The objective: 99% of hold requests complete within a second. Overload rejections are fast and would
+  # skew the ratio, so they are excluded here and have their own alert.
   - name: seatkeeper-holds
     rules:
       - record: cluster:seatkeeper_holds:rate1m
@@ -27,7 +27,7 @@ groups:
           1 - sum by (cluster) (rate(seatkeeper_http_requests_seconds_bucket{route=~"/v1/(events/[^/]+/)?holds", method="POST", status!~"429|503", le="1.0"}[1h]))
           / cluster:seatkeeper_holds:rate1h
 
-      # Fast: 14.4 times what the objective allows, over five minutes and still in the last one.
+      # Fast burn: 14.4 times the error budget, over both five minutes and one minute.
       - alert: SeatkeeperHoldLatency
         expr: |
           cluster:seatkeeper_holds_slow:ratio_rate5m > 14.4 * 0.01
@@ -37,10 +37,10 @@ groups:
           severity: page
         annotations:
           summary: '{{ $value | humanizePercentage }} of the holds in {{ $labels.cluster }} took longer than a second in the last five minutes.'
-          action: 'Look at commit latency, disks and processors of the leaders. Are they full: have the shop send fewer at a time.'
+          action: 'Check commit latency, disk and CPU on the leaders. If they are saturated, reduce concurrent requests from the shop.'
           runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeeperholdlatency'
 
-      # Slow: three times what the objective allows, over an hour and still in the last five minutes.
+      # Slow burn: three times the error budget, over both an hour and five minutes.
       - alert: SeatkeeperHoldLatency
         expr: |
           cluster:seatkeeper_holds_slow:ratio_rate1h > 3 * 0.01
@@ -50,10 +50,10 @@ groups:
           severity: ticket
         annotations:
           summary: '{{ $value | humanizePercentage }} of the holds in {{ $labels.cluster }} took longer than a second in the last hour.'
-          action: 'Find what is slow before the next big sale: disk, processor, network between the nodes.'
+          action: 'Find the bottleneck before the next large sale: disk, CPU or the network between nodes.'
           runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeeperholdlatency'
 
-  # People ask for seats, seats are left, and none is sold: whatever the reason, buyers go home without a ticket.
+  # Stalled sales: there is demand and inventory, but nothing is sold.
   - name: seatkeeper-standstill
     rules:
       # Each node counts the places held in the whole cluster, hence the maximum; requests are counted by the node that was asked, hence the sums.
@@ -78,32 +78,32 @@ groups:
         labels:
           severity: page
         annotations:
-          summary: 'The sale of {{ $labels.event }} in {{ $labels.cluster }} stands still: nothing was sold for three minutes, although {{ $value }} seats are left and people ask for them.'
+          summary: 'The sale of {{ $labels.event }} in {{ $labels.cluster }} has stalled: no bookings for three minutes despite demand, with {{ $value }} seats left.'
           action: 'Buy a ticket yourself and see which step fails: hold, order or payment.'
           runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeepersalestandsstill'
 
-      # Every node sees all doors. One that is cut off sees none move, and one that was started again has just begun to look: hence the minimum.
+      # Use the minimum: a partitioned node sees no admissions, and a restarted one has only begun measuring.
       - alert: SeatkeeperDoorStandsStill
         expr: min by (cluster, event) (seatkeeper_room_door_still_seconds) > 60
         labels:
           severity: page
         annotations:
-          summary: 'The waiting room of {{ $labels.event }} in {{ $labels.cluster }} lets nobody in: its door has not moved for {{ $value | humanizeDuration }}, although seats are free and people wait.'
-          action: 'See whether holds are answered slowly, and whether the draw has ended.'
+          summary: 'The waiting room of {{ $labels.event }} in {{ $labels.cluster }} has admitted nobody for {{ $value | humanizeDuration }}, although seats are available and visitors are queuing.'
+          action: 'Check hold latency, and whether the draw has finished.'
           runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeeperdoorstandsstill'
 
-      # A pause is for minutes. Whoever pauses in the hurry of the night may forget it: nothing else shows that nobody can buy.
+      # Pauses should last minutes, and no other alert reveals a forgotten one.
       - alert: SeatkeeperSalePaused
         expr: max by (cluster, event) (seatkeeper_event_paused) > 0
         for: 10m
         labels:
           severity: ticket
         annotations:
-          summary: 'The sale of {{ $labels.event }} in {{ $labels.cluster }} has been paused for ten minutes. Buyers could have {{ $value }} places.'
-          action: 'Ask who paused it. If nobody needs the pause, put the event on sale again.'
+          summary: 'The sale of {{ $labels.event }} in {{ $labels.cluster }} has been paused for ten minutes, with {{ $value }} seats available.'
+          action: 'Find out who paused it. Resume the sale if the pause is no longer needed.'
           runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeepersalepaused'
 
-      # Some calls fail on any good night: these are more than a fifth of the payments that buyers ask for.
+      # Occasional failures are normal, so require at least a fifth of the payment requests.
       - alert: SeatkeeperPaymentProviderSilent
         expr: |
           sum by (cluster) (increase(seatkeeper_payments_unanswered_total[5m])) > 4
@@ -113,8 +113,8 @@ groups:
         labels:
           severity: page
         annotations:
-          summary: 'The payment provider of {{ $labels.cluster }} did not answer {{ $value | printf "%.0f" }} times in the last five minutes: buyers cannot pay.'
-          action: 'Look at the provider''s status page. If it takes long, pause the sale: orders that are open keep their seats for their time.'
+          summary: 'The payment provider of {{ $labels.cluster }} failed to respond {{ $value | printf "%.0f" }} times in the last five minutes: buyers cannot pay.'
+          action: 'Check the provider''s status page. If the outage lasts, pause the sale: open orders keep their seats until they expire.'
           runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeeperpaymentprovidersilent'
 
       # Idle nodes ask the provider every quarter of an hour: the alert comes before the first buyer, and ends half an hour after the last refusal.
@@ -123,8 +123,8 @@ groups:
         labels:
           severity: page
         annotations:
-          summary: 'The payment provider refuses the keys or the prices of {{ $labels.cluster }}: buyers cannot pay with a card.'
-          action: 'Read in the log of the nodes what it refuses. Correct the file with its keys, or the prices of the event.'
+          summary: 'The payment provider is rejecting the keys or prices of {{ $labels.cluster }}: buyers cannot pay by card.'
+          action: 'Check the node logs for the reason. Correct the provider''s keys or the event''s prices.'
           runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeeperpaymentproviderrefuses'
 
   - name: seatkeeper-sale
@@ -139,15 +139,15 @@ groups:
           sum by (cluster) (rate(seatkeeper_refused_total{reason!="admission"}[1m]))
           / sum by (cluster) (rate(seatkeeper_http_requests_seconds_count{route!="forwarded"}[1m]))
 
-      # Admission refuses as many as it was told to: at a big on-sale most of them, and nobody must get up for that.
+      # Admission control is expected to reject most requests in a large on-sale, so it does not page.
       - alert: SeatkeeperRefusals
         expr: cluster:seatkeeper_refused_unplanned:ratio_rate1m > 0.25
         for: 2m
         labels:
           severity: page
         annotations:
-          summary: '{{ $value | humanizePercentage }} of the requests to {{ $labels.cluster }} are refused for overload.'
-          action: 'See which reason it is. If the nodes have room, raise that limit; if not, it protects the sale: slow the crowd down.'
+          summary: '{{ $value | humanizePercentage }} of requests to {{ $labels.cluster }} are rejected due to overload.'
+          action: 'Check which limit was reached. Raise it if the nodes have spare capacity; otherwise keep it and reduce the traffic.'
           runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeeperrefusals'
 
       - alert: SeatkeeperRefusals
@@ -156,8 +156,8 @@ groups:
         labels:
           severity: ticket
         annotations:
-          summary: '{{ $value | humanizePercentage }} of the requests to {{ $labels.cluster }} are refused for overload.'
-          action: 'Compare the limit that refuses with what the nodes can do.'
+          summary: '{{ $value | humanizePercentage }} of requests to {{ $labels.cluster }} are rejected due to overload.'
+          action: 'Compare the limit that was reached with the capacity of the nodes.'
           runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeeperrefusals'
 
       - alert: SeatkeeperRetryMemory
@@ -165,8 +165,8 @@ groups:
         labels:
           severity: page
         annotations:
-          summary: 'Bookings fill {{ $value | humanizePercentage }} of the memory for retries of shard {{ $labels.shard }} of {{ $labels.cluster }}. From 90% on nobody can begin a purchase there.'
-          action: 'Raise retries.outcomes on every node and start them again, one by one.'
+          summary: 'Bookings fill {{ $value | humanizePercentage }} of the idempotency cache of shard {{ $labels.shard }} of {{ $labels.cluster }}. New purchases are rejected from 90%.'
+          action: 'Raise retries.outcomes on every node, and restart them one at a time.'
           runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeeperretrymemory'
 
       - alert: SeatkeeperOrders
@@ -174,29 +174,29 @@ groups:
         labels:
           severity: ticket
         annotations:
-          summary: 'Shard {{ $labels.shard }} of {{ $labels.cluster }} keeps {{ $value }} orders. With a million it opens no more.'
+          summary: 'Shard {{ $labels.shard }} of {{ $labels.cluster }} has {{ $value }} orders in memory. New orders are rejected at one million.'
           action: 'Find out why past events are not archived, or move a group of events to another shard.'
           runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeeperorders'
 
-      # One node sends for the whole cluster; the others tell 0.
+      # One node sends for the whole cluster; the others report 0.
       - alert: SeatkeeperMailWaits
         expr: max by (cluster) (seatkeeper_mail_waiting_seconds) > 900
         labels:
           severity: ticket
         annotations:
-          summary: 'Buyers of {{ $labels.cluster }} get no mail: the oldest one has waited for {{ $value | humanizeDuration }}.'
-          action: 'Read what the mail server says in the log of the nodes. Mails go by themselves once it takes them; buyers have their tickets on the page of their order.'
+          summary: 'Email delivery in {{ $labels.cluster }} has stalled: the oldest email has been queued for {{ $value | humanizeDuration }}.'
+          action: 'Check the node logs for the mail server''s response. Delivery is retried automatically, and tickets remain available on the order page.'
           runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeepermailwaits'
 
-      # The other mails go on. A server that only wants to see whether somebody comes again takes a mail within some minutes.
+      # Other emails are still sent. Greylisting clears within minutes.
       - alert: SeatkeeperMailPutOff
         expr: max by (cluster) (seatkeeper_mail_put_off) > 0
         for: 30m
         labels:
           severity: ticket
         annotations:
-          summary: 'The mail server refuses {{ $value }} mails to buyers of {{ $labels.cluster }}, again and again.'
-          action: 'Read what it answers in the log of the nodes, or in the orders of these buyers: a full quota or an unverified sender, for one.'
+          summary: 'The mail server keeps deferring {{ $value }} emails to buyers of {{ $labels.cluster }}.'
+          action: 'Check its response in the node logs or the affected orders, such as an exhausted quota or an unverified sender.'
           runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeepermailputoff'
 
       # A limit per second lifts by itself, well within this time.
@@ -216,8 +216,8 @@ groups:
         labels:
           severity: ticket
         annotations:
-          summary: 'The refunds of {{ $value }} orders in {{ $labels.cluster }} came back: these buyers have no money yet.'
-          action: 'Open Refunds due in the box office. Return the money another way, and note it there.'
+          summary: 'Refunds failed for {{ $value }} orders in {{ $labels.cluster }}.'
+          action: 'Open Refunds due in the box office. Refund the buyers another way, and record it there.'
           runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeeperrefundfailed'
 
       - alert: SeatkeeperDispute
@@ -225,8 +225,8 @@ groups:
         labels:
           severity: ticket
         annotations:
-          summary: 'Banks take {{ $value }} payments in {{ $labels.cluster }} back, unless the organiser answers in time.'
-          action: 'Open Refunds due in the box office, which lists them, and answer in the Dashboard of the payment provider.'
+          summary: '{{ $value }} disputes in {{ $labels.cluster }} await a response.'
+          action: 'Find them under Refunds due in the box office, and respond in the payment provider''s dashboard before the deadline.'
           runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeeperdispute'
 
       - alert: SeatkeeperEventFenced
@@ -234,8 +234,8 @@ groups:
         labels:
           severity: page
         annotations:
-          summary: '{{ $value }} events in shard {{ $labels.shard }} of {{ $labels.cluster }} are fenced: they sell nothing until somebody decides.'
-          action: 'Find the event (`fenced` in GET /v1/events), tell the shop, keep the logs. All other events go on.'
+          summary: '{{ $value }} events in shard {{ $labels.shard }} of {{ $labels.cluster }} are fenced: their sales have stopped until an operator intervenes.'
+          action: 'Find the event (`fenced` in GET /v1/events), notify the shop and preserve the logs. Other events are unaffected.'
           runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeepereventfenced'
 
       - alert: SeatkeeperSoldTwice
@@ -244,6 +244,6 @@ groups:
         labels:
           severity: page
         annotations:
-          summary: '{{ $value }} seats in {{ $labels.cluster }} were sold while another order had them.'
-          action: 'Stop the sale of the event for everybody. Read the audit trail before anything is corrected.'
+          summary: '{{ $value }} seats in {{ $labels.cluster }} were sold twice.'
+          action: 'Stop all sales of the event. Read the audit log before correcting anything.'
           runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeepersoldtwice'

@@ -1,4 +1,4 @@
-# What becomes a fault when nobody looks after it. Each alert has a test in ../tests and a runbook in docs/OPERATIONS.md;
+# Capacity and maintenance alerts. Each alert has a test in ../tests and a runbook in docs/OPERATIONS.md;
 # docs/operators/monitoring.md says where its address comes from.
 groups:
   - name: seatkeeper-upkeep
@@ -9,8 +9,8 @@ groups:
           severity: page
           node: '{{ $labels.instance }}'
         annotations:
-          summary: 'Node {{ $labels.instance }} of {{ $labels.cluster }} has {{ $value | humanize1024 }}B left for its data. A full disk ends it.'
-          action: 'Make room on that file system, or make it larger.'
+          summary: 'Node {{ $labels.instance }} of {{ $labels.cluster }} has {{ $value | humanize1024 }}B of disk space left. It stops when the disk is full.'
+          action: 'Free up space on the data file system, or enlarge it.'
           runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeeperdiskfilling'
 
       - alert: SeatkeeperDiskFilling
@@ -23,8 +23,8 @@ groups:
           severity: ticket
           node: '{{ $labels.instance }}'
         annotations:
-          summary: 'The disk of node {{ $labels.instance }} of {{ $labels.cluster }} is full within six hours if it goes on like this.'
-          action: 'See what grows: the log, audit trails, or something that is not Seatkeeper''s.'
+          summary: 'The disk of node {{ $labels.instance }} of {{ $labels.cluster }} is predicted to fill within six hours.'
+          action: 'Check what is growing: the Raft log, audit logs or files of other programs.'
           runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeeperdiskfilling'
 
       - alert: SeatkeeperCertificateExpiring
@@ -38,8 +38,8 @@ groups:
           severity: page
           node: '{{ $labels.instance }}'
         annotations:
-          summary: '{{ if eq $labels.certificate "http.tls" }}The certificate that buyers see{{ else }}The certificate between nodes{{ end }} expires in {{ $value | humanizeDuration }} on node {{ $labels.instance }} of {{ $labels.cluster }}. Then nobody connects with it.'
-          action: 'Replace the file that `{{ $labels.certificate }}` names; the node reads it again by itself.'
+          summary: '{{ if eq $labels.certificate "http.tls" }}The public HTTPS certificate{{ else }}The peer certificate{{ end }} expires in {{ $value | humanizeDuration }} on node {{ $labels.instance }} of {{ $labels.cluster }}. Connections will then fail.'
+          action: 'Replace the certificate file set in `{{ $labels.certificate }}`. The node reloads it automatically.'
           runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeepercertificateexpiring'
 
       - alert: SeatkeeperCertificateExpiring
@@ -52,8 +52,8 @@ groups:
           severity: ticket
           node: '{{ $labels.instance }}'
         annotations:
-          summary: '{{ if eq $labels.certificate "http.tls" }}The certificate that buyers see{{ else }}The certificate between nodes{{ end }} expires in {{ $value | humanizeDuration }} on node {{ $labels.instance }} of {{ $labels.cluster }}.'
-          action: 'Have the file renewed that `{{ $labels.certificate }}` names. The node reads it by itself.'
+          summary: '{{ if eq $labels.certificate "http.tls" }}The public HTTPS certificate{{ else }}The peer certificate{{ end }} expires in {{ $value | humanizeDuration }} on node {{ $labels.instance }} of {{ $labels.cluster }}.'
+          action: 'Renew the certificate file set in `{{ $labels.certificate }}`. The node reloads it automatically.'
           runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeepercertificateexpiring'
 
       - alert: SeatkeeperQuarantined
@@ -77,25 +77,25 @@ groups:
           runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeeperlatersalespending'
 
       - alert: SeatkeeperBackupBehind
-        # Of the nodes that copy their logs, none has copied anything of the last ten minutes.
+        # No node's continuous backup includes any of the last ten minutes.
         expr: time() - max by (cluster) (seatkeeper_backup_copied_timestamp_seconds) > 600
         for: 1m
         labels:
           severity: ticket
         annotations:
-          summary: 'No backup of {{ $labels.cluster }} has followed the sale for ten minutes.'
-          action: 'Ask `seatkeeper admin backup --config FILE` on a node why; mount the disk or make room on it.'
+          summary: 'Continuous backup of {{ $labels.cluster }} has stalled for ten minutes.'
+          action: 'Run `seatkeeper admin backup --config FILE` on a node to see the cause. Mount the backup disk or free up space on it.'
           runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeeperbackupbehind'
 
       - alert: SeatkeeperBackupTooOld
-        # No node was told of a finished backup for 26 hours, or of any.
+        # Also fires if no backup has ever completed.
         expr: time() - max by (cluster) (seatkeeper_backup_timestamp_seconds) > 26 * 3600
         for: 1h
         labels:
           severity: ticket
         annotations:
-          summary: 'No backup of {{ $labels.cluster }} was finished within 26 hours.'
-          action: 'Run `seatkeeper admin backup --config FILE --to DIR`, and see why its timer did not.'
+          summary: 'No backup of {{ $labels.cluster }} has completed in 26 hours.'
+          action: 'Run `seatkeeper admin backup --config FILE --to DIR`, and check the backup timer.'
           runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeeperbackuptooold'
 
       - alert: SeatkeeperLimit
@@ -127,7 +127,7 @@ groups:
           severity: ticket
           node: '{{ $labels.instance }}'
         annotations:
-          summary: 'Node {{ $labels.instance }} of {{ $labels.cluster }} cannot answer lists and searches. It still sells.'
+          summary: 'Node {{ $labels.instance }} of {{ $labels.cluster }} cannot serve lists and searches. Sales are unaffected.'
           action: 'Search its log for "read model".'
           runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeeperreadmodel'
 
@@ -139,6 +139,6 @@ groups:
           severity: ticket
           node: '{{ $labels.instance }}'
         annotations:
-          summary: 'Node {{ $labels.instance }} of {{ $labels.cluster }} cannot repair {{ $value }} of its archive files. It still sells.'
-          action: 'Copy the files that its log names from a backup.'
+          summary: 'Node {{ $labels.instance }} of {{ $labels.cluster }} cannot repair {{ $value }} of its archive files. Sales are unaffected.'
+          action: 'Restore the files named in its log from a backup.'
           runbook_url: '{{ with $externalLabels.runbooks }}{{ . }}{{ else }}{{ $externalURL }}/user/OPERATIONS.md{{ end }}#seatkeeperarchivedamaged'

@@ -20,8 +20,8 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: main, instance: n1, node: n1, job: seatkeeper, severity: page}
             exp_annotations:
-              summary: 'Node n1 of main does not answer.'
-              action: 'See whether its supervisor starts it again. Until it is back, let nothing else be stopped.'
+              summary: 'Node n1 of main is down.'
+              action: 'Check that its supervisor restarts it. Stop no other node until it is back.'
               runbook_url: 'https://wiki.example/operations#seatkeepernodedown'
       - {eval_time: 60s, alertname: SeatkeeperNodeDown, exp_alerts: []}
       - {eval_time: 75s, alertname: SeatkeeperNodeDown, exp_alerts: []}
@@ -39,8 +39,8 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: main, instance: n1, node: n1, job: seatkeeper, severity: page}
             exp_annotations:
-              summary: 'Node n1 of main does not answer.'
-              action: 'See whether its supervisor starts it again. Until it is back, let nothing else be stopped.'
+              summary: 'Node n1 of main is down.'
+              action: 'Check that its supervisor restarts it. Stop no other node until it is back.'
               runbook_url: 'https://prometheus.example/seatkeeper/user/OPERATIONS.md#seatkeepernodedown'
 
   # Gateways of which one is scaled in (g3), one stays away (g2) and one is always there. No node is missed.
@@ -68,8 +68,8 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: main, instance: g2, node: g2, job: seatkeeper, severity: ticket}
             exp_annotations:
-              summary: 'Gateway g2 of main has not answered for five minutes.'
-              action: 'Start it again, or take it out of targets.yml.'
+              summary: 'Gateway g2 of main has been down for five minutes.'
+              action: 'Restart it, or remove it from targets.yml.'
               runbook_url: 'https://wiki.example/operations#seatkeepergatewaydown'
       - {eval_time: 6m, alertname: SeatkeeperNodeDown, exp_alerts: []}
       - {eval_time: 8m, alertname: SeatkeeperGatewayDown, exp_alerts: []}
@@ -95,8 +95,8 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: main, severity: page}
             exp_annotations:
-              summary: 'No gateway of main answers: whoever comes through them is refused.'
-              action: 'Start gateways. See why they ended.'
+              summary: 'All gateways of main are down: requests through them fail.'
+              action: 'Start the gateways, and check why they exited.'
               runbook_url: 'https://wiki.example/operations#seatkeepergatewaydown'
       - {eval_time: 80s, alertname: SeatkeeperGatewayDown, exp_alerts: []}
 
@@ -113,8 +113,8 @@ tests:
         exp_alerts:
           - exp_labels: {job: seatkeeper, severity: page}
             exp_annotations:
-              summary: 'Prometheus knows no Seatkeeper node: no other alert can fire.'
-              action: 'Put the nodes into targets.yml.'
+              summary: 'Prometheus has no Seatkeeper targets: no other alert can fire.'
+              action: 'Add the nodes to targets.yml.'
               runbook_url: 'https://wiki.example/operations#seatkeepernotmonitored'
       - {eval_time: 4m, alertname: SeatkeeperNotMonitored, exp_alerts: []}
 
@@ -133,8 +133,8 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: main, instance: n1, node: n1, job: seatkeeper, severity: ticket}
             exp_annotations:
-              summary: 'Node n1 of main was started 3 times within 30 minutes.'
-              action: 'Find in its log why it ends. Drain it if it does not stay up.'
+              summary: 'Node n1 of main restarted 3 times in 30 minutes.'
+              action: 'Check its log for the cause. Drain it if it keeps restarting.'
               runbook_url: 'https://wiki.example/operations#seatkeepernoderestarts'
       - {eval_time: 60m, alertname: SeatkeeperNodeRestarts, exp_alerts: []}
 
@@ -159,8 +159,8 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: main, instance: n1, node: n1, reason: disk, severity: ticket}
             exp_annotations:
-              summary: 'Node n1 of main had ended itself and was started again. Reason: disk.'
-              action: 'Look at its disk and its log before it happens again.'
+              summary: 'Node n1 of main restarted after a fatal error. Reason: disk.'
+              action: 'Check its disk and its log.'
               runbook_url: 'https://wiki.example/operations#seatkeepernodefailed'
       - {eval_time: 71m, alertname: SeatkeeperNodeFailed, exp_alerts: []}
 
@@ -182,8 +182,8 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: main, shard: s1, severity: page}
             exp_annotations:
-              summary: 'Nobody leads shard s1 of main: its events sell nothing.'
-              action: 'Bring a majority of its voters back: start nodes, mend the network between them.'
+              summary: 'Shard s1 of main has no leader: its sales have stopped.'
+              action: 'Restore quorum: start its voters, or repair the network between them.'
               runbook_url: 'https://wiki.example/operations#seatkeepernoleader'
       - {eval_time: 65s, alertname: SeatkeeperNoLeader, exp_alerts: []}
 
@@ -211,8 +211,8 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: main, shard: s1, severity: page}
             exp_annotations:
-              summary: 'One more loss stops shard s1 of main: 2 voters are left.'
-              action: 'Stop nothing. Start the missing node again, or give the cluster a spare one.'
+              summary: 'Shard s1 of main is one failure from losing quorum: 2 voters are reachable.'
+              action: 'Stop no other node. Restart the missing node, or add a spare one.'
               runbook_url: 'https://wiki.example/operations#seatkeeperquorumatrisk'
       - {eval_time: 130s, alertname: SeatkeeperQuorumAtRisk, exp_alerts: []}
 
@@ -233,7 +233,7 @@ tests:
           - exp_labels: {cluster: main, shard: s1, node: n2, severity: ticket}
             exp_annotations:
               summary: 'Node n2 is 9000 log entries behind in shard s1 of main.'
-              action: 'Look at its processor, its disk and its network. Do not make it leader, stop no other node.'
+              action: 'Check its CPU, disk and network. Do not make it leader or stop another node.'
               runbook_url: 'https://wiki.example/operations#seatkeeperreplicalagging'
       - {eval_time: 240s, alertname: SeatkeeperReplicaLagging, exp_alerts: []}
 
@@ -253,8 +253,8 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: main, instance: n1, node: n1, shard: s1, severity: ticket}
             exp_annotations:
-              summary: 'Node n1 of main runs and has not been ready in shard s1 for two minutes.'
-              action: 'See whether it catches up.'
+              summary: 'Node n1 of main is running, but its replica of shard s1 has not been ready for two minutes.'
+              action: 'Check whether it is catching up.'
               runbook_url: 'https://wiki.example/operations#seatkeeperreplicanotready'
       - {eval_time: 6m, alertname: SeatkeeperReplicaNotReady, exp_alerts: []}
 
@@ -274,8 +274,8 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: main, instance: n1, node: n1, severity: ticket}
             exp_annotations:
-              summary: 'Node n1 of main has been drained for ten minutes: it runs and takes no work.'
-              action: 'Was it forgotten: seatkeeper admin drain --config FILE --node n1 --end.'
+              summary: 'Node n1 of main has been drained for ten minutes.'
+              action: 'If maintenance is over, run `seatkeeper admin drain --config FILE --node n1 --end`.'
               runbook_url: 'https://wiki.example/operations#seatkeepernodedrained'
       - {eval_time: 22m, alertname: SeatkeeperNodeDrained, exp_alerts: []}
 
@@ -295,8 +295,8 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: main, instance: g1, node: g1, severity: page}
             exp_annotations:
-              summary: 'Gateway g1 of main reaches no data node that is ready: whoever comes to it is refused.'
-              action: 'See whether the nodes are ready. If so: their gateway ports, the certificates, the network between.'
+              summary: 'Gateway g1 of main cannot reach a ready data node and is rejecting requests.'
+              action: 'Check that the nodes are ready, then their gateway ports, the certificates and the network.'
               runbook_url: 'https://wiki.example/operations#seatkeepergatewaywithoutnodes'
       - {eval_time: 60s, alertname: SeatkeeperGatewayWithoutNodes, exp_alerts: []}
 
@@ -322,13 +322,13 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: main, instance: n1, node: n1, severity: page}
             exp_annotations:
-              summary: 'No majority agrees with the wall clock of node n1 of main.'
-              action: 'Set its clock by NTP before the next sale opens at an announced time.'
+              summary: 'The clock of node n1 of main is out of sync with the majority.'
+              action: 'Synchronise its clock with NTP before the next scheduled on-sale.'
               runbook_url: 'https://wiki.example/operations#seatkeeperclockoffset'
           - exp_labels: {cluster: main, node: n2, severity: ticket}
             exp_annotations:
-              summary: 'The wall clock of node n2 of main is 1200 ms off another node''s.'
-              action: 'See whether NTP runs on each node, and against which servers.'
+              summary: 'The clock of node n2 of main is offset by 1200 ms from another node.'
+              action: 'Check that NTP runs on each node, and which servers it uses.'
               runbook_url: 'https://wiki.example/operations#seatkeeperclockoffset'
       - {eval_time: 5m, alertname: SeatkeeperClockOffset, exp_alerts: []}
 
@@ -348,8 +348,8 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: main, node: n1, severity: ticket}
             exp_annotations:
-              summary: 'The wall clock of node n1 of main is 800 ms off another node''s.'
-              action: 'See whether NTP runs on each node, and against which servers.'
+              summary: 'The clock of node n1 of main is offset by 800 ms from another node.'
+              action: 'Check that NTP runs on each node, and which servers it uses.'
               runbook_url: 'https://wiki.example/operations#seatkeeperclockoffset'
       - {eval_time: 5m, alertname: SeatkeeperClockOffset, exp_alerts: []}
 
@@ -368,16 +368,16 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: main, instance: n1, node: n1, severity: page}
             exp_annotations:
-              summary: 'The state of node n1 of main differed from the log''s checkpoint; it stopped itself.'
-              action: 'Keep its directory and its log. See that the others go on, and how it comes back.'
+              summary: 'Node n1 of main stopped because its state hash did not match the log''s checkpoint.'
+              action: 'Preserve its data directory and its log. Check that the other nodes are healthy, and that it recovers.'
               runbook_url: 'https://wiki.example/operations#seatkeeperstatehashmismatch'
       - eval_time: 14m
         alertname: SeatkeeperStateHashMismatch
         exp_alerts:
           - exp_labels: {cluster: main, instance: n1, node: n1, severity: page}
             exp_annotations:
-              summary: 'The state of node n1 of main differed from the log''s checkpoint; it stopped itself.'
-              action: 'Keep its directory and its log. See that the others go on, and how it comes back.'
+              summary: 'Node n1 of main stopped because its state hash did not match the log''s checkpoint.'
+              action: 'Preserve its data directory and its log. Check that the other nodes are healthy, and that it recovers.'
               runbook_url: 'https://wiki.example/operations#seatkeeperstatehashmismatch'
       - {eval_time: 16m, alertname: SeatkeeperStateHashMismatch, exp_alerts: []}
 
@@ -398,8 +398,8 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: main, instance: n1, node: n1, severity: page}
             exp_annotations:
-              summary: 'The state of node n1 of main differed from the log''s checkpoint; it stopped itself.'
-              action: 'Keep its directory and its log. See that the others go on, and how it comes back.'
+              summary: 'Node n1 of main stopped because its state hash did not match the log''s checkpoint.'
+              action: 'Preserve its data directory and its log. Check that the other nodes are healthy, and that it recovers.'
               runbook_url: 'https://wiki.example/operations#seatkeeperstatehashmismatch'
       - {eval_time: 71m, alertname: SeatkeeperStateHashMismatch, exp_alerts: []}
 
@@ -433,8 +433,8 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: main, instance: n3, node: n3, shard: s1, severity: ticket}
             exp_annotations:
-              summary: 'Node n3 of main has waited for its vote in shard s1 for 15 minutes.'
-              action: 'Ask it why: curl http://n3:8080/health/ready. Stop or replace no other node.'
+              summary: 'Node n3 of main has waited 15 minutes to become a voter in shard s1.'
+              action: 'Check the reason: curl http://n3:8080/health/ready. Do not stop or replace another node.'
               runbook_url: 'https://wiki.example/operations#seatkeepervoteawaited'
       - {eval_time: 30m, alertname: SeatkeeperVoteAwaited, exp_alerts: []}
 

@@ -24,12 +24,12 @@ tests:
           - exp_labels: {cluster: main, severity: page}
             exp_annotations:
               summary: '20% of the holds in main took longer than a second in the last five minutes.'
-              action: 'Look at commit latency, disks and processors of the leaders. Are they full: have the shop send fewer at a time.'
+              action: 'Check commit latency, disk and CPU on the leaders. If they are saturated, reduce concurrent requests from the shop.'
               runbook_url: 'https://wiki.example/operations#seatkeeperholdlatency'
           - exp_labels: {cluster: main, severity: ticket}
             exp_annotations:
               summary: '10% of the holds in main took longer than a second in the last hour.'
-              action: 'Find what is slow before the next big sale: disk, processor, network between the nodes.'
+              action: 'Find the bottleneck before the next large sale: disk, CPU or the network between nodes.'
               runbook_url: 'https://wiki.example/operations#seatkeeperholdlatency'
       - eval_time: 13m
         alertname: SeatkeeperHoldLatency
@@ -37,7 +37,7 @@ tests:
           - exp_labels: {cluster: main, severity: ticket}
             exp_annotations:
               summary: '8.077% of the holds in main took longer than a second in the last hour.'
-              action: 'Find what is slow before the next big sale: disk, processor, network between the nodes.'
+              action: 'Find the bottleneck before the next large sale: disk, CPU or the network between nodes.'
               runbook_url: 'https://wiki.example/operations#seatkeeperholdlatency'
 
   # A single slow hold of few is no reason to wake somebody.
@@ -68,7 +68,7 @@ tests:
           - exp_labels: {cluster: main, severity: ticket}
             exp_annotations:
               summary: '4.917% of the holds in main took longer than a second in the last hour.'
-              action: 'Find what is slow before the next big sale: disk, processor, network between the nodes.'
+              action: 'Find the bottleneck before the next large sale: disk, CPU or the network between nodes.'
               runbook_url: 'https://wiki.example/operations#seatkeeperholdlatency'
       - {eval_time: 90m, alertname: SeatkeeperHoldLatency, exp_alerts: []}
 
@@ -102,7 +102,7 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: main, event: show, severity: page}
             exp_annotations:
-              summary: 'The sale of show in main stands still: nothing was sold for three minutes, although 6214 seats are left and people ask for them.'
+              summary: 'The sale of show in main has stalled: no bookings for three minutes despite demand, with 6214 seats left.'
               action: 'Buy a ticket yourself and see which step fails: hold, order or payment.'
               runbook_url: 'https://wiki.example/operations#seatkeepersalestandsstill'
       - {eval_time: 12m, alertname: SeatkeeperSaleStandsStill, exp_alerts: []}
@@ -134,7 +134,7 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: main, event: show, severity: page}
             exp_annotations:
-              summary: 'The sale of show in main stands still: nothing was sold for three minutes, although 20000 seats are left and people ask for them.'
+              summary: 'The sale of show in main has stalled: no bookings for three minutes despite demand, with 20000 seats left.'
               action: 'Buy a ticket yourself and see which step fails: hold, order or payment.'
               runbook_url: 'https://wiki.example/operations#seatkeepersalestandsstill'
 
@@ -162,7 +162,7 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: main, event: show, severity: page}
             exp_annotations:
-              summary: 'The sale of show in main stands still: nothing was sold for three minutes, although 19000 seats are left and people ask for them.'
+              summary: 'The sale of show in main has stalled: no bookings for three minutes despite demand, with 19000 seats left.'
               action: 'Buy a ticket yourself and see which step fails: hold, order or payment.'
               runbook_url: 'https://wiki.example/operations#seatkeepersalestandsstill'
 
@@ -277,8 +277,8 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: main, severity: ticket}
             exp_annotations:
-              summary: '50% of the requests to main are refused for overload.'
-              action: 'Compare the limit that refuses with what the nodes can do.'
+              summary: '50% of requests to main are rejected due to overload.'
+              action: 'Compare the limit that was reached with the capacity of the nodes.'
               runbook_url: 'https://wiki.example/operations#seatkeeperrefusals'
       - {eval_time: 13m, alertname: SeatkeeperRefusals, exp_alerts: []}
 
@@ -299,13 +299,13 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: main, severity: page}
             exp_annotations:
-              summary: '33.33% of the requests to main are refused for overload.'
-              action: 'See which reason it is. If the nodes have room, raise that limit; if not, it protects the sale: slow the crowd down.'
+              summary: '33.33% of requests to main are rejected due to overload.'
+              action: 'Check which limit was reached. Raise it if the nodes have spare capacity; otherwise keep it and reduce the traffic.'
               runbook_url: 'https://wiki.example/operations#seatkeeperrefusals'
           - exp_labels: {cluster: main, severity: ticket}
             exp_annotations:
-              summary: '33.33% of the requests to main are refused for overload.'
-              action: 'Compare the limit that refuses with what the nodes can do.'
+              summary: '33.33% of requests to main are rejected due to overload.'
+              action: 'Compare the limit that was reached with the capacity of the nodes.'
               runbook_url: 'https://wiki.example/operations#seatkeeperrefusals'
       - {eval_time: 13m, alertname: SeatkeeperRefusals, exp_alerts: []}
 
@@ -324,8 +324,8 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: main, severity: ticket}
             exp_annotations:
-              summary: '10% of the requests to main are refused for overload.'
-              action: 'Compare the limit that refuses with what the nodes can do.'
+              summary: '10% of requests to main are rejected due to overload.'
+              action: 'Compare the limit that was reached with the capacity of the nodes.'
               runbook_url: 'https://wiki.example/operations#seatkeeperrefusals'
       - {eval_time: 13m, alertname: SeatkeeperRefusals, exp_alerts: []}
 
@@ -348,8 +348,8 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: main, shard: s1, severity: page}
             exp_annotations:
-              summary: 'Bookings fill 75% of the memory for retries of shard s1 of main. From 90% on nobody can begin a purchase there.'
-              action: 'Raise retries.outcomes on every node and start them again, one by one.'
+              summary: 'Bookings fill 75% of the idempotency cache of shard s1 of main. New purchases are rejected from 90%.'
+              action: 'Raise retries.outcomes on every node, and restart them one at a time.'
               runbook_url: 'https://wiki.example/operations#seatkeeperretrymemory'
       - {eval_time: 12m, alertname: SeatkeeperRetryMemory, exp_alerts: []}
 
@@ -368,7 +368,7 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: main, shard: s1, severity: ticket}
             exp_annotations:
-              summary: 'Shard s1 of main keeps 750000 orders. With a million it opens no more.'
+              summary: 'Shard s1 of main has 750000 orders in memory. New orders are rejected at one million.'
               action: 'Find out why past events are not archived, or move a group of events to another shard.'
               runbook_url: 'https://wiki.example/operations#seatkeeperorders'
       - {eval_time: 8m, alertname: SeatkeeperOrders, exp_alerts: []}
@@ -388,8 +388,8 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: main, severity: ticket}
             exp_annotations:
-              summary: 'Buyers of main get no mail: the oldest one has waited for 20m 0s.'
-              action: 'Read what the mail server says in the log of the nodes. Mails go by themselves once it takes them; buyers have their tickets on the page of their order.'
+              summary: 'Email delivery in main has stalled: the oldest email has been queued for 20m 0s.'
+              action: 'Check the node logs for the mail server''s response. Delivery is retried automatically, and tickets remain available on the order page.'
               runbook_url: 'https://wiki.example/operations#seatkeepermailwaits'
       - {eval_time: 32m, alertname: SeatkeeperMailWaits, exp_alerts: []}
 
@@ -408,8 +408,8 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: main, severity: ticket}
             exp_annotations:
-              summary: 'The mail server refuses 7 mails to buyers of main, again and again.'
-              action: 'Read what it answers in the log of the nodes, or in the orders of these buyers: a full quota or an unverified sender, for one.'
+              summary: 'The mail server keeps deferring 7 emails to buyers of main.'
+              action: 'Check its response in the node logs or the affected orders, such as an exhausted quota or an unverified sender.'
               runbook_url: 'https://wiki.example/operations#seatkeepermailputoff'
       - {eval_time: 80m, alertname: SeatkeeperMailPutOff, exp_alerts: []}
 
@@ -446,8 +446,8 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: main, severity: ticket}
             exp_annotations:
-              summary: 'The refunds of 2 orders in main came back: these buyers have no money yet.'
-              action: 'Open Refunds due in the box office. Return the money another way, and note it there.'
+              summary: 'Refunds failed for 2 orders in main.'
+              action: 'Open Refunds due in the box office. Refund the buyers another way, and record it there.'
               runbook_url: 'https://wiki.example/operations#seatkeeperrefundfailed'
       - {eval_time: 20m, alertname: SeatkeeperRefundFailed, exp_alerts: []}
 
@@ -466,8 +466,8 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: main, severity: ticket}
             exp_annotations:
-              summary: 'Banks take 1 payments in main back, unless the organiser answers in time.'
-              action: 'Open Refunds due in the box office, which lists them, and answer in the Dashboard of the payment provider.'
+              summary: '1 disputes in main await a response.'
+              action: 'Find them under Refunds due in the box office, and respond in the payment provider''s dashboard before the deadline.'
               runbook_url: 'https://wiki.example/operations#seatkeeperdispute'
       - {eval_time: 20m, alertname: SeatkeeperDispute, exp_alerts: []}
 
@@ -488,8 +488,8 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: main, shard: s1, severity: page}
             exp_annotations:
-              summary: '1 events in shard s1 of main are fenced: they sell nothing until somebody decides.'
-              action: 'Find the event (`fenced` in GET /v1/events), tell the shop, keep the logs. All other events go on.'
+              summary: '1 events in shard s1 of main are fenced: their sales have stopped until an operator intervenes.'
+              action: 'Find the event (`fenced` in GET /v1/events), notify the shop and preserve the logs. Other events are unaffected.'
               runbook_url: 'https://wiki.example/operations#seatkeepereventfenced'
       - {eval_time: 90s, alertname: SeatkeeperEventFenced, exp_alerts: []}
 
@@ -508,8 +508,8 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: main, severity: page}
             exp_annotations:
-              summary: '1 seats in main were sold while another order had them.'
-              action: 'Stop the sale of the event for everybody. Read the audit trail before anything is corrected.'
+              summary: '1 seats in main were sold twice.'
+              action: 'Stop all sales of the event. Read the audit log before correcting anything.'
               runbook_url: 'https://wiki.example/operations#seatkeepersoldtwice'
       - {eval_time: 90s, alertname: SeatkeeperSoldTwice, exp_alerts: []}
 
@@ -528,8 +528,8 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: main, event: show, severity: page}
             exp_annotations:
-              summary: 'The waiting room of show in main lets nobody in: its door has not moved for 1m 15s, although seats are free and people wait.'
-              action: 'See whether holds are answered slowly, and whether the draw has ended.'
+              summary: 'The waiting room of show in main has admitted nobody for 1m 15s, although seats are available and visitors are queuing.'
+              action: 'Check hold latency, and whether the draw has finished.'
               runbook_url: 'https://wiki.example/operations#seatkeeperdoorstandsstill'
       - {eval_time: 6m, alertname: SeatkeeperDoorStandsStill, exp_alerts: []}
 
@@ -561,8 +561,8 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: main, event: gala, severity: ticket}
             exp_annotations:
-              summary: 'The sale of gala in main has been paused for ten minutes. Buyers could have 412 places.'
-              action: 'Ask who paused it. If nobody needs the pause, put the event on sale again.'
+              summary: 'The sale of gala in main has been paused for ten minutes, with 412 seats available.'
+              action: 'Find out who paused it. Resume the sale if the pause is no longer needed.'
               runbook_url: 'https://wiki.example/operations#seatkeepersalepaused'
       - {eval_time: 21m, alertname: SeatkeeperSalePaused, exp_alerts: []}
 
@@ -583,8 +583,8 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: main, severity: page}
             exp_annotations:
-              summary: 'The payment provider of main did not answer 40 times in the last five minutes: buyers cannot pay.'
-              action: 'Look at the provider''s status page. If it takes long, pause the sale: orders that are open keep their seats for their time.'
+              summary: 'The payment provider of main failed to respond 40 times in the last five minutes: buyers cannot pay.'
+              action: 'Check the provider''s status page. If the outage lasts, pause the sale: open orders keep their seats until they expire.'
               runbook_url: 'https://wiki.example/operations#seatkeeperpaymentprovidersilent'
       - {eval_time: 15m, alertname: SeatkeeperPaymentProviderSilent, exp_alerts: []}
 
@@ -603,8 +603,8 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: main, severity: page}
             exp_annotations:
-              summary: 'The payment provider refuses the keys or the prices of main: buyers cannot pay with a card.'
-              action: 'Read in the log of the nodes what it refuses. Correct the file with its keys, or the prices of the event.'
+              summary: 'The payment provider is rejecting the keys or prices of main: buyers cannot pay by card.'
+              action: 'Check the node logs for the reason. Correct the provider''s keys or the event''s prices.'
               runbook_url: 'https://wiki.example/operations#seatkeeperpaymentproviderrefuses'
       - {eval_time: 75m, alertname: SeatkeeperPaymentProviderRefuses, exp_alerts: []}
 

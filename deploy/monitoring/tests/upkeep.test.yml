@@ -19,8 +19,8 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: main, instance: n1, node: n1, severity: page}
             exp_annotations:
-              summary: 'Node n1 of main has 1GiB left for its data. A full disk ends it.'
-              action: 'Make room on that file system, or make it larger.'
+              summary: 'Node n1 of main has 1GiB of disk space left. It stops when the disk is full.'
+              action: 'Free up space on the data file system, or enlarge it.'
               runbook_url: 'https://wiki.example/operations#seatkeeperdiskfilling'
       - {eval_time: 50m, alertname: SeatkeeperDiskFilling, exp_alerts: []}
 
@@ -43,8 +43,8 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: main, instance: n1, node: n1, severity: ticket}
             exp_annotations:
-              summary: 'The disk of node n1 of main is full within six hours if it goes on like this.'
-              action: 'See what grows: the log, audit trails, or something that is not Seatkeeper''s.'
+              summary: 'The disk of node n1 of main is predicted to fill within six hours.'
+              action: 'Check what is growing: the Raft log, audit logs or files of other programs.'
               runbook_url: 'https://wiki.example/operations#seatkeeperdiskfilling'
       - {eval_time: 140m, alertname: SeatkeeperDiskFilling, exp_alerts: []}
 
@@ -60,21 +60,21 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: main, instance: n1, node: n1, certificate: cluster.tls, severity: ticket}
             exp_annotations:
-              summary: 'The certificate between nodes expires in 2d 0h 30m 0s on node n1 of main.'
-              action: 'Have the file renewed that `cluster.tls` names. The node reads it by itself.'
+              summary: 'The peer certificate expires in 2d 0h 30m 0s on node n1 of main.'
+              action: 'Renew the certificate file set in `cluster.tls`. The node reloads it automatically.'
               runbook_url: 'https://wiki.example/operations#seatkeepercertificateexpiring'
       - eval_time: 90m
         alertname: SeatkeeperCertificateExpiring
         exp_alerts:
           - exp_labels: {cluster: main, instance: n1, node: n1, certificate: cluster.tls, severity: page}
             exp_annotations:
-              summary: 'The certificate between nodes expires in 1d 23h 0m 0s on node n1 of main. Then nobody connects with it.'
-              action: 'Replace the file that `cluster.tls` names; the node reads it again by itself.'
+              summary: 'The peer certificate expires in 1d 23h 0m 0s on node n1 of main. Connections will then fail.'
+              action: 'Replace the certificate file set in `cluster.tls`. The node reloads it automatically.'
               runbook_url: 'https://wiki.example/operations#seatkeepercertificateexpiring'
           - exp_labels: {cluster: main, instance: n1, node: n1, certificate: cluster.tls, severity: ticket}
             exp_annotations:
-              summary: 'The certificate between nodes expires in 1d 23h 0m 0s on node n1 of main.'
-              action: 'Have the file renewed that `cluster.tls` names. The node reads it by itself.'
+              summary: 'The peer certificate expires in 1d 23h 0m 0s on node n1 of main.'
+              action: 'Renew the certificate file set in `cluster.tls`. The node reloads it automatically.'
               runbook_url: 'https://wiki.example/operations#seatkeepercertificateexpiring'
       - {eval_time: 3h, alertname: SeatkeeperCertificateExpiring, exp_alerts: []}
 
@@ -93,8 +93,8 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: main, instance: n1, node: n1, certificate: http.tls, severity: ticket}
             exp_annotations:
-              summary: 'The certificate that buyers see expires in 13d 0h 0m 0s on node n1 of main.'
-              action: 'Have the file renewed that `http.tls` names. The node reads it by itself.'
+              summary: 'The public HTTPS certificate expires in 13d 0h 0m 0s on node n1 of main.'
+              action: 'Renew the certificate file set in `http.tls`. The node reloads it automatically.'
               runbook_url: 'https://wiki.example/operations#seatkeepercertificateexpiring'
       - {eval_time: 3h, alertname: SeatkeeperCertificateExpiring, exp_alerts: []}
 
@@ -143,8 +143,8 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: main, severity: ticket}
             exp_annotations:
-              summary: 'No backup of main has followed the sale for ten minutes.'
-              action: 'Ask `seatkeeper admin backup --config FILE` on a node why; mount the disk or make room on it.'
+              summary: 'Continuous backup of main has stalled for ten minutes.'
+              action: 'Run `seatkeeper admin backup --config FILE` on a node to see the cause. Mount the backup disk or free up space on it.'
               runbook_url: 'https://wiki.example/operations#seatkeeperbackupbehind'
       - {eval_time: 45m, alertname: SeatkeeperBackupBehind, exp_alerts: []}
 
@@ -164,8 +164,8 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: main, severity: ticket}
             exp_annotations:
-              summary: 'No backup of main was finished within 26 hours.'
-              action: 'Run `seatkeeper admin backup --config FILE --to DIR`, and see why its timer did not.'
+              summary: 'No backup of main has completed in 26 hours.'
+              action: 'Run `seatkeeper admin backup --config FILE --to DIR`, and check the backup timer.'
               runbook_url: 'https://wiki.example/operations#seatkeeperbackuptooold'
       - {eval_time: 40h, alertname: SeatkeeperBackupTooOld, exp_alerts: []}
 
@@ -222,7 +222,7 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: main, instance: n1, node: n1, severity: ticket}
             exp_annotations:
-              summary: 'Node n1 of main cannot answer lists and searches. It still sells.'
+              summary: 'Node n1 of main cannot serve lists and searches. Sales are unaffected.'
               action: 'Search its log for "read model".'
               runbook_url: 'https://wiki.example/operations#seatkeeperreadmodel'
       - {eval_time: 25m, alertname: SeatkeeperReadModel, exp_alerts: []}
@@ -240,7 +240,7 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: main, instance: n1, node: n1, severity: ticket}
             exp_annotations:
-              summary: 'Node n1 of main cannot repair 2 of its archive files. It still sells.'
-              action: 'Copy the files that its log names from a backup.'
+              summary: 'Node n1 of main cannot repair 2 of its archive files. Sales are unaffected.'
+              action: 'Restore the files named in its log from a backup.'
               runbook_url: 'https://wiki.example/operations#seatkeeperarchivedamaged'
       - {eval_time: 25m, alertname: SeatkeeperArchiveDamaged, exp_alerts: []}

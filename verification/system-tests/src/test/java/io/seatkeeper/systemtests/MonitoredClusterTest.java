@@ -76,8 +76,8 @@ class MonitoredClusterTest {
   private static final Map<String, String> EMPTY =
       Map.of(
           "Alerts", "nothing fires",
-          "How the last process ended", "no process came before theirs",
-          "First certificate to expire", "they speak plain text");
+          "Last exit reason", "no process came before theirs",
+          "Next certificate expiry", "they speak plain text");
 
   private static final Pattern METER =
       Pattern.compile("\\b(?:(?:seatkeeper|process|system|jvm|cluster:)\\w*(?::\\w+)*|up)\\b");

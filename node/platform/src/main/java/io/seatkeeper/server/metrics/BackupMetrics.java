@@ -10,7 +10,7 @@ public final class BackupMetrics {
   public static void watch(ContinuousBackup backup, MetricRegistry metricRegistry) {
     metricRegistry.gauge(
         "backup.copied.timestamp.seconds",
-        "Up to when everything that was sold is copied to this node's backup folder; 0 for nothing",
+        "Time up to which this node's continuous backup is complete; 0 if it is empty",
         () -> backup.copiedWallMillis() / 1000.0);
     metricRegistry.gauge(
         "backup.failing",

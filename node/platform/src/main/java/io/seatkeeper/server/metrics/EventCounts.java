@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.LongAdder;
 /** The counts for one event, or for several combined. */
 final class EventCounts {
   private static final String EACH_NODE =
-      "; each node counts all of them: take the maximum over nodes, not the sum";
+      "; cluster-wide on every node, so aggregate with max";
 
   private final LongAdder holds = new LongAdder();
   private final LongAdder bookings = new LongAdder();
@@ -43,18 +43,18 @@ final class EventCounts {
 
   /** Shows them as those of an event. */
   void show(String event, MetricFamilies families) {
-    counter("holds", "Places held", event, holds, families);
-    counter("bookings", "Places booked", event, bookings, families);
-    counter("expiries", "Places whose hold has expired", event, expiries, families);
+    counter("holds", "Seats held", event, holds, families);
+    counter("bookings", "Seats booked", event, bookings, families);
+    counter("expiries", "Seats whose hold expired", event, expiries, families);
     counter(
         "refusals",
-        "Requests to hold or book that this node refused or did not answer",
+        "Hold and booking requests that were rejected or got no reply on this node",
         event,
         refusals,
         families);
     counter(
         "asked_to_wait",
-        "Requests that this node told to come back later, because more came than it lets in",
+        "Requests throttled by this node's admission control",
         event,
         waits,
         families);
@@ -62,16 +62,16 @@ final class EventCounts {
 
   /** Shows them as those of all events. */
   void showTotals(MetricFamilies families) {
-    total("places_held", "Places held, all events" + EACH_NODE, holds, families);
-    total("places_booked", "Places booked, all events" + EACH_NODE, bookings, families);
+    total("places_held", "Seats held, all events" + EACH_NODE, holds, families);
+    total("places_booked", "Seats booked, all events" + EACH_NODE, bookings, families);
     total(
         "places_expired",
-        "Places whose hold ended before they were booked, all events" + EACH_NODE,
+        "Seats whose hold expired, all events" + EACH_NODE,
         expiries,
         families);
     total(
         "asked_to_wait",
-        "Requests that this node told to come back later, because more came than it lets in",
+        "Requests throttled by this node's admission control",
         waits,
         families);
   }

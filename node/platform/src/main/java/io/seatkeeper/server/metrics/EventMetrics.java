@@ -199,7 +199,7 @@ final class EventMetrics implements ChangeListener {
     onSale(event, "held", places.onSale.held(), families);
     families.gauge(
         "event_paused",
-        "Places that everybody could have if the sale were not paused",
+        "Publicly available seats of a paused sale; 0 unless paused",
         places.paused,
         "event",
         event);
@@ -209,7 +209,7 @@ final class EventMetrics implements ChangeListener {
   private static void objects(String event, String status, long places, MetricFamilies families) {
     families.gauge(
         "event_objects",
-        "Places of an event by status; an area counts its people",
+        "Seats of an event by status, including each place in an area",
         places,
         "event",
         event,
@@ -220,8 +220,7 @@ final class EventMetrics implements ChangeListener {
   private static void onSale(String event, String status, long places, MetricFamilies families) {
     families.gauge(
         "event_on_sale",
-        "Places still to be sold to everybody: free and of no channel, or held; 0 while the event"
-            + " is not on sale",
+        "Unsold seats: available outside channels, or held; 0 while the event is not on sale",
         places,
         "event",
         event,

@@ -68,7 +68,7 @@ public final class MetricRegistry implements AutoCloseable {
     this.enabled = enabled;
     counter(
         "sold.twice",
-        "Seats that were sold while another order had them; anything but 0 is an alarm",
+        "Seats sold while another order owned them; must be 0",
         detector::soldTwice);
     new JvmMemoryMetrics().bindTo(registry);
     new JvmThreadMetrics().bindTo(registry);
@@ -137,7 +137,7 @@ public final class MetricRegistry implements AutoCloseable {
 
   /** Shows how often something was refused for overload, for a reason named in one word. */
   public void refusals(String reason, Supplier<Number> count) {
-    counter("refused", "Requests refused for overload, by what was full", count, "reason", reason);
+    counter("refused", "Requests rejected due to overload, by reason", count, "reason", reason);
   }
 
   /** Shows a figure of some other part, which a tag tells from others of its name. */

@@ -53,7 +53,7 @@ final class NodeMetrics implements MultiCollector {
     String version = NodeMetrics.class.getPackage().getImplementationVersion();
     families.info(
         "build",
-        "The running build, and the newest behaviour it knows",
+        "The running build and the latest feature version that it supports",
         "version",
         Objects.requireNonNullElse(version, "unpackaged"),
         "behaviour",
@@ -85,17 +85,17 @@ final class NodeMetrics implements MultiCollector {
 
   private static void showStatus(ShardStatus status, MetricFamilies families) {
     String shard = status.group();
-    families.gauge("log_index", "The log index applied last", status.index(), SHARD, shard);
+    families.gauge("log_index", "Last applied log index", status.index(), SHARD, shard);
     families.gauge(
-        "leader", "1 when this node orders the shard's log", one(status.leader()), SHARD, shard);
+        "leader", "1 when this node is the shard's leader", one(status.leader()), SHARD, shard);
     families.gauge(
-        "ready", "1 when the shard takes requests here", one(status.ready()), SHARD, shard);
+        "ready", "1 when this replica accepts requests", one(status.ready()), SHARD, shard);
     families.gauge(
-        "queue_commands", "Commands that wait here", status.queuedCommands(), SHARD, shard);
-    families.gauge("queue_bytes", "Their encoded bytes", status.queuedBytes(), SHARD, shard);
+        "queue_commands", "Commands queued on this node", status.queuedCommands(), SHARD, shard);
+    families.gauge("queue_bytes", "Encoded size of queued commands", status.queuedBytes(), SHARD, shard);
     families.gauge(
         "entries_in_flight",
-        "Log entries handed to the log and not applied yet",
+        "Log entries submitted but not yet applied",
         status.entriesInFlight(),
         SHARD,
         shard);
@@ -107,13 +107,13 @@ final class NodeMetrics implements MultiCollector {
         shard);
     families.counter(
         "commands_overload",
-        "Commands refused because too many were waiting",
+        "Commands rejected because the queue was full",
         status.commandsRefused(),
         SHARD,
         shard);
     families.counter(
         "wall_clock_jumps",
-        "Jumps of the machine's wall clock that this shard's leader noted",
+        "Wall clock jumps detected by the shard's leader",
         status.wallClockJumps(),
         SHARD,
         shard);
@@ -156,31 +156,31 @@ final class NodeMetrics implements MultiCollector {
     }
     families.gauge(
         "requests_remembered",
-        "Outcomes remembered to answer retries",
+        "Entries in the idempotency cache",
         state.remembered(),
         SHARD,
         shard.name());
     families.gauge(
         "requests_firm",
-        "Those of them that are never forgotten early; at the capacity, changes are refused",
+        "Idempotency cache entries that cannot be evicted early; writes are rejected at capacity",
         state.firm(),
         SHARD,
         shard.name());
     families.gauge(
         "requests_capacity",
-        "Outcomes that can be remembered",
+        "Capacity of the idempotency cache",
         state.capacity(),
         SHARD,
         shard.name());
     families.gauge(
         "orders",
-        "Orders in memory, ended ones included; at a million none is opened",
+        "Orders in memory, including ended ones; new orders are rejected at one million",
         state.orders(),
         SHARD,
         shard.name());
     families.gauge(
         "events_fenced",
-        "Events that stopped selling because an invariant broke; anything but 0 is an alarm",
+        "Events whose sales stopped after an invariant violation; must be 0",
         state.fenced(),
         SHARD,
         shard.name());
@@ -214,13 +214,13 @@ final class NodeMetrics implements MultiCollector {
     String shard = shardReplicationStatus.shard();
     families.gauge(
         "leader_known",
-        "1 when this node knows who leads the shard",
+        "1 when this node knows the shard's leader",
         one(shardReplicationStatus.leaderKnown()),
         SHARD,
         shard);
     families.counter(
         "leader_changes",
-        "How often somebody came to lead, as this node heard",
+        "Leader changes observed by this node",
         shardReplicationStatus.leaderChanges(),
         SHARD,
         shard);
@@ -237,20 +237,20 @@ final class NodeMetrics implements MultiCollector {
     if (leadership != null) {
       families.gauge(
           "voters",
-          "Replicas with a vote, as the leader has them",
+          "Voting replicas, as reported by the leader",
           leadership.voters(),
           SHARD,
           shard);
       families.gauge(
           "voters_reachable",
-          "Voters that answered the leader within two seconds, itself counted",
+          "Voters that responded to the leader within two seconds, including the leader",
           leadership.votersReachable(),
           SHARD,
           shard);
       for (Lag lag : leadership.lags()) {
         families.gauge(
             "replica_lag_entries",
-            "Log entries that another replica is behind its leader",
+            "Replication lag of a follower, in log entries",
             lag.entries(),
             SHARD,
             shard,
@@ -263,14 +263,14 @@ final class NodeMetrics implements MultiCollector {
   private static void showVotes(QuorumStatus quorumStatus, MetricFamilies families) {
     families.gauge(
         "vote_awaited",
-        "1 while this node follows without the vote that it should have",
+        "1 while this node awaits promotion to voter",
         one(quorumStatus.voteAwaited() != null),
         SHARD,
         quorumStatus.shard());
     if (quorumStatus.led()) {
       families.gauge(
           "losses_left",
-          "How many more voters can be lost before nobody can sell, as this node hears them",
+          "Further voter failures that the shard can tolerate, as observed by this node",
           quorumStatus.lossesLeft(),
           SHARD,
           quorumStatus.shard());
@@ -284,7 +284,7 @@ final class NodeMetrics implements MultiCollector {
         tolerance.current().level());
     families.gauge(
         "fault_tolerance_attainable",
-        "The same with the best choice of voters among the reachable nodes",
+        "Fault tolerance with the best choice of voters among the reachable nodes",
         tolerance.attainable().level());
   }
 
@@ -315,7 +315,7 @@ final class NodeMetrics implements MultiCollector {
             (name, millis) ->
                 families.gauge(
                     "clock_offset_millis",
-                    "How far another node's wall clock is ahead of this one's, as far as is sure",
+                    "Offset of a peer's wall clock beyond measurement error; positive if ahead",
                     millis,
                     "node",
                     name));
@@ -328,7 +328,7 @@ final class NodeMetrics implements MultiCollector {
   private void showFiles(MetricFamilies families) {
     families.gauge(
         "data_free_bytes",
-        "Room left for this process on the file system of the data directory",
+        "Space available to this process on the file system of the data directory",
         data.toFile().getUsableSpace());
     families.gauge(
         "data_size_bytes",
@@ -336,14 +336,14 @@ final class NodeMetrics implements MultiCollector {
         data.toFile().getTotalSpace());
     families.gauge(
         "backup_timestamp_seconds",
-        "When a backup was finished last that this node was told of; 0 for never",
+        "Time of the last completed backup reported to this node; 0 if none",
         node.backupWallMillis() / 1000.0);
     node.firstCertificateExpiry()
         .ifPresent(
             expiry ->
                 families.gauge(
                     "certificate_expiry_timestamp_seconds",
-                    "When the first certificate in use between nodes expires, authorities included",
+                    "Earliest expiry of the peer certificates in use, including CA certificates",
                     expiry.toEpochMilli() / 1000.0));
   }
 

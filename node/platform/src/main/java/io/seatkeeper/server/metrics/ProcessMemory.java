@@ -19,7 +19,7 @@ final class ProcessMemory {
   static void bindTo(MeterRegistry registry) {
     if (Files.isReadable(STATUS)) {
       Gauge.builder("process.resident.memory", ProcessMemory::residentBytes)
-          .description("Memory of the machine that this process has")
+          .description("Resident memory of this process")
           .baseUnit("bytes")
           .register(registry);
     }

@@ -42,9 +42,9 @@ final class ShardMetrics implements ShardObserver {
             .serviceLevelObjectives(COMMANDS)
             .register(registry);
     this.commit =
-        timer("commit.latency", "From handing an entry to the log until it is applied", COMMIT);
-    this.apply = timer("apply.latency", "Applying a log entry", APPLY);
-    this.snapshot = timer("snapshot", "Writing a snapshot aside");
+        timer("commit.latency", "Time from submitting a log entry until it is applied", COMMIT);
+    this.apply = timer("apply.latency", "Time to apply a log entry", APPLY);
+    this.snapshot = timer("snapshot", "Time to write a snapshot in the background");
   }
 
   private static Duration[] micros(long... bounds) {
@@ -76,7 +76,7 @@ final class ShardMetrics implements ShardObserver {
 
   private Counter counter(Class<?> kind, String outcome) {
     return Counter.builder(MetricRegistry.PREFIX + "commands")
-        .description("Commands that this node was asked for, by kind and outcome")
+        .description("Commands received by this node, by type and outcome")
         .tag(SHARD, shard)
         .tag("command", kind.getSimpleName())
         .tag("outcome", outcome)

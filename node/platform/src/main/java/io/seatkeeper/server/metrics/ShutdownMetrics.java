@@ -10,10 +10,10 @@ public final class ShutdownMetrics {
   /** Shows how a node fares. */
   public static void watch(Node node, MetricRegistry metricRegistry) {
     metricRegistry.gauge(
-        "live", "0 while the node ends itself", () -> node.stop().isEmpty() ? 1 : 0);
+        "live", "0 while the node exits after a fatal error", () -> node.stop().isEmpty() ? 1 : 0);
     metricRegistry.gauge(
         "state.hash.mismatch",
-        "1 while the node ends itself because its state differs from the log's checkpoint",
+        "1 while the node exits because its state hash does not match the log's checkpoint",
         () ->
             node.stop().filter(stop -> stop.reason() == StopReason.HASH_MISMATCH).isPresent()
                 ? 1
@@ -23,7 +23,7 @@ public final class ShutdownMetrics {
             stop ->
                 metricRegistry.gauge(
                     "last.stop",
-                    "1 for the reason for which the process before this one ended",
+                    "Exit reason of the previous process; always 1",
                     "reason",
                     stop.reason().word(),
                     () -> 1));

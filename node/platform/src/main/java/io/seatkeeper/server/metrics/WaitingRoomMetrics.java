@@ -103,21 +103,20 @@ final class WaitingRoomMetrics {
     String event = room.event();
     WaitingRoomStatistics figures = room.figures();
     families.gauge(
-        "room_people", "People who joined a waiting room's line", figures.people(), EVENT, event);
+        "room_people", "Visitors who joined the queue", figures.people(), EVENT, event);
     families.gauge(
-        "room_called", "Places in line that were called", figures.called(), EVENT, event);
+        "room_called", "Queue positions called", figures.called(), EVENT, event);
     letIn(event, "line", figures.came(), families);
     letIn(event, "guest", figures.guests(), families);
     families.gauge(
         "room_choosing",
-        "People inside who have time left and have not ordered yet",
+        "Admitted visitors who have time left and have not ordered yet",
         (long) figures.choosing(),
         EVENT,
         event);
     families.gauge(
         "room_door_still_seconds",
-        "For how long the door has not moved although people wait, places are free and nobody"
-            + " paused it",
+        "Time without admissions while visitors wait, seats are available and nothing is paused",
         room.stillSeconds(),
         EVENT,
         event);
@@ -126,7 +125,7 @@ final class WaitingRoomMetrics {
   private static void letIn(String event, String way, long people, MetricFamilies families) {
     families.gauge(
         "room_let_in",
-        "People who were let in from a waiting room, or past it as guests",
+        "Visitors admitted from the queue or as guests",
         people,
         EVENT,
         event,

@@ -325,7 +325,7 @@ public final class AdminCommand implements Runnable {
             System.out.println(
                 shard
                     + (region.isEmpty()
-                        ? " may be led in any region."
+                        ? " has no preferred leader region."
                         : " prefers a leader in " + region + "."));
             return ExitCode.WELL;
           });
@@ -357,7 +357,7 @@ public final class AdminCommand implements Runnable {
           setup -> {
             String name = Objects.requireNonNullElse(node, setup.name());
             setup.drain(name, !end);
-            System.out.println(name + (end ? " takes work again." : " can be stopped."));
+            System.out.println(name + (end ? " is no longer drained." : " can be stopped."));
             return ExitCode.WELL;
           });
     }

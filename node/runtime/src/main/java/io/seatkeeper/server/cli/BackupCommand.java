@@ -84,7 +84,7 @@ final class BackupCommand extends AdminCommand.Order {
     System.out.println(
         status.folder()
             + (until == null
-                ? " has nothing yet."
+                ? " contains no backup yet."
                 : " has everything up to "
                     + TimestampArgument.show(Instant.parse(until), ZoneId.systemDefault())
                     + "."));
@@ -106,7 +106,7 @@ final class BackupCommand extends AdminCommand.Order {
       return ExitCode.WELL;
     } catch (IOException e) {
       throw new CommandException(
-          ExitCode.NOT_VERIFIED, "The backup was not finished: " + e.getMessage(), e);
+          ExitCode.NOT_VERIFIED, "The backup did not complete: " + e.getMessage(), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new CommandException(ExitCode.NOT_VERIFIED, "The backup was interrupted.", e);

@@ -78,7 +78,7 @@ final class ClusterAutoJoinCommand extends AdminCommand.Order {
 
   private int enter(ClusterSetup setup) {
     if (setup.isNodes()) {
-      System.out.println("The directory is a node's already.");
+      System.out.println("The data directory is already initialised.");
     } else if (requireEmptySeeds) {
       enterWhenConfirmed(setup);
     } else {

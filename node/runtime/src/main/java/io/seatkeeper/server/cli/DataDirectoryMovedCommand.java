@@ -29,8 +29,8 @@ final class DataDirectoryMovedCommand extends AdminCommand.Order {
         setup -> {
           try {
             NodeIdentity identity = setup.moved(putBack);
-            System.out.println("Node " + identity.node() + " goes on here.");
-            System.out.println("Start it when this was said on every node of the cluster.");
+            System.out.println("Node " + identity.node() + " will resume from this directory.");
+            System.out.println("Run this command on every node before you start any.");
             return ExitCode.WELL;
           } catch (IOException e) {
             throw new CommandException(

@@ -36,7 +36,7 @@ final class DroppedLogEntriesCommand implements Callable<Integer> {
         DroppedEntriesReport.read(file).forEach(line -> System.out.println("  " + line));
       }
       if (files.isEmpty()) {
-        System.out.println("This node has dropped nothing.");
+        System.out.println("This node has dropped no log entries.");
       }
       return ExitCode.WELL;
     } catch (IOException e) {

@@ -41,7 +41,7 @@ final class FatalExit implements FatalHandler {
       System.err.println("seatkeeper: " + stop.line());
       System.err.flush();
     }
-    services.stopping("ends itself (" + stop.reason().word() + "): " + stop.line());
+    services.stopping("fatal error (" + stop.reason().word() + "): " + stop.line());
   }
 
   private void halt(Stop stop) {

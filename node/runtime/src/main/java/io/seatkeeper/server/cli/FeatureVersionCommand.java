@@ -64,7 +64,7 @@ final class FeatureVersionCommand extends AdminCommand.Order {
         progress.accept(shard + " is at behaviour version " + before + " already.");
       } else {
         setup.switchBehaviour(shard, version);
-        progress.accept(shard + " is at behaviour version " + version + " now, for good.");
+        progress.accept(shard + " is at behaviour version " + version + " now. This is permanent.");
       }
     }
   }

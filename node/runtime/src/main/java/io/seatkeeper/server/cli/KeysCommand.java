@@ -86,7 +86,7 @@ final class KeysCommand implements Callable<Integer> {
       add(node, added);
     } else if (revoked != null) {
       node.ask("DELETE", "/v1/keys/" + URLEncoder.encode(revoked, StandardCharsets.UTF_8), null);
-      System.out.println("The key " + revoked + " opens nothing any more.");
+      System.out.println("Key " + revoked + " revoked.");
     } else {
       list(node);
     }

@@ -82,7 +82,7 @@ final class RecoverCommand extends AdminCommand.Order {
   }
 
   private static void show(QuorumLossRecovery recovery) {
-    System.out.println("What is left of cluster " + recovery.lost().cluster() + ":");
+    System.out.println("Surviving data of cluster " + recovery.lost().cluster() + ":");
     System.out.println("LOG      ENTRY        TERM    LAST CHANGE           TAKEN  DIRECTORY");
     long newest = 0;
     for (Map.Entry<String, List<QuorumLossRecovery.Copy>> log : recovery.copies().entrySet()) {
@@ -98,16 +98,16 @@ final class RecoverCommand extends AdminCommand.Order {
             copy.taken() ? "yes" : "",
             copy.directory());
         if (copy.taken() && extent.lost() > 0) {
-          System.out.println("  " + extent.lost() + " entries that this disk once had are gone.");
+          System.out.println("  " + extent.lost() + " log entries were lost from this disk.");
         }
         newest = Math.max(newest, extent.wallMillis());
       }
     }
     System.out.println(
-        "Sales that are only on the lost disks are not in it, and nobody can list them. The newest"
-            + " change that is left is of "
+        "Sales stored only on the lost disks cannot be recovered or listed. The latest surviving"
+            + " change was at "
             + time(newest)
-            + ": compare the payments since a few minutes before that with the orders.");
+            + ": reconcile payments with orders, starting a few minutes earlier.");
   }
 
   private static String time(long wallMillis) {

@@ -27,7 +27,7 @@ final class RemoveNodeCommand extends AdminCommand.Order {
     return carryOut(
         setup -> {
           setup.remove(node, "");
-          System.out.println(node + " is no member any more. Its data directory can be deleted.");
+          System.out.println(node + " was removed. Its data directory can be deleted.");
           return ExitCode.WELL;
         });
   }

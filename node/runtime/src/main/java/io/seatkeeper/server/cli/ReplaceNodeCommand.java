@@ -34,7 +34,7 @@ final class ReplaceNodeCommand extends AdminCommand.Order {
         setup -> {
           setup.remove(node, heir);
           System.out.println(
-              heir + " has taken the place of " + node + ", whose data directory can be deleted.");
+              heir + " has replaced " + node + ", whose data directory can be deleted.");
           return ExitCode.WELL;
         });
   }

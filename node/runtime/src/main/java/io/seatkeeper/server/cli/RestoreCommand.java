@@ -53,10 +53,10 @@ final class RestoreCommand extends AdminCommand.Order {
         FAILURE,
         (source, condition) -> {
           if (source instanceof RestorePoint point) {
-            System.out.println("Going back to " + BackupInput.show(point.wallMillis()) + ".");
+            System.out.println("Restoring to " + BackupInput.show(point.wallMillis()) + ".");
             if (wanted != null && wanted.toEpochMilli() != point.wallMillis()) {
               System.out.println(
-                  "At the moment that you named, events were moving between shards.");
+                  "At the requested time, events were moving between shards.");
             }
           }
           BackupInput.showReach(condition, System.out);
@@ -68,12 +68,12 @@ final class RestoreCommand extends AdminCommand.Order {
   private void tell(ClusterRestore.Report report) {
     report.notices().forEach(System.out::println);
     System.out.println(
-        "Nothing is known after "
+        "The backup has no data after "
             + BackupInput.show(report.restore().backupEndMillis())
             + ": later sales, refunds and key revocations are lost. Check the payment provider"
             + " with 'admin later-sales --stripe', and revoke such keys again.");
     System.out.println(
-        "All sessions have ended, and so have the later scanner codes that the backup knows.");
+        "All sessions are revoked, as are the later scanner codes recorded in the backup.");
     System.out.println("Founded cluster " + report.cluster() + " from the backup.");
     System.out.println("Start its first node: seatkeeper serve --config FILE");
     if (report.laterSales() > 0) {

@@ -98,7 +98,7 @@ public final class ServeCommand implements Callable<Integer> {
         Configuration.read(config).overriddenBy(data, host, port, keysFile);
     if (check) {
       ConfigurationCheck.check(configuration);
-      System.out.println("The configuration is right.");
+      System.out.println("The configuration is valid.");
       return ExitCode.WELL;
     }
     if (pages != null
@@ -226,7 +226,7 @@ public final class ServeCommand implements Callable<Integer> {
                 .name("orderly end")
                 .unstarted(
                     () -> {
-                      services.stopping("stops in order");
+                      services.stopping("shutting down");
                       Runtime.getRuntime().halt(close(closing, fatalExit));
                     }));
   }

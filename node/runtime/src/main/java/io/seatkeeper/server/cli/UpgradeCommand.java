@@ -278,7 +278,7 @@ final class UpgradeCommand implements Callable<Integer> {
                 + " Then run: seatkeeper admin behaviour --switch",
             e);
       }
-      System.out.println("The behaviour versions cannot be seen now: " + e.getMessage());
+      System.out.println("The behaviour versions cannot be read: " + e.getMessage());
     }
   }
 
@@ -289,8 +289,8 @@ final class UpgradeCommand implements Callable<Integer> {
       if (behaviour < known) {
         System.out.println(
             log.group()
-                + (" is still at behaviour version " + behaviour + "; every node knows " + known)
-                + ". When you will not go back: seatkeeper admin behaviour --switch");
+                + (" is still at behaviour version " + behaviour + "; all nodes support " + known)
+                + ". Once you no longer need a rollback: seatkeeper admin behaviour --switch");
       }
     }
   }

@@ -134,7 +134,7 @@ public final class RollingUpgrade {
     long awayMillis = replace(node, options.build());
     progress.accept(
         String.format(
-            Locale.ROOT, "%s: ready again after %.1f s, watching it", node, awayMillis / 1000.0));
+            Locale.ROOT, "%s: ready again after %.1f s, monitoring", node, awayMillis / 1000.0));
     wrong = awaitWell();
     if (!wrong.isEmpty()) {
       throw new NodeFailedException(
@@ -170,7 +170,7 @@ public final class RollingUpgrade {
   }
 
   private void handOver(String node) throws NodeFailedException, InterruptedException {
-    progress.accept(node + ": hands its leaderships over");
+    progress.accept(node + ": transferring leadership");
     try {
       target.drain(node, true);
     } catch (IOException e) {
@@ -201,7 +201,7 @@ public final class RollingUpgrade {
     double startSeconds = target.figures(node).map(RequestCounts::startSeconds).orElse(0.0);
     long fromMillis = target.clockMillis();
     touched.add(node);
-    progress.accept(node + ": stops, and starts with " + target.words(build));
+    progress.accept(node + ": restarting with " + target.words(build));
     try {
       target.install(node, build);
     } catch (IOException e) {
@@ -304,7 +304,7 @@ public final class RollingUpgrade {
     }
     String wrong = awaitWell();
     if (!wrong.isEmpty()) {
-      progress.accept("The cluster is not well: " + wrong);
+      progress.accept("The cluster is unhealthy: " + wrong);
     }
     return whole && wrong.isEmpty();
   }
@@ -315,18 +315,18 @@ public final class RollingUpgrade {
       if (!wrong.isEmpty()) {
         progress.accept(
             node
-                + (": keeps " + target.words(options.build()))
-                + (" and sells on, for the cluster cannot spare it: " + wrong));
+                + (": stays on " + target.words(options.build()))
+                + (" because it cannot be stopped safely: " + wrong));
         return false;
       }
     }
-    progress.accept(node + ": goes back to " + target.words(build));
+    progress.accept(node + ": rolling back to " + target.words(build));
     try {
       if (target.isReady(node)) {
         handOver(node);
       }
     } catch (NodeFailedException e) {
-      progress.accept(e.getMessage() + " It is stopped all the same.");
+      progress.accept(e.getMessage() + " Stopping it anyway.");
     }
     try {
       long awayMillis = replace(node, build);
@@ -334,7 +334,7 @@ public final class RollingUpgrade {
           String.format(Locale.ROOT, "%s: ready again after %.1f s", node, awayMillis / 1000.0));
       return true;
     } catch (NodeFailedException e) {
-      progress.accept(e.getMessage() + " Look at its log; the others sell on meanwhile.");
+      progress.accept(e.getMessage() + " Check its log; the other nodes continue to serve.");
       return false;
     }
   }

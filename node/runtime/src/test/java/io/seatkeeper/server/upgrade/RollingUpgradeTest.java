@@ -82,7 +82,7 @@ class RollingUpgradeTest {
     UpgradeReport report = upgrade();
 
     assertThat(report.result()).as("%s", said).isEqualTo(Result.STUCK);
-    assertThat(said).anyMatch(line -> line.contains("Look at its log"));
+    assertThat(said).anyMatch(line -> line.contains("Check its log"));
   }
 
   @Test
@@ -128,7 +128,7 @@ class RollingUpgradeTest {
     assertThat(report.result()).as("%s", said).isEqualTo(Result.STUCK);
     assertThat(stage.done).containsExactly("drain n2", "n2 new", "drain n3", "n3 new", "n3 old");
     assertThat(said)
-        .contains("n2: keeps new and sells on, for the cluster cannot spare it: n3 is not ready");
+        .contains("n2: stays on new because it cannot be stopped safely: n3 is not ready");
   }
 
   @Test
