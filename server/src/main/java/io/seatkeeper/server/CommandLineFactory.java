@@ -69,7 +69,6 @@ public final class CommandLineFactory {
     return String.valueOf(exception.getMessage()).lines().findFirst().orElse("invalid arguments");
   }
 
-  /** What stands before a command. */
   @Command(
       name = "seatkeeper",
       description = "Sells seats to everyone at once, and none of them twice.",

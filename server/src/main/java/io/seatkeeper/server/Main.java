@@ -7,7 +7,7 @@ import org.slf4j.bridge.SLF4JBridgeHandler;
 
 /** The {@code seatkeeper} program. */
 public final class Main {
-  /** The transport between nodes tells of its own start, by another way than everybody else. */
+  /** Ratis' transport logs its startup through java.util.logging. */
   private static final Logger TRANSPORT = Logger.getLogger("org.apache.ratis.thirdparty");
 
   private Main() {}

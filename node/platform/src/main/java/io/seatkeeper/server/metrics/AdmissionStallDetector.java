@@ -24,16 +24,16 @@ final class AdmissionStallDetector {
   }
 
   /**
-   * Where a door is.
+   * The admission progress of a waiting room.
    *
-   * @param due whether it should move
-   * @param drawn whether the places in line are known
-   * @param drawMillis how long the draw may take when the sale is opened early
+   * @param due whether admission should be advancing
+   * @param drawn whether the queue positions have been drawn
+   * @param drawMillis the time allowed for the draw if the sale opens early
    */
   record Door(boolean due, long called, long admitted, boolean drawn, long drawMillis) {
     /**
-     * The door of an event. It should move while the event is on sale, people wait to be called,
-     * nobody has paused it, and more places are free than people look for some.
+     * Admission is due while the event is on sale and not paused, visitors are waiting, and
+     * available seats outnumber the admitted visitors who are still browsing.
      */
     static Door of(EventView event, WaitingRoomView room, WaitingRoomStatistics figures) {
       boolean open =
@@ -49,10 +49,9 @@ final class AdmissionStallDetector {
     }
   }
 
-  /** A door that has not moved since some time. */
   private record Still(Door door, long sinceNanos) {}
 
-  /** For how many seconds an event's door has stood still; 0 when it moves or need not. */
+  /** Returns 0 if admission has advanced or is not due. */
   double seconds(int event, Door door) {
     long nowNanos = nanoTime.getAsLong();
     Still still = doors.get(event);
@@ -67,7 +66,6 @@ final class AdmissionStallDetector {
     return Math.max(0, millis - (door.drawn() ? 0 : door.drawMillis())) / 1000.0;
   }
 
-  /** Forgets the doors of all other events. */
   void keep(Set<Integer> events) {
     doors.keySet().retainAll(events);
   }

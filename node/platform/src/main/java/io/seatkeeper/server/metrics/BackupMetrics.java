@@ -6,7 +6,6 @@ import io.seatkeeper.replication.backup.ContinuousBackup;
 public final class BackupMetrics {
   private BackupMetrics() {}
 
-  /** Shows how far a node's copies are. */
   public static void watch(ContinuousBackup backup, MetricRegistry metricRegistry) {
     metricRegistry.gauge(
         "backup.copied.timestamp.seconds",

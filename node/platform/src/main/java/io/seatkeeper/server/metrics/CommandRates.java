@@ -13,10 +13,9 @@ import org.jspecify.annotations.Nullable;
  * for concurrent use; counting allocates once a second.
  */
 public final class CommandRates {
-  /** How many whole seconds are remembered. */
   public static final int SECONDS = 600;
 
-  /** A power of two; the slots that are not read are those of the second that goes on. */
+  /** A power of two; the spare slots keep the current second apart from those being read. */
   private static final int SLOTS = 1024;
 
   private static final int COMMITTED = 0;
@@ -24,7 +23,7 @@ public final class CommandRates {
   private static final int REFUSED = 2;
   private static final int LATENCIES = 3;
 
-  /** Four for each doubling from 2^6 = 64 microseconds to 2^26, a minute: a fifth wrong at most. */
+  /** Four buckets per doubling from 2^6 to 2^26 microseconds: an error of at most a fifth. */
   private static final int STEPS_A_DOUBLING = 4;
 
   private static final int LEAST_DOUBLING = 6;
@@ -44,13 +43,12 @@ public final class CommandRates {
   }
 
   /**
-   * The counts of whole seconds, the oldest first; the last one is the second before this one.
+   * Values per completed second, oldest first.
    *
-   * @param committed commands that are durable
-   * @param holds those of them that hold something
-   * @param refused commands that were refused or not answered
-   * @param medianMicros from a command's submission to its durable reply, the median; 0 for none
-   * @param slowMicros what one of a hundred took longer than
+   * @param holds the committed commands that are holds
+   * @param refused commands that were rejected or got no reply
+   * @param medianMicros median latency from submission to the durable reply; 0 if there was none
+   * @param slowMicros the 99th percentile of that latency
    */
   public record Series(
       List<Integer> committed,
@@ -64,12 +62,6 @@ public final class CommandRates {
     this.originNanos = nanoTime.getAsLong();
   }
 
-  /**
-   * A command is durable.
-   *
-   * @param hold whether it holds something
-   * @param nanos how long that took
-   */
   void committed(boolean hold, long nanos) {
     AtomicIntegerArray counts = now();
     counts.incrementAndGet(COMMITTED);
@@ -79,7 +71,7 @@ public final class CommandRates {
     }
   }
 
-  /** A command was refused, or got no answer. */
+  /** Counts a command that was rejected or got no reply. */
   void refused() {
     now().incrementAndGet(REFUSED);
   }
@@ -123,7 +115,6 @@ public final class CommandRates {
     return 0;
   }
 
-  /** Which bucket a time falls into: the first whose bound it does not exceed. */
   private static int bucket(long micros) {
     long bounded = Math.max(micros, 1);
     int doubling = 63 - Long.numberOfLeadingZeros(bounded);
@@ -134,7 +125,6 @@ public final class CommandRates {
     return Math.min(BUCKETS - 1, (doubling - LEAST_DOUBLING) * STEPS_A_DOUBLING + step + 1);
   }
 
-  /** The longest time in a bucket. */
   private static int mostMicros(int bucket) {
     int doubling = LEAST_DOUBLING + bucket / STEPS_A_DOUBLING;
     return (1 << doubling) + (bucket % STEPS_A_DOUBLING) * (1 << (doubling - 2));

@@ -29,7 +29,7 @@ public final class DoubleSaleDetector implements ChangeListener {
   private final AtomicLong total = new AtomicLong();
   private final AtomicLong turn = new AtomicLong();
 
-  /** Who has the seats of an event: by venue index a mark of the order, 0 where nobody is known. */
+  /** An event's seat owners: an order fingerprint by venue index, or 0 if unknown. */
   private static final class Seats {
     private int[] owners = new int[0];
     private long version;
@@ -37,8 +37,7 @@ public final class DoubleSaleDetector implements ChangeListener {
     private volatile long touched;
 
     /**
-     * Whether a change is news: another shard, where the event was before it moved, may still be
-     * heard of what happened there.
+     * Returns false for a stale change, which the event's previous shard may deliver after a move.
      */
     synchronized boolean isNews(long changeVersion) {
       boolean news = changeVersion > version;
@@ -46,7 +45,7 @@ public final class DoubleSaleDetector implements ChangeListener {
       return news;
     }
 
-    /** Whether another order is known to have it. */
+    /** Returns whether another order already owned the seat. */
     synchronized boolean sell(int object, int order) {
       if (object >= owners.length) {
         owners = Arrays.copyOf(owners, Math.max(object + 1, owners.length * 2));
@@ -83,7 +82,7 @@ public final class DoubleSaleDetector implements ChangeListener {
     }
   }
 
-  /** What lies between was not heard: whoever has a seat now may have bought it there. */
+  /** Changes were skipped, so the recorded owners may be out of date. */
   @Override
   public void onReplaced(long index) {
     events.values().forEach(Seats::forget);
@@ -117,7 +116,7 @@ public final class DoubleSaleDetector implements ChangeListener {
     }
   }
 
-  /** Never 0. Two orders in four thousand million have the same mark. */
+  /** Never 0. Two orders collide with a probability of one in four billion. */
   private static int mark(String order) {
     int hash = order.hashCode();
     return hash == 0 ? 1 : hash;
@@ -137,13 +136,12 @@ public final class DoubleSaleDetector implements ChangeListener {
     return events.computeIfAbsent(event, _ -> new Seats());
   }
 
-  /** How many seats of an event were sold to one order while another had them. */
   public long soldTwice(int event) {
     Seats seats = events.get(event);
     return seats == null ? 0 : seats.soldTwice();
   }
 
-  /** The same over all events since this node was started. */
+  /** The total for all events since this node started. */
   public long soldTwice() {
     return total.get();
   }

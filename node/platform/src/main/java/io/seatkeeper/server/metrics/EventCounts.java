@@ -41,7 +41,6 @@ final class EventCounts {
     waits.increment();
   }
 
-  /** Shows them as those of an event. */
   void show(String event, MetricFamilies families) {
     counter("holds", "Seats held", event, holds, families);
     counter("bookings", "Seats booked", event, bookings, families);
@@ -60,7 +59,6 @@ final class EventCounts {
         families);
   }
 
-  /** Shows them as those of all events. */
   void showTotals(MetricFamilies families) {
     total("places_held", "Seats held, all events" + EACH_NODE, holds, families);
     total("places_booked", "Seats booked, all events" + EACH_NODE, bookings, families);

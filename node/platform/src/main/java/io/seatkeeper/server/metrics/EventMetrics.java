@@ -27,19 +27,18 @@ import org.jspecify.annotations.Nullable;
  * never move between series, so no counter ever falls or jumps.
  */
 final class EventMetrics implements ChangeListener {
-  /** Who shares the counters of those that have none of their own. */
+  /** The label shared by events without their own series. */
   static final String OTHER = "other";
 
-  /** The number of no event. */
   static final int UNKNOWN = 0;
 
   static final int MAX_NAMED = 50;
   static final int MAX_WATCHED = 512;
 
-  /** Half of what an event did so long ago counts no more. */
+  /** The half-life of an event's activity score. */
   private static final double HALF_LIFE_NANOS = TimeUnit.MINUTES.toNanos(5);
 
-  /** Somebody must be twice as busy to take another's place, so that they do not take turns. */
+  /** An event must be this many times as busy to displace another, which prevents flapping. */
   private static final double LEAD = 2;
 
   private static final double NOTHING = 0.5;
@@ -51,7 +50,6 @@ final class EventMetrics implements ChangeListener {
   private long rankedNanos;
   private int named;
 
-  /** An event that something happened to. */
   private static final class Watched {
     private final LongAdder done = new LongAdder();
     private volatile @Nullable EventCounts own;
@@ -80,16 +78,11 @@ final class EventMetrics implements ChangeListener {
     }
   }
 
-  /** A request to hold or to book something of an event was refused. */
   void refused(int event) {
     countsOf(event).refused();
   }
 
-  /**
-   * Somebody who wanted something was told to come back later.
-   *
-   * @param event {@link #UNKNOWN} where it is not known which event it was about
-   */
+  /** Counts a throttled request; the event may be {@link #UNKNOWN}. */
   void askedToWait(int event) {
     total.askedToWait();
     if (event != UNKNOWN) {
@@ -132,10 +125,9 @@ final class EventMetrics implements ChangeListener {
   }
 
   /**
-   * How the places of an event are just now.
+   * An event's current inventory.
    *
-   * @param onSale what of them is still to be sold to everybody
-   * @param paused what of them everybody could have if the sale were not paused
+   * @param paused seats that would be publicly available if the sale were not paused
    */
   record Places(InventoryCounts byStatus, PublicSaleInventory onSale, long paused) {
     private static final Places NONE =
@@ -153,12 +145,12 @@ final class EventMetrics implements ChangeListener {
     }
   }
 
-  /** Gathers the events of all shards; every event is looked at once, under its shard's lock. */
+  /** Collects the events of all shards, reading each once under its shard's lock. */
   static final class Gathering {
     private final Map<Integer, String> keys = new HashMap<>();
     private final Map<Integer, Places> places = new HashMap<>();
 
-    /** An event; one that is moving may be seen in two shards. */
+    /** An event that is moving may be added by two shards. */
     void see(EventView event) {
       see(event.event(), event.key(), Places.of(event));
     }
@@ -169,7 +161,6 @@ final class EventMetrics implements ChangeListener {
     }
   }
 
-  /** Shows everything, after it was found out who is the busiest. */
   synchronized void show(Gathering gathered, MetricFamilies families) {
     rank(gathered);
     Places rest = Places.NONE;
@@ -255,8 +246,8 @@ final class EventMetrics implements ChangeListener {
   }
 
   /**
-   * Events that are gone, and, to make room, those that nothing happens to. One whose key is
-   * {@value #OTHER} shares the counters of that name.
+   * Evicts deleted events and, when full, idle ones. An event whose key is {@value #OTHER} joins
+   * the shared series.
    */
   private void forget(Map<Integer, String> keys) {
     boolean full = events.size() >= MAX_WATCHED;
@@ -277,7 +268,7 @@ final class EventMetrics implements ChangeListener {
     gone.forEach(events::remove);
   }
 
-  /** As long as there is room, events have their own counters before anything happens to them. */
+  /** Assigns unused series to events, even before they have any activity. */
   private void fill(Map<Integer, String> keys) {
     for (Map.Entry<Integer, String> event : keys.entrySet()) {
       if (named >= MAX_NAMED) {

@@ -28,7 +28,6 @@ public final class EventRates implements ChangeListener {
   private final LongSupplier nanoTime;
   private final long originNanos;
 
-  /** What happens to one event. */
   private static final class Rings {
     private final PerSecondCounter sold = new PerSecondCounter();
     private final PerSecondCounter attempts = new PerSecondCounter();
@@ -38,7 +37,7 @@ public final class EventRates implements ChangeListener {
     private final PerSecondCounter askedToWait = new PerSecondCounter();
     private volatile int touched;
 
-    /** The second in which its sale was opened, paused or closed last; 0 for none seen. */
+    /** The second in which the sale was last opened, paused or closed; 0 if not observed. */
     private volatile int saleChanged;
 
     void changed(ObjectChanged object, int second) {
@@ -54,15 +53,12 @@ public final class EventRates implements ChangeListener {
   }
 
   /**
-   * The counts of whole seconds, the oldest first; the last one is the second before this one.
+   * Counts per completed second, oldest first. Sold, held and expired count seats.
    *
-   * @param sold places
-   * @param attempts requests to hold or to book
-   * @param refusals those of them that were refused or not answered
-   * @param held places
-   * @param expired places whose hold ended before they were booked
-   * @param askedToWait requests that were told to come back later, in none of the others
-   * @param steadySeconds how long ago its sale was opened, paused or closed, up to ten minutes
+   * @param attempts hold and booking requests
+   * @param refusals attempts that were rejected or got no reply
+   * @param askedToWait throttled requests, which no other count includes
+   * @param steadySeconds time since the sale was opened, paused or closed, up to ten minutes
    */
   public record Series(
       List<Integer> sold,
@@ -73,7 +69,7 @@ public final class EventRates implements ChangeListener {
       List<Integer> askedToWait,
       int steadySeconds) {
 
-    /** For how long nothing was sold although people ask; 0 when it sells or nobody asks. */
+    /** The time without a sale despite demand; 0 if the sale is not stalled. */
     public int standstillSeconds() {
       return SaleStallDetector.seconds(this);
     }
@@ -84,7 +80,7 @@ public final class EventRates implements ChangeListener {
     this.originNanos = nanoTime.getAsLong();
   }
 
-  /** Somebody asked to hold or to book something of an event. */
+  /** Counts a hold or booking request. */
   public void attempted(int event, boolean refused) {
     int second = second();
     Rings rings = rings(event, second);
@@ -94,7 +90,6 @@ public final class EventRates implements ChangeListener {
     }
   }
 
-  /** Somebody who wanted something of an event was told to come back later. */
   void askedToWait(int event) {
     int second = second();
     rings(event, second).askedToWait.add(second, 1);
@@ -119,7 +114,6 @@ public final class EventRates implements ChangeListener {
     return fact == EventFact.SALE_CHANGED || fact == EventFact.SALE_OPENED;
   }
 
-  /** What happened to an event in the last ten minutes. */
   public Series series(int event) {
     Rings rings = events.get(event);
     if (rings == null) {
@@ -141,7 +135,6 @@ public final class EventRates implements ChangeListener {
             : Math.min(PerSecondCounter.SECONDS, end - changed));
   }
 
-  /** The events that something is remembered of. */
   Set<Integer> remembered() {
     return Set.copyOf(events.keySet());
   }

@@ -34,7 +34,7 @@ final class HttpMetrics {
     this.registry = registry;
   }
 
-  /** A request was answered; there are as many routes and methods as the program has. */
+  /** Routes and methods must come from a fixed set, which bounds the number of series. */
   void answered(String route, String method, int status, long nanos) {
     Map<String, AtomicReferenceArray<@Nullable Timer>> methods = routes.get(route);
     if (methods == null) {
@@ -52,7 +52,7 @@ final class HttpMetrics {
     timer.record(nanos, TimeUnit.NANOSECONDS);
   }
 
-  /** The registry gives whoever asks for the same one the same one. */
+  /** Idempotent: the registry returns the existing timer for the same tags. */
   private Timer timer(String route, String method, int status) {
     return Timer.builder(MetricRegistry.PREFIX + "http.requests")
         .description("Requests by route, method and status")

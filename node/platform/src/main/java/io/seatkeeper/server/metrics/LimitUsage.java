@@ -12,7 +12,6 @@ import java.util.List;
  * @param archivable whether archiving frees some of it
  */
 public record LimitUsage(String name, long used, long max, boolean archivable) {
-  /** The limits of a shard. */
   public static List<LimitUsage> of(ShardView view) {
     ShardView.Usage usage = view.indexes().usage();
     int version = view.behaviourVersion();

@@ -24,27 +24,18 @@ final class MetricFamilies {
   private final Map<String, SummarySnapshot.Builder> summaries = new LinkedHashMap<>();
   private final Map<String, InfoSnapshot.Builder> infos = new LinkedHashMap<>();
 
-  /**
-   * A value that rises and falls.
-   *
-   * @param labels names and values in turn
-   */
+  /** Adds a gauge sample. Here and below, labels are alternating names and values. */
   void gauge(String name, String help, double value, String... labels) {
     gauges
         .computeIfAbsent(name, _ -> GaugeSnapshot.builder().name(PREFIX + name).help(help))
         .dataPoint(GaugeDataPointSnapshot.builder().value(value).labels(Labels.of(labels)).build());
   }
 
-  /** {@link #gauge(String, String, double, String...)} of a whole number. */
   void gauge(String name, String help, long value, String... labels) {
     gauge(name, help, (double) value, labels);
   }
 
-  /**
-   * A value that only rises; {@code _total} is added to its name.
-   *
-   * @param labels names and values in turn
-   */
+  /** Adds a counter sample; {@code _total} is appended to the name. */
   void counter(String name, String help, long value, String... labels) {
     counters
         .computeIfAbsent(name, _ -> CounterSnapshot.builder().name(PREFIX + name).help(help))
@@ -55,11 +46,6 @@ final class MetricFamilies {
                 .build());
   }
 
-  /**
-   * How often something was done, and how long half and 99 of 100 took at most.
-   *
-   * @param labels names and values in turn
-   */
   void summary(String name, String help, long count, double median, double p99, String... labels) {
     summaries
         .computeIfAbsent(name, _ -> SummarySnapshot.builder().name(PREFIX + name).help(help))
@@ -71,11 +57,7 @@ final class MetricFamilies {
                 .build());
   }
 
-  /**
-   * Words about the node, as labels of a 1; {@code _info} is added to the name.
-   *
-   * @param labels names and values in turn
-   */
+  /** Adds a constant 1 with labels; {@code _info} is appended to the name. */
   void info(String name, String help, String... labels) {
     infos
         .computeIfAbsent(name, _ -> InfoSnapshot.builder().name(PREFIX + name).help(help))

@@ -50,16 +50,10 @@ public final class MetricRegistry implements AutoCloseable {
   private final JvmGcMetrics collections = new JvmGcMetrics();
   private volatile ToIntFunction<String> numbers = _ -> EventMetrics.UNKNOWN;
 
-  /** The meters of a node that does nothing yet, all on. */
   public MetricRegistry(TimeSource time) {
     this(true, time);
   }
 
-  /**
-   * The meters of a node that does nothing yet.
-   *
-   * @param enabled false leaves the JVM, the process and the build
-   */
   public MetricRegistry(boolean enabled, TimeSource time) {
     this.time = time;
     this.events = new EventMetrics(time::nanos);
@@ -80,11 +74,7 @@ public final class MetricRegistry implements AutoCloseable {
     collections.bindTo(registry);
   }
 
-  /**
-   * Shows how a node and its shards are, and counts and times what they do from now on.
-   *
-   * @param data its data directory
-   */
+  /** Registers the metrics of a node, its shards and its data directory. */
   public void watch(Node node, Path data) {
     if (!enabled) {
       registry.getPrometheusRegistry().register((MultiCollector) MetricRegistry::build);
@@ -112,18 +102,13 @@ public final class MetricRegistry implements AutoCloseable {
     return families.snapshots();
   }
 
-  /** Shows a figure of some other part. */
   public void gauge(String name, String description, Supplier<Number> value) {
     if (enabled) {
       Gauge.builder(PREFIX + name, value).description(description).register(registry);
     }
   }
 
-  /**
-   * Shows a count of some other part, one that never falls.
-   *
-   * @param tags names and values in turn
-   */
+  /** Registers a monotonic counter. Tags are alternating names and values. */
   public void counter(String name, String description, Supplier<Number> count, String... tags) {
     if (enabled) {
       // The registry does not keep what it asks alive.
@@ -135,12 +120,11 @@ public final class MetricRegistry implements AutoCloseable {
     }
   }
 
-  /** Shows how often something was refused for overload, for a reason named in one word. */
+  /** Registers a counter of overload rejections with a one-word reason. */
   public void refusals(String reason, Supplier<Number> count) {
     counter("refused", "Requests rejected due to overload, by reason", count, "reason", reason);
   }
 
-  /** Shows a figure of some other part, which a tag tells from others of its name. */
   public void gauge(
       String name, String description, String tag, String value, Supplier<Number> figure) {
     Gauge.builder(PREFIX + name, figure)
@@ -149,14 +133,12 @@ public final class MetricRegistry implements AutoCloseable {
         .register(registry);
   }
 
-  /** A request was answered. */
   public void answered(String route, String method, int status, long nanos) {
     if (enabled) {
       http.answered(route, method, status, nanos);
     }
   }
 
-  /** A command was replied to. */
   public void replied(
       String shard, Command command, Outcome outcome, boolean repeated, long nanos) {
     if (outcome instanceof Refused) {
@@ -174,7 +156,7 @@ public final class MetricRegistry implements AutoCloseable {
             : repeated ? "repeated" : "done");
   }
 
-  /** A command got no reply, for a reason named in one word. */
+  /** Counts a command that got no reply, with a one-word reason. */
   public void unanswered(String shard, Command command, String reason) {
     commandRates.refused();
     count(shard, command, reason);
@@ -187,7 +169,7 @@ public final class MetricRegistry implements AutoCloseable {
     }
   }
 
-  /** Somebody asked this node to hold or to book something of an event. */
+  /** Counts a hold or booking request. */
   public void attempted(int event, boolean refused) {
     rates.attempted(event, refused);
     if (enabled && refused) {
@@ -196,11 +178,9 @@ public final class MetricRegistry implements AutoCloseable {
   }
 
   /**
-   * Somebody was told to come back later, before anything was looked up. Costs two counters and a
-   * look-up; does not block.
+   * Counts a request that was throttled before any lookup. Cheap and non-blocking.
    *
-   * @param key the event's key as the caller wrote it; empty when the request names none. A key
-   *     that no event has counts for the node only
+   * @param key the event key as the client sent it; if empty or unknown, only the total counts
    */
   public void askedToWait(String key) {
     int event = key.isEmpty() ? EventMetrics.UNKNOWN : numbers.applyAsInt(key);
@@ -212,26 +192,19 @@ public final class MetricRegistry implements AutoCloseable {
     }
   }
 
-  /**
-   * Tells events by their keys from now on.
-   *
-   * @param found the number of the event with a key, 0 for none; must not block
-   */
+  /** Sets the lookup from event key to number. It returns 0 if unknown, and must not block. */
   public void findEvents(ToIntFunction<String> found) {
     numbers = found;
   }
 
-  /** What happens to each event, second by second. */
   public EventRates rates() {
     return rates;
   }
 
-  /** What became of commands, second by second. */
   public CommandRates commandRates() {
     return commandRates;
   }
 
-  /** Who counts what is sold twice. */
   public DoubleSaleDetector witness() {
     return detector;
   }

@@ -35,10 +35,6 @@ final class NodeMetrics implements MultiCollector {
   private final WaitingRoomMetrics rooms;
   private final LimitMetrics limits;
 
-  /**
-   * @param data the data directory
-   * @param events what is counted of events
-   */
   NodeMetrics(Node node, Path data, EventMetrics events, TimeSource time) {
     this.time = time;
     this.rooms = new WaitingRoomMetrics(time::nanos);
@@ -48,7 +44,7 @@ final class NodeMetrics implements MultiCollector {
     this.events = events;
   }
 
-  /** The build, as the meters of every node say it, also of one that shows no others. */
+  /** Exported even when metrics are disabled. */
   static void showBuild(MetricFamilies families) {
     String version = NodeMetrics.class.getPackage().getImplementationVersion();
     families.info(
@@ -119,7 +115,6 @@ final class NodeMetrics implements MultiCollector {
         shard);
   }
 
-  /** What one look at a shard's state shows. */
   private record State(
       int remembered,
       int firm,

@@ -9,16 +9,15 @@ import java.util.concurrent.atomic.AtomicLongArray;
  * Safe for concurrent use.
  */
 final class PerSecondCounter {
-  /** How many whole seconds are remembered. */
   static final int SECONDS = 600;
 
-  /** A power of two; the slots that are not read are those of the second that goes on. */
+  /** A power of two; the spare slots keep the current second apart from those being read. */
   private static final int SLOTS = 1024;
 
   /** In each slot the second in the high half and its count in the low one. */
   private final AtomicLongArray slots = new AtomicLongArray(SLOTS);
 
-  /** Counts in a second; nothing happens when so much time has passed that it is forgotten. */
+  /** Ignores a second whose slot has already been reused. */
   void add(int second, int count) {
     int slot = second & (SLOTS - 1);
     while (true) {

@@ -15,7 +15,6 @@ final class ProcessMemory {
 
   private ProcessMemory() {}
 
-  /** Shows the resident memory, where it is known. */
   static void bindTo(MeterRegistry registry) {
     if (Files.isReadable(STATUS)) {
       Gauge.builder("process.resident.memory", ProcessMemory::residentBytes)

@@ -12,10 +12,8 @@ import io.seatkeeper.core.state.EventView;
  * @param held to be had when a hold ends
  */
 public record PublicSaleInventory(long free, long held) {
-  /** Of an event that is not on sale. */
   static final PublicSaleInventory NONE = new PublicSaleInventory(0, 0);
 
-  /** Those of an event. */
   public static PublicSaleInventory of(EventView event) {
     return event.sale().state() == SaleState.ON_SALE
         ? new PublicSaleInventory(event.freeToAll(), event.counts().held())
@@ -23,8 +21,8 @@ public record PublicSaleInventory(long free, long held) {
   }
 
   /**
-   * Whether enough is left that some of it must be sold while people ask. When all is held, few
-   * holds are the end of a good sale; many are one in which nobody gets to pay.
+   * Whether enough inventory remains that demand should lead to sales. With nothing available, a
+   * few holds mean a normal sell-out, whereas many mean that nobody can pay.
    */
   public boolean isMuchLeft(long booked) {
     return free > 0 || held > booked / 10;

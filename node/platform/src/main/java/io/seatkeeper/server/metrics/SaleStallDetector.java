@@ -9,20 +9,18 @@ import io.seatkeeper.server.metrics.EventRates.Series;
  * When a crowd has just arrived or the sale has just opened, the first buyers need time to pay.
  */
 final class SaleStallDetector {
-  /** So many ask for places, and one of them buys in any sale that works. */
+  /** A healthy sale makes at least one booking per this many requests. */
   static final int MANY = 100;
 
   static final int AFTER_A_SALE_SECONDS = 20;
   static final int AT_THE_BEGINNING_SECONDS = 60;
 
-  /** When nobody has asked for longer, a crowd has gone, and the next one is another. */
+  /** A longer gap between requests starts a new burst of demand. */
   static final int SILENCE_SECONDS = 10;
 
   private SaleStallDetector() {}
 
-  /**
-   * For how long nothing was sold although people asked; 0 when the sale goes on or nobody asks.
-   */
+  /** Returns the time without a sale despite demand; 0 if the sale is not stalled. */
   static int seconds(Series series) {
     int end = series.sold().size();
     int opened = Math.max(0, end - series.steadySeconds());
@@ -43,7 +41,7 @@ final class SaleStallDetector {
     return still >= atLeast && asked >= MANY ? still : 0;
   }
 
-  /** Requests are this node's only, places held are the cluster's: whichever tells of more. */
+  /** Requests are counted per node and held seats per cluster, so this takes the larger. */
   private static int askedIn(Series series, int second) {
     return Math.max(series.attempts().get(second), series.held().get(second))
         + series.askedToWait().get(second);

@@ -61,7 +61,6 @@ final class ShardMetrics implements ShardObserver {
         .register(registry);
   }
 
-  /** A command had an outcome, named in one word. */
   void count(Command command, String outcome) {
     Class<?> kind = command.getClass();
     Map<String, Counter> known = commands.get(kind);

@@ -7,7 +7,6 @@ import io.seatkeeper.replication.storage.StopReason;
 public final class ShutdownMetrics {
   private ShutdownMetrics() {}
 
-  /** Shows how a node fares. */
   public static void watch(Node node, MetricRegistry metricRegistry) {
     metricRegistry.gauge(
         "live", "0 while the node exits after a fatal error", () -> node.stop().isEmpty() ? 1 : 0);

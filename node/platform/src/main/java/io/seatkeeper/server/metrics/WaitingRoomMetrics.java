@@ -26,14 +26,12 @@ final class WaitingRoomMetrics {
     this.doors = new AdmissionStallDetector(nanoTime);
   }
 
-  /** A waiting room as it was seen. */
   record Room(String event, WaitingRoomStatistics figures, AdmissionStallDetector.Door door) {}
 
-  /** Gathers the rooms of all shards. */
   static final class Gathering {
     private final Map<Integer, Room> rooms = new HashMap<>();
 
-    /** Looks at a shard's rooms; one whose event is moving may be seen in two shards. */
+    /** An event that is moving may be added by two shards. */
     void see(ShardView view) {
       for (EventView event : view.eventsWithRooms()) {
         WaitingRoomView room = Objects.requireNonNull(event.room());
@@ -49,7 +47,6 @@ final class WaitingRoomMetrics {
     }
   }
 
-  /** What is shown under one name. */
   private record Shown(String event, WaitingRoomStatistics figures, double stillSeconds) {
     private static final Shown NOBODY =
         new Shown(EventMetrics.OTHER, new WaitingRoomStatistics(0, 0, 0, 0, 0, 0, 0), 0);
@@ -71,7 +68,6 @@ final class WaitingRoomMetrics {
     }
   }
 
-  /** Shows all rooms; nothing where there is none. */
   synchronized void show(Gathering gathered, MetricFamilies families) {
     doors.keep(gathered.rooms.keySet());
     List<Shown> rooms =

@@ -16,10 +16,9 @@ public record WaitingRoomStatistics(
     @ApiDoc("Admitted people who have time left and have not ordered yet.") int choosing,
     @ApiDoc("Of these, people who entered during the last minute and have no hold.") int looking,
     @ApiDoc("Seats and standing places available to everyone.") long free) {
-  /** Who holds nothing for longer may be gone, or finds nothing: others get their chance. */
+  /** A visitor without a hold after this long may have left, and no longer delays others. */
   private static final long LOOKING_MILLIS = 60_000;
 
-  /** The figures of an event's waiting room. */
   public static WaitingRoomStatistics of(ShardView view, EventView event, WaitingRoomView room) {
     return new WaitingRoomStatistics(
         room.people(),

@@ -62,7 +62,7 @@ public final class AdminCommand implements Runnable {
         Objects.requireNonNull(spec).commandLine(), "a command is missing");
   }
 
-  /** What every command of an operator needs. */
+  /** The base of subcommands that read a node's configuration file. */
   abstract static class Order implements Callable<Integer> {
     @Option(
         names = "--config",
@@ -75,12 +75,11 @@ public final class AdminCommand implements Runnable {
       return Configuration.read(config);
     }
 
-    /** The node that the configuration file describes. */
     NodeConfig node() {
       return configuration().node();
     }
 
-    /** Carries the order out and words what came of it. */
+    /** Runs an action against the cluster and maps its failures to exit codes. */
     int carryOut(ToIntFunction<ClusterSetup> order) {
       NodeConfig node = node();
       if (node.cluster() == null) {
@@ -102,7 +101,6 @@ public final class AdminCommand implements Runnable {
     }
   }
 
-  /** Founds a cluster. */
   @Command(
       name = "init",
       mixinStandardHelpOptions = true,
@@ -129,7 +127,6 @@ public final class AdminCommand implements Runnable {
     }
   }
 
-  /** Joins a node to a cluster. */
   @Command(
       name = "join",
       mixinStandardHelpOptions = true,
@@ -150,7 +147,6 @@ public final class AdminCommand implements Runnable {
     }
   }
 
-  /** Lists the nodes. */
   @Command(
       name = "members",
       mixinStandardHelpOptions = true,
@@ -170,7 +166,6 @@ public final class AdminCommand implements Runnable {
     }
   }
 
-  /** Lists or adds shards. */
   @Command(
       name = "shards",
       mixinStandardHelpOptions = true,
@@ -214,7 +209,6 @@ public final class AdminCommand implements Runnable {
     }
   }
 
-  /** Lists the placement groups. */
   @Command(
       name = "groups",
       mixinStandardHelpOptions = true,
@@ -241,7 +235,6 @@ public final class AdminCommand implements Runnable {
     }
   }
 
-  /** Moves a placement group. */
   @Command(
       name = "move",
       mixinStandardHelpOptions = true,
@@ -276,7 +269,6 @@ public final class AdminCommand implements Runnable {
     }
   }
 
-  /** Moves a leadership. */
   @Command(
       name = "transfer",
       mixinStandardHelpOptions = true,
@@ -302,7 +294,6 @@ public final class AdminCommand implements Runnable {
     }
   }
 
-  /** Sets the preferred region of a shard's leader. */
   @Command(
       name = "prefer",
       mixinStandardHelpOptions = true,
@@ -332,7 +323,6 @@ public final class AdminCommand implements Runnable {
     }
   }
 
-  /** Empties a node before it is stopped. */
   @Command(
       name = "drain",
       mixinStandardHelpOptions = true,

@@ -5,7 +5,7 @@ package io.seatkeeper.server.cli;
  * {@code wellMillis}, up to {@code longestMillis}.
  */
 public record Backoff(long firstMillis, long longestMillis, long wellMillis) {
-  /** For a node: at once when it ran well, every ten seconds when it cannot run at all. */
+  /** Restarts a node promptly after a stable run, and every ten seconds in a crash loop. */
   public static final Backoff NODE = new Backoff(250, 10_000, 20_000);
 
   private static final int MAX_DOUBLINGS = 30;
@@ -16,7 +16,7 @@ public record Backoff(long firstMillis, long longestMillis, long wellMillis) {
         Math.max(NODE.firstMillis, millis), Math.max(NODE.longestMillis, millis), NODE.wellMillis);
   }
 
-  /** Whether a run was long enough to forget the short ones before it. */
+  /** Whether a run was long enough to reset the backoff. */
   boolean ranWell(long ranMillis) {
     return ranMillis >= wellMillis;
   }

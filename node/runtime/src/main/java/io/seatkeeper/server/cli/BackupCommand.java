@@ -38,7 +38,7 @@ import picocli.CommandLine.Option;
 final class BackupCommand extends AdminCommand.Order {
   private static final String ROUTE = "/v1/cluster/backup";
 
-  /** A snapshot is written meanwhile. */
+  /** Allows time for writing a snapshot. */
   private static final Duration PATIENCE = Duration.ofSeconds(90);
 
   @Option(
@@ -56,7 +56,6 @@ final class BackupCommand extends AdminCommand.Order {
               + " $TMPDIR.")
   private @Nullable List<String> recipients;
 
-  /** Makes the copy. */
   @FunctionalInterface
   private interface Copy {
     BackupManifest make(Path target) throws IOException, InterruptedException;
@@ -143,7 +142,7 @@ final class BackupCommand extends AdminCommand.Order {
     }
   }
 
-  /** The node writes the snapshots and notes the end; the files are copied here. */
+  /** The node writes the snapshots and records completion; this process copies the files. */
   private static BackupManifest copyAlone(Path data, Path target)
       throws IOException, InterruptedException {
     LocalNodeClient node = LocalNodeClient.on(data);

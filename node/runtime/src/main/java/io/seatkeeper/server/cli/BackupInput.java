@@ -50,14 +50,12 @@ final class BackupInput {
               + " failing.")
   private boolean acceptLoss;
 
-  /** Works with a backup. */
   @FunctionalInterface
   interface Use {
     int run(BackupSource source, BackupCondition condition)
         throws IOException, InterruptedException;
   }
 
-  /** Works in a directory. */
   @FunctionalInterface
   interface InDirectory<T> {
     T run(Path directory) throws IOException, InterruptedException;
@@ -92,8 +90,8 @@ final class BackupInput {
    * Opens the backup at a point in time.
    *
    * @param wanted null for the latest
-   * @param noTime thrown if a time is wanted of what is not a continuous backup
-   * @param failure begins the message if the backup cannot be read
+   * @param noTime thrown if a time is given but the backup is not continuous
+   * @param failure the message prefix if the backup cannot be read
    */
   int open(@Nullable Instant wanted, CommandException noTime, String failure, Use use)
       throws InterruptedException {

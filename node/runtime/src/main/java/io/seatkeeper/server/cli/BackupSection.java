@@ -13,7 +13,7 @@ final class BackupSection {
 
   private BackupSection() {}
 
-  /** How the node copies its logs; null where the file does not say so. */
+  /** Returns null if the section is absent. */
   static @Nullable BackupSettings read(YamlSection root) {
     YamlSection backup = root.section("backup");
     if (!backup.isThere()) {

@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
           + " node bootstraps a second cluster if it loses its directory and cannot reach any seed."
     })
 final class ClusterAutoJoinCommand extends AdminCommand.Order {
-  /** How often a node is asked for, between two times that nobody answered. */
+  /** The delay between join attempts. */
   private static final long PAUSE_MILLIS = 500;
 
   private static final long REMINDER_NANOS = TimeUnit.SECONDS.toNanos(15);

@@ -16,16 +16,12 @@ final class ClusterSettings {
 
   private ClusterSettings() {}
 
-  /** The node's name, also of a node that is alone. */
+  /** Standalone nodes have a name too. */
   static String nodeName(YamlSection root) {
     return root.section("node").matching("name", Telemetry.NODE, NAME);
   }
 
-  /**
-   * Reads both sections, of which {@code node} may have more; null when there is no cluster.
-   *
-   * @throws CommandException naming file and line of what is wrong
-   */
+  /** Returns null for a standalone node. The section {@code node} may have further keys. */
   static @Nullable ClusterConfig read(YamlSection root, YamlSection node) {
     String name = node.matching("name", Telemetry.NODE, NAME);
     Locality locality =
@@ -74,7 +70,7 @@ final class ClusterSettings {
     return config.standing(locality, config.votes());
   }
 
-  /** Orchestrators pass the zone in the environment. A name of theirs never stops a node. */
+  /** Orchestrators pass the zone in the environment. Invalid names are sanitised, not rejected. */
   private static String zoneOfMachine() {
     String zone =
         System.getenv()
@@ -84,7 +80,7 @@ final class ClusterSettings {
     return zone.substring(0, Math.min(zone.length(), Locality.MAX_NAME));
   }
 
-  /** Where gateways reach the node; 0 for nowhere. */
+  /** Returns 0 if the gateway port is disabled. */
   static int gatewayPort(YamlSection root) {
     return root.section("cluster").number("gateway-port", 0, 0, 65_535);
   }

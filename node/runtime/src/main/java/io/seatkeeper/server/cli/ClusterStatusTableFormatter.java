@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class ClusterStatusTableFormatter {
   private ClusterStatusTableFormatter() {}
 
-  /** Every member, those that do not answer too, and what each log can lose. */
+  /** Lists all members, including unreachable ones, and the fault tolerance of each log. */
   static List<String> members(ObservedCluster cluster) {
     List<QuorumStatus> votes = cluster.votes();
     List<String> lines = new ArrayList<>();
@@ -89,7 +89,6 @@ final class ClusterStatusTableFormatter {
     return lines;
   }
 
-  /** In how many logs a node has a vote. */
   private static String voting(String node, List<QuorumStatus> votes) {
     long voting =
         votes.stream()
@@ -98,7 +97,7 @@ final class ClusterStatusTableFormatter {
     return voting == 0 ? "no" : voting == votes.size() ? "yes" : voting + "/" + votes.size();
   }
 
-  /** How far a node's clock is from the first one's, as that measured it. */
+  /** The node's clock offset, as measured by the first node. */
   private static String clock(PeerStatus first, PeerStatus node) {
     for (PeerStatus.Clock clock : first.clocks()) {
       if (clock.node().equals(node.name())) {
@@ -117,7 +116,7 @@ final class ClusterStatusTableFormatter {
         : " silent for " + word.get().silentMillis() / 1000 + " s";
   }
 
-  /** What the logs can lose, one sentence for those that can lose the same. */
+  /** Logs with the same fault tolerance share a line. */
   private static List<String> losses(List<QuorumStatus> votes) {
     Map<String, List<String>> sentences = new LinkedHashMap<>();
     for (QuorumStatus log : votes) {
@@ -145,7 +144,7 @@ final class ClusterStatusTableFormatter {
     };
   }
 
-  /** Every log on every member, as it is or as it was heard last. */
+  /** Lists all replicas, with the last known status of unreachable ones. */
   static List<String> shards(ObservedCluster cluster) {
     List<String> lines = new ArrayList<>();
     lines.add(copy("SHARD", "NODE", "ROLE", "TERM", "INDEX", "STATE HASH", ""));

@@ -34,26 +34,22 @@ public final class ClusterUpgradeTarget implements UpgradeTarget {
   private final Fleet fleet;
   private final HttpClient client = NodeReadiness.client();
 
-  /** Who keeps the nodes running, and what they run. */
+  /** The supervisor of the nodes, which controls the build that each runs. */
   interface Fleet {
-    /** Which build a node was told to run last, as a text that {@link #install} takes. */
+    /** The build last assigned to a node, in the format of {@link #install}. */
     String build(String node);
 
-    /** Has a node stopped in order and started with a build; does not wait for it. */
+    /** Requests a graceful restart with a build, without waiting for it. */
     void install(String node, String build) throws IOException, InterruptedException;
 
-    /** Why a node cannot be given a build now; empty when it can. */
+    /** The reason that no build can be installed on a node now; empty if there is none. */
     String whatIsWrong(String node);
 
-    /** What a node said last; empty where that is not known. */
+    /** Returns an empty string if the output is unknown. */
     String lastWords(String node);
   }
 
-  /**
-   * A cluster.
-   *
-   * @param urls where each of its nodes answers, by its name
-   */
+  /** Takes the HTTP URL of each node, by node name. */
   public ClusterUpgradeTarget(ClusterSetup operator, Map<String, URI> urls, Fleet fleet) {
     this.operator = operator;
     this.urls = new TreeMap<>(urls);

@@ -72,7 +72,7 @@ public record Configuration(
     @Nullable GatewayConfig gateway,
     @Nullable BackupSettings backup,
     IntegrationFileSettings outside) {
-  /** More than the five seconds between two looks of Prometheus. */
+  /** Longer than Prometheus' scrape interval of five seconds. */
   private static final long END_MILLIS = 6_000;
 
   private static final Path DATA = Path.of("data");
@@ -80,9 +80,9 @@ public record Configuration(
   private static final String WORKSPACE = "[a-z0-9][a-z0-9-]{0,31}";
 
   /**
-   * Reads a configuration file; without one everything has its default.
+   * Reads a configuration file, or returns the defaults for null.
    *
-   * @throws CommandException naming file and line of what is wrong
+   * @throws CommandException with the file and line of an invalid setting
    */
   public static Configuration read(@Nullable Path file) {
     YamlSection root = file == null ? YamlSection.empty() : YamlSection.read(file);
@@ -160,7 +160,7 @@ public record Configuration(
         outside);
   }
 
-  /** The same where the command line says nothing. */
+  /** Applies the command-line options that are not null. */
   Configuration overriddenBy(
       @Nullable Path otherData,
       @Nullable String otherHost,
@@ -228,7 +228,7 @@ public record Configuration(
         log.number("standstill-millis", usual.standstillMillis(), 1_000, DAY_MILLIS));
   }
 
-  /** Where nothing is said, bodies leave a gateway's heap room for those who watch. */
+  /** A gateway's default limit for bodies leaves heap for its live feed clients. */
   private static HttpBounds http(YamlSection bounds, boolean gatewayOnly) {
     HttpBounds usual = HttpBounds.DEFAULT;
     long mostBodyBytes = gatewayOnly ? Runtime.getRuntime().maxMemory() / 4 : Long.MAX_VALUE;

@@ -21,11 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class ConfigurationCheck {
   private ConfigurationCheck() {}
 
-  /**
-   * Checks it.
-   *
-   * @throws CommandException with the exit code that the start would end with
-   */
+  /** Throws a {@link CommandException} with the exit code that a start would fail with. */
   static void check(Configuration configuration) {
     if (configuration.gateway() != null) {
       certificates(configuration.gateway().tls(), null, ExitCode.USAGE);
@@ -60,7 +56,7 @@ final class ConfigurationCheck {
     }
   }
 
-  /** A directory that is there must be this user's with all that it has; another can be made. */
+  /** An existing directory and its entries must be accessible; a missing one must be creatable. */
   private static void directory(Path data) {
     if (!Files.exists(data)) {
       requireAccess(existing(data));

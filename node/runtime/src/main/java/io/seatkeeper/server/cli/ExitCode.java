@@ -4,13 +4,12 @@ import io.seatkeeper.replication.storage.StopReason;
 
 /** The process's exit codes. */
 public final class ExitCode {
-  /** All went well. */
   public static final int WELL = 0;
 
   /** A verification failed. */
   public static final int NOT_VERIFIED = 1;
 
-  /** The command was not called as it should be. */
+  /** Invalid arguments or settings. */
   public static final int USAGE = 2;
 
   /** The disk is broken, or the data directory cannot be opened. */
@@ -25,12 +24,11 @@ public final class ExitCode {
   /** The state differed from the log's checkpoint. */
   public static final int HASH_MISMATCH = 6;
 
-  /** Starting again is of no use until a person has done something. */
+  /** Restarting will not help until an operator intervenes. */
   public static final int HOPELESS = 7;
 
   private ExitCode() {}
 
-  /** The code of a process that ends for a reason. */
   static int of(StopReason reason) {
     return switch (reason) {
       case ORDERLY -> WELL;

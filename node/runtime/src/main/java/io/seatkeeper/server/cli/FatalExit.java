@@ -19,12 +19,11 @@ final class FatalExit implements FatalHandler {
   private final AtomicReference<@Nullable Stop> heard = new AtomicReference<>();
 
   /**
-   * Last words.
+   * Creates the handler.
    *
-   * @param millis how long others have to read them
-   * @param aloud whether they go to standard error besides the log, which has the same line: where
-   *     programs read it, it stays theirs
-   * @param services is told as well
+   * @param millis the delay before the process halts
+   * @param aloud whether to print the reason to standard error as well as the log; false if
+   *     programs parse that stream
    */
   FatalExit(long millis, boolean aloud, SystemdNotifier services) {
     this.millis = millis;
@@ -53,7 +52,7 @@ final class FatalExit implements FatalHandler {
     Runtime.getRuntime().halt(ExitCode.of(stop.reason()));
   }
 
-  /** The exit code of a process that was asked to end: the node may have broken before. */
+  /** The exit code for a requested shutdown, which reflects any earlier fatal error. */
   int exitCode() {
     Stop stop = heard.get();
     return stop == null ? ExitCode.WELL : ExitCode.of(stop.reason());

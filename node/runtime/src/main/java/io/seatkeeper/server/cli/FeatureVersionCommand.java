@@ -69,7 +69,7 @@ final class FeatureVersionCommand extends AdminCommand.Order {
     }
   }
 
-  /** The version of a shard, as those say who have come furthest; 0 when nobody says. */
+  /** The highest version that any node reports for a shard; 0 if none does. */
   static int behaviour(List<PeerStatus> nodes, String shard) {
     return nodes.stream()
         .flatMap(node -> node.groups().stream())
@@ -79,7 +79,7 @@ final class FeatureVersionCommand extends AdminCommand.Order {
         .orElse(0);
   }
 
-  /** The newest version that every node's build knows; 0 when one does not say. */
+  /** The latest version that all nodes support; 0 if any node does not report one. */
   static int knownToAll(List<PeerStatus> nodes) {
     return nodes.stream().mapToInt(node -> node.build().behaviour()).min().orElse(0);
   }

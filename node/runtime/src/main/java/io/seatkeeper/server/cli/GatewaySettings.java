@@ -17,17 +17,12 @@ final class GatewaySettings {
   private static final String DATA = "data";
   private static final String GATEWAY = "gateway";
 
-  /** What only a process with data has. */
   private static final List<String> OF_DATA_NODES =
       List.of("cluster", "log", "workspace", "retries");
 
   private GatewaySettings() {}
 
-  /**
-   * Whether a process has no data, by {@code node.roles}.
-   *
-   * @throws CommandException when it has no role that makes sense
-   */
+  /** Reads {@code node.roles}, and throws a {@link CommandException} if it is invalid. */
   static boolean isGatewayOnly(YamlSection node) {
     List<String> roles = node.texts("roles");
     if (roles.isEmpty() || (roles.size() == 2 && roles.containsAll(List.of(DATA, GATEWAY)))) {
@@ -41,11 +36,6 @@ final class GatewaySettings {
         "must be [data, gateway], which is the default, or [gateway] for a node without data");
   }
 
-  /**
-   * Reads the section {@code gateway}.
-   *
-   * @throws CommandException naming file and line of what is wrong
-   */
   static GatewayConfig read(
       YamlSection root,
       String host,

@@ -68,12 +68,12 @@ public final class HealthCommand implements Callable<Integer> {
     }
   }
 
-  /** Not the code of a wrong setting, which engines of containers keep for themselves. */
+  /** Avoids the usage exit code, which container engines reserve in health checks. */
   private static CommandException notLive(String why, Exception cause) {
     return new CommandException(ExitCode.NOT_VERIFIED, why, cause);
   }
 
-  /** Its reason, as far as that comes: the status alone is an answer, too. */
+  /** Best effort: the status alone is a sufficient result. */
   private static String said(HttpURLConnection connection) {
     try (InputStream body = connection.getErrorStream()) {
       return body == null ? "" : new String(body.readNBytes(MAX_BYTES), UTF_8);

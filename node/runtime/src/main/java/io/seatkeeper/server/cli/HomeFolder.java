@@ -10,11 +10,6 @@ public final class HomeFolder {
 
   private HomeFolder() {}
 
-  /**
-   * The path that a text stands for.
-   *
-   * @throws InvalidPathException when it stands for none
-   */
   public static Path path(String text) {
     String home = System.getenv("HOME");
     return path(text, home == null || home.isEmpty() ? System.getProperty("user.home") : home);

@@ -14,9 +14,9 @@ final class HttpsSection {
   private HttpsSection() {}
 
   /**
-   * How the node gets a certificate by itself.
+   * Reads the ACME settings.
    *
-   * @param possible false where it has one from the operator, or no log to keep one in
+   * @param possible false if the operator supplies a certificate, or there is no log to store one
    */
   static AcmeSettings read(YamlSection root, boolean possible) {
     if (root.isText(KEY) && List.of("off", "false").contains(root.text(KEY, ""))) {

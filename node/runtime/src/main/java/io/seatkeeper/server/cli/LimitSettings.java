@@ -6,18 +6,14 @@ import io.seatkeeper.server.exchange.TrustedProxies;
 
 /** The rate limits of a configuration file. */
 final class LimitSettings {
-  /** What an address may ask where a file sets one of its two numbers and not the other. */
+  /** The default for an address limit of which only the rate or the burst is set. */
   private static final Rate ADDRESS_ALONE = new Rate(30, 100);
 
   private static final int UNSET = -1;
 
   private LimitSettings() {}
 
-  /**
-   * Reads them out of the section {@code http}.
-   *
-   * @throws CommandException naming file and line of what is wrong
-   */
+  /** Reads the section {@code http}. */
   static RateLimits read(YamlSection section) {
     RateLimits usual = RateLimits.DEFAULT;
     // Whoever has set a limit for addresses, or has lifted it, has weighed what theirs need: it

@@ -23,22 +23,18 @@ import java.util.stream.Collectors;
  * @param clusterPort where the other nodes reach it
  */
 public record LocalNode(String name, Path folder, String host, int port, int clusterPort) {
-  /** Only this machine. */
   public static final String LOOPBACK = "127.0.0.1";
 
   private static final int FIRST_CLUSTER_PORT = 7101;
 
-  /** A node that only this machine reaches. */
   public LocalNode(String name, Path folder, int port, int clusterPort) {
     this(name, folder, LOOPBACK, port, clusterPort);
   }
 
   /**
-   * The nodes of a cluster in a folder: those that were there before keep their ports, new ones get
-   * free ports behind the given one.
+   * Returns the existing nodes in a folder, or plans new ones on free ports above the given one.
    *
-   * @throws CommandException when the folder holds another number of nodes
-   * @throws IOException when what is there cannot be read
+   * @throws CommandException if the folder has a different number of nodes
    */
   static List<LocalNode> plan(Path folder, int nodes, int port) throws IOException {
     return plan(folder, nodes, port, _ -> LOOPBACK);
@@ -77,7 +73,7 @@ public record LocalNode(String name, Path folder, String host, int port, int clu
     return planned;
   }
 
-  /** The nodes of the cluster in a folder; none when there is no cluster in it. */
+  /** Returns an empty list if the folder contains no cluster. */
   public static List<LocalNode> in(Path folder) {
     List<LocalNode> nodes = new ArrayList<>();
     if (Files.exists(folder.resolve("n1/seatkeeper.yaml"))) {
@@ -99,7 +95,7 @@ public record LocalNode(String name, Path folder, String host, int port, int clu
         Integer.parseInt(address.substring(address.lastIndexOf(':') + 1)));
   }
 
-  /** A further node beside this one, on the next free ports. */
+  /** Plans another node in a sibling folder, on the next free ports. */
   public LocalNode next(String itsName, UnaryOperator<String> hosts) {
     return new LocalNode(
         itsName,
@@ -109,7 +105,6 @@ public record LocalNode(String name, Path folder, String host, int port, int clu
         freePortFrom(clusterPort + 1));
   }
 
-  /** Where it answers. */
   public URI url() {
     return URI.create("http://" + host + ":" + port);
   }
@@ -123,26 +118,23 @@ public record LocalNode(String name, Path folder, String host, int port, int clu
   }
 
   /**
-   * Names the build that the node runs, as a class path; whoever keeps it running starts it anew
-   * when this changes. No such file: the build of whoever keeps it running.
+   * The file with the node's class path. The supervisor restarts the node when it changes, and uses
+   * its own build if it is absent.
    */
   public Path buildFile() {
     return folder.resolve("build");
   }
 
-  /** Names who keeps the node running. */
   public Path keeperFile() {
     return folder.resolve("keeper");
   }
 
-  /** What {@link #buildFile} says. */
   public ProgramClasspath build() throws IOException {
     return Files.exists(buildFile())
         ? new ProgramClasspath(Files.readString(buildFile(), UTF_8).strip())
         : ProgramClasspath.STARTERS;
   }
 
-  /** Names the build that it is to run from now on. */
   public void build(ProgramClasspath build) throws IOException {
     if (build.classPath().isEmpty()) {
       Files.deleteIfExists(buildFile());

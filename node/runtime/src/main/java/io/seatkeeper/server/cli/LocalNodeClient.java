@@ -24,11 +24,7 @@ record LocalNodeClient(OperatorKey key) {
   private static final long PAUSE_MILLIS = 250;
   private static final int UNAVAILABLE = 503;
 
-  /**
-   * Asks the node that runs on a data directory.
-   *
-   * @throws CommandException when none does
-   */
+  /** Throws a {@link CommandException} if no node is running on the directory. */
   static LocalNodeClient on(Path dataDirectory) {
     try {
       return new LocalNodeClient(OperatorKey.read(dataDirectory));
@@ -45,16 +41,14 @@ record LocalNodeClient(OperatorKey key) {
   }
 
   /**
-   * Asks, and again under the same idempotency key while nobody leads.
+   * Sends a request and returns the response body. Retries a 503 with the same idempotency key.
    *
-   * @return the answer's body
-   * @throws CommandException when it is refused, or nobody answers
+   * @throws CommandException if the request is rejected or gets no response
    */
   String ask(String method, String path, @Nullable String body) throws InterruptedException {
     return ask(method, path, body, ANSWER);
   }
 
-  /** The same with another time for an answer. */
   String ask(String method, String path, @Nullable String body, Duration answer)
       throws InterruptedException {
     HttpRequest.Builder request =

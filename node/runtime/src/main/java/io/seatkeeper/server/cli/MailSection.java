@@ -19,9 +19,9 @@ final class MailSection {
   private MailSection() {}
 
   /**
-   * How the node sends mail; null where the file does not say so.
+   * Returns null if the section is absent.
    *
-   * @param pages where the file says elsewhere that buyers open the pages; may be empty
+   * @param pages the default URL of the buyers' pages; may be empty
    */
   static @Nullable MailSettings read(YamlSection root, String pages) {
     YamlSection mail = root.section("mail");

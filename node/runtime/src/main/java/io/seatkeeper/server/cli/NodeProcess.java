@@ -28,14 +28,14 @@ import java.util.stream.Stream;
  * input, a pipe that the parent holds.
  */
 public final class NodeProcess implements ProcessSupervisor.Child {
-  /** What {@code serve} prints, followed by its URL, when it answers. */
+  /** The prefix of the line with which {@code serve} announces its URL. */
   public static final String READY = "Seatkeeper is ready on ";
 
   private static final long READY_MILLIS = 60_000;
   private static final long END_MILLIS = 15_000;
   private static final int LOG_TAIL = 5;
 
-  /** What a node writes into its log when it ends itself, followed by why. */
+  /** Precedes the reason for a fatal error in a node's log. */
   private static final String STOPS = "The node stops";
 
   private final Process process;
@@ -51,17 +51,15 @@ public final class NodeProcess implements ProcessSupervisor.Child {
   }
 
   /**
-   * What a process is started in.
+   * The launch options of a process.
    *
-   * @param prefix the command that runs the process and becomes it, such as {@code ip netns exec};
-   *     empty for none
-   * @param environment added to this process's own
-   * @param classes folders and archives that come before the program's on the class path
-   * @param program the class path of the build that is started; empty for this program's own
+   * @param prefix a wrapper that execs the process, such as {@code ip netns exec}; may be empty
+   * @param environment variables added to those of this process
+   * @param classes entries prepended to the class path
+   * @param program the class path of the build to start; empty for the running one
    */
   public record Surroundings(
       List<String> prefix, Map<String, String> environment, List<Path> classes, String program) {
-    /** Nothing special. */
     public static final Surroundings NONE = new Surroundings(List.of(), Map.of());
 
     public Surroundings {
@@ -70,35 +68,31 @@ public final class NodeProcess implements ProcessSupervisor.Child {
       classes = List.copyOf(classes);
     }
 
-    /** Surroundings with this program's own class path. */
     public Surroundings(List<String> prefix, Map<String, String> environment) {
       this(prefix, environment, List.of(), "");
     }
 
-    /** Surroundings with classes that come before this program's own. */
     public Surroundings(List<String> prefix, Map<String, String> environment, List<Path> classes) {
       this(prefix, environment, classes, "");
     }
 
-    /** The same for another build. */
     public Surroundings running(ProgramClasspath build) {
       return new Surroundings(prefix, environment, classes, build.classPath());
     }
   }
 
   /**
-   * Starts a node and waits until it answers.
+   * Starts a node and waits until it is ready.
    *
-   * @param log the file that gets the node's standard error, added to
-   * @param options of {@code serve}
-   * @throws IOException when it does not start; the message holds what it said last
+   * @param log the file that its standard error is appended to
+   * @param options the options of {@code serve}
+   * @throws IOException if it does not start; the message includes its last output
    */
   public static NodeProcess start(Path log, List<String> options)
       throws IOException, InterruptedException {
     return start(log, Surroundings.NONE, options);
   }
 
-  /** The same in other surroundings. */
   public static NodeProcess start(Path log, Surroundings surroundings, List<String> options)
       throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(surroundings.prefix());
@@ -134,7 +128,6 @@ public final class NodeProcess implements ProcessSupervisor.Child {
     return javaCommand(List.of(), "");
   }
 
-  /** The command that runs a build. */
   public static List<String> javaCommand(ProgramClasspath build) {
     return javaCommand(List.of(), build.classPath());
   }
@@ -173,12 +166,10 @@ public final class NodeProcess implements ProcessSupervisor.Child {
     ready.completeExceptionally(new IOException("the node has exited"));
   }
 
-  /** Where it answers. */
   public URI url() {
     return ready.join();
   }
 
-  /** Its process id. */
   @Override
   public long pid() {
     return process.pid();
@@ -189,15 +180,11 @@ public final class NodeProcess implements ProcessSupervisor.Child {
     return process.onExit();
   }
 
-  /** Whether it runs. */
   public boolean alive() {
     return process.isAlive();
   }
 
-  /**
-   * Why it ends itself, or else the last lines of its log on one line; with its exit code when it
-   * has ended.
-   */
+  /** The fatal error, or else the log's tail, on one line; includes any exit code. */
   @Override
   public String lastWords() {
     String words;
@@ -210,7 +197,7 @@ public final class NodeProcess implements ProcessSupervisor.Child {
     return process.isAlive() ? words : "Exit code " + process.exitValue() + ". " + words;
   }
 
-  /** A node that ends itself answers for some seconds more, and may have much to say of that. */
+  /** A node keeps logging for seconds after a fatal error, so the tail may lack the cause. */
   static String lastWords(List<String> log) {
     return log.stream()
         .filter(line -> line.contains(STOPS))
@@ -219,14 +206,14 @@ public final class NodeProcess implements ProcessSupervisor.Child {
             () -> String.join(" ", log.subList(Math.max(0, log.size() - LOG_TAIL), log.size())));
   }
 
-  /** Ends it at once with SIGKILL, as a machine that dies would, and waits until it is gone. */
+  /** Sends SIGKILL and waits for the process to exit. */
   @Override
   public void kill() {
     process.destroyForcibly();
     waitFor();
   }
 
-  /** Ends it in order, or at once when that takes too long. */
+  /** Shuts down gracefully, or kills the process after a timeout. */
   @Override
   public void close() {
     process.destroy();

@@ -20,23 +20,17 @@ import java.util.List;
  * @param shards its replicas; none when it did not answer
  */
 public record NodeReadiness(boolean ready, String reason, List<ShardHealth> shards) {
-  /** A node that does not answer. */
   public static final NodeReadiness AWAY = new NodeReadiness(false, List.of());
 
   private static final Duration PATIENCE = Duration.ofSeconds(1);
 
-  /**
-   * One replica.
-   *
-   * @param index how far it has come in the shard's log
-   */
+  /** A replica's status and log index. */
   public record ShardHealth(String shard, boolean ready, boolean leader, long index) {}
 
   public NodeReadiness {
     shards = List.copyOf(shards);
   }
 
-  /** A node that gives no reason. */
   public NodeReadiness(boolean ready, List<ShardHealth> shards) {
     this(ready, "", shards);
   }
@@ -54,7 +48,7 @@ public record NodeReadiness(boolean ready, String reason, List<ShardHealth> shar
         .build();
   }
 
-  /** Asks a node; one that does not answer in a second is away. */
+  /** Returns {@link #AWAY} if the node does not respond within a second. */
   public static NodeReadiness ask(HttpClient client, URI node) throws InterruptedException {
     HttpRequest request =
         HttpRequest.newBuilder(node.resolve("/health/ready")).timeout(PATIENCE).build();
@@ -65,7 +59,7 @@ public record NodeReadiness(boolean ready, String reason, List<ShardHealth> shar
     }
   }
 
-  /** Reads an answer; one that is none says that the node is away. */
+  /** Returns {@link #AWAY} for a malformed response. */
   public static NodeReadiness parse(String json) {
     try {
       JsonObject answer = new JsonObject(json);

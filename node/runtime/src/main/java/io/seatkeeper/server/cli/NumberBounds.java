@@ -4,11 +4,7 @@ package io.seatkeeper.server.cli;
 public final class NumberBounds {
   private NumberBounds() {}
 
-  /**
-   * Refuses a number outside its bounds.
-   *
-   * @throws CommandException naming option and bounds
-   */
+  /** Throws a {@link CommandException} if the value is outside the inclusive range. */
   public static void check(String option, long value, long least, long most) {
     if (value < least || value > most) {
       throw new CommandException(

@@ -37,9 +37,9 @@ record ObservedCluster(List<PeerStatus> nodes, @Nullable Cluster known) {
   }
 
   /**
-   * Looks at a cluster.
+   * Queries the cluster's status.
    *
-   * @throws io.seatkeeper.replication.peer.PeerUnreachableException when nobody answers
+   * @throws io.seatkeeper.replication.peer.PeerUnreachableException if no node responds
    */
   static ObservedCluster of(ClusterSetup operator) {
     List<PeerStatus> nodes = operator.hellos();
@@ -57,7 +57,7 @@ record ObservedCluster(List<PeerStatus> nodes, @Nullable Cluster known) {
     }
   }
 
-  /** Who votes in each log: as its leader has it, or else who has come furthest. */
+  /** Each log's membership according to its leader, or else its most advanced replica. */
   List<QuorumStatus> votes() {
     return TopologyReader.logs(nodes).stream().map(this::votes).toList();
   }
@@ -82,14 +82,13 @@ record ObservedCluster(List<PeerStatus> nodes, @Nullable Cluster known) {
         .orElseGet(() -> new Member("", peer.id(), peer.address(), false));
   }
 
-  /** What is known of a node by its id, whether it answers or not. */
+  /** Also finds unreachable nodes. */
   Optional<ClusterNode> word(String id) {
     return known == null
         ? Optional.empty()
         : known.nodes().stream().filter(node -> node.id().equals(id)).findFirst();
   }
 
-  /** The copy of a shard that a node has which did not answer, as others heard it last. */
   Optional<ClusterReplica> copy(String shard, ClusterNode node) {
     return known == null
         ? Optional.empty()
@@ -100,7 +99,6 @@ record ObservedCluster(List<PeerStatus> nodes, @Nullable Cluster known) {
             .findFirst();
   }
 
-  /** The members that did not answer, each once. */
   List<Member> silent() {
     Map<String, Member> silent = new LinkedHashMap<>();
     for (QuorumStatus log : votes()) {
@@ -111,7 +109,7 @@ record ObservedCluster(List<PeerStatus> nodes, @Nullable Cluster known) {
     return List.copyOf(silent.values());
   }
 
-  /** Whether a node that answers follows another one as the leader of a log. */
+  /** Whether any reachable node follows the given node as the leader of a log. */
   boolean isFollowed(String id, String shard) {
     return nodes.stream()
         .flatMap(node -> node.groups().stream())

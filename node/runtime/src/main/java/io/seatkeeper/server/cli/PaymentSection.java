@@ -15,9 +15,9 @@ final class PaymentSection {
   private PaymentSection() {}
 
   /**
-   * How the node takes money with Stripe; null where the file does not say so.
+   * Returns null if no Stripe keys are configured.
    *
-   * @throws CommandException when the keys cannot be read, or are for other workspaces
+   * @throws CommandException if the keys are unreadable or do not suit the workspace's mode
    */
   static @Nullable StripeSettings read(YamlSection root, Mode mode) {
     YamlSection payments = root.section("payments");
@@ -36,7 +36,7 @@ final class PaymentSection {
     return StripeSettings.of(keys).answeredBy(standIn);
   }
 
-  /** Who answers in Stripe's place, also for keys from the box office; empty for Stripe itself. */
+  /** The URL of a fake Stripe, also used with keys from the box office; empty for Stripe itself. */
   static String standIn(YamlSection root) {
     return root.section("payments").text(STAND_IN, "");
   }

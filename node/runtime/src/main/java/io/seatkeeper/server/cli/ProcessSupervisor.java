@@ -26,7 +26,6 @@ public final class ProcessSupervisor implements AutoCloseable {
   private boolean restarting;
   private boolean closing;
 
-  /** What a supervised program does just now. */
   public enum State {
     STARTING,
     RUNNING,
@@ -45,35 +44,28 @@ public final class ProcessSupervisor implements AutoCloseable {
     /** Completes when the process has ended. */
     CompletableFuture<?> ended();
 
-    /** What it said last. */
     String lastWords();
 
-    /** Ends it at once with SIGKILL, and waits until it is gone. */
+    /** Sends SIGKILL and waits for the process to exit. */
     public void kill();
 
-    /** Ends it in order. */
+    /** Shuts down gracefully. */
     @Override
     void close();
   }
 
-  /** Starts the program. */
   @FunctionalInterface
   public interface Launcher {
-    /**
-     * Starts it and waits until it works.
-     *
-     * @throws IOException when it does not; the message says why
-     */
+    /** Starts the program and waits until it is ready. */
     Child launch() throws IOException, InterruptedException;
   }
 
   /**
-   * How it fares.
+   * The status of a supervised program.
    *
-   * @param pid 0 while there is no process that works
-   * @param restarts how often it was started again
-   * @param ends how often it ended, or did not start, though nobody had ended it
-   * @param lastWords what it said when it ended last; empty for nothing
+   * @param pid 0 while no process is ready
+   * @param ends the number of unexpected exits and failed starts
+   * @param lastWords its output at the last exit; may be empty
    */
   public record Status(State state, long pid, int restarts, int ends, String lastWords) {}
 
@@ -132,8 +124,8 @@ public final class ProcessSupervisor implements AutoCloseable {
   }
 
   /**
-   * Ends the program in order and starts it again at once, however often it did not start before;
-   * gives up a start that is under way. What is held stays so.
+   * Restarts the program gracefully and without backoff, aborting any start in progress. Does
+   * nothing while it is held.
    */
   public void restart() {
     Child running;
@@ -239,7 +231,7 @@ public final class ProcessSupervisor implements AutoCloseable {
     return TimeUnit.NANOSECONDS.toMillis(TimeSource.SYSTEM.nanos() - nanos);
   }
 
-  /** Ends the program in order, and starts it no more. */
+  /** Shuts the program down gracefully and stops supervising it. */
   @Override
   public void close() {
     Child running;

@@ -18,10 +18,10 @@ import java.util.stream.Stream;
  * @param classPath empty for what whoever starts it was started with
  */
 public record ProgramClasspath(String classPath) {
-  /** The build of whoever starts it. */
+  /** The build of the parent process. */
   public static final ProgramClasspath STARTERS = new ProgramClasspath("");
 
-  /** Where a process of this program starts; not in this module, which the program is made of. */
+  /** The main class, by name because its module depends on this one. */
   public static final String MAIN = "io.seatkeeper.server.Main";
 
   private static final String JAR = "seatkeeper-server.jar";
@@ -29,7 +29,6 @@ public record ProgramClasspath(String classPath) {
   private static final String BEHAVIOUR = "behaviour versions up to ";
   private static final long ANSWER_SECONDS = 60;
 
-  /** The build that runs this very code. */
   public static ProgramClasspath running() {
     return new ProgramClasspath(
         Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
@@ -57,7 +56,6 @@ public record ProgramClasspath(String classPath) {
             + " with its lib folder next to it, or the folder that contains both.");
   }
 
-  /** What people call it. */
   public String words() {
     return classPath.isEmpty()
         ? "the build of what keeps it running"
@@ -65,9 +63,9 @@ public record ProgramClasspath(String classPath) {
   }
 
   /**
-   * The newest behaviour version that it says it knows; empty for a build that does not say.
+   * The latest feature version that the build supports; empty if it reports none.
    *
-   * @throws CommandException when it does not run at all
+   * @throws CommandException if the build does not run
    */
   OptionalInt newestBehaviour() throws InterruptedException {
     String said = version();
@@ -77,7 +75,7 @@ public record ProgramClasspath(String classPath) {
         .findFirst();
   }
 
-  /** The lines of {@code --version}, of a build that knows behaviours up to one. */
+  /** The output of {@code --version}. */
   public static String[] versionLines(String version, int newestBehaviour) {
     return new String[] {PROGRAM + version, BEHAVIOUR + newestBehaviour};
   }

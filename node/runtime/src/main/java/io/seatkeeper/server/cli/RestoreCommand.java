@@ -93,7 +93,6 @@ final class RestoreCommand extends AdminCommand.Order {
     }
   }
 
-  /** Tests a backup. */
   @Command(
       name = "drill",
       mixinStandardHelpOptions = true,

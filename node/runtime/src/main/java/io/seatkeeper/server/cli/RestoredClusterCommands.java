@@ -28,7 +28,6 @@ final class RestoredClusterCommands {
 
   private RestoredClusterCommands() {}
 
-  /** Decides the sales after the restore point. */
   @Command(
       name = "reconcile",
       mixinStandardHelpOptions = true,
@@ -133,7 +132,6 @@ final class RestoredClusterCommands {
     }
   }
 
-  /** Ends a quarantine. */
   @Command(
       name = "promote",
       mixinStandardHelpOptions = true,

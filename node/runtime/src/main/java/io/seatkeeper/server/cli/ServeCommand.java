@@ -115,7 +115,7 @@ public final class ServeCommand implements Callable<Integer> {
         : serveGateway(configuration, configuration.gateway());
   }
 
-  /** Before anything is opened: a node that cannot be reached is to lead nothing meanwhile. */
+  /** Runs before the log is opened, so that an unreachable node never becomes leader. */
   private static void requirePorts(Configuration configuration) {
     ClusterConfig cluster = configuration.node().cluster();
     try (ListenCheck check = new ListenCheck()) {
@@ -218,7 +218,6 @@ public final class ServeCommand implements Callable<Integer> {
     return refusal.isHopeless() ? ExitCode.HOPELESS : ExitCode.of(refusal.reason());
   }
 
-  /** Closes the server when the process is asked to end, and ends it with the code of success. */
   private static void stopInOrder(Runnable closing, FatalExit fatalExit, SystemdNotifier services) {
     Runtime.getRuntime()
         .addShutdownHook(
@@ -242,8 +241,8 @@ public final class ServeCommand implements Callable<Integer> {
   }
 
   /**
-   * Tells a new workspace's keys; false where that failed and is left to the next start. What is
-   * printed ends in journals and shipped logs, so the keys are printed only where no file is named.
+   * Outputs a new workspace's keys; on failure returns false, and the next start retries. Standard
+   * output ends up in shipped logs, so they are printed only if no file is given.
    */
   private static boolean tellKeys(WorkspaceKeys keys, @Nullable Path file) {
     if (file == null) {

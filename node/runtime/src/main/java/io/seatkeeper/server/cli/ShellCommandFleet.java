@@ -17,11 +17,7 @@ final class ShellCommandFleet implements ClusterUpgradeTarget.Fleet {
   private final String previous;
   private final Map<String, String> builds = new ConcurrentHashMap<>();
 
-  /**
-   * A fleet.
-   *
-   * @param previous what every node runs now
-   */
+  /** Takes the restart command and the build that all nodes currently run. */
   ShellCommandFleet(String command, String previous) {
     this.command = command;
     this.previous = previous;

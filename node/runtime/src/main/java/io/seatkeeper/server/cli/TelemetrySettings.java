@@ -15,11 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class TelemetrySettings {
   private TelemetrySettings() {}
 
-  /**
-   * How the log is written: what the environment says, else what the file says.
-   *
-   * @throws CommandException when one of them says something else
-   */
+  /** The environment variable overrides the file. An invalid value in either is an error. */
   static LogFormat format(YamlSection logs) {
     LogFormat format = LogFormat.named(logs.word("format", "text", "text", "json"));
     String variable = System.getenv(LogFormat.VARIABLE);
@@ -33,7 +29,6 @@ final class TelemetrySettings {
     return Objects.requireNonNull(format);
   }
 
-  /** What a node tells of itself, and where it hears of alerts. */
   static Telemetry read(YamlSection root, YamlSection logs, YamlSection traces) {
     YamlSection metrics = root.section("metrics");
     boolean metered = metrics.yes("enabled", true);
@@ -75,7 +70,7 @@ final class TelemetrySettings {
     return address;
   }
 
-  /** A web address in which nothing secret stands: logs and pages name it. Null for another. */
+  /** Returns null unless it is an HTTP(S) URL that cannot hold secrets: logs and pages show it. */
   private static @Nullable URI plainUrl(String text) {
     try {
       URI url = new URI(text);

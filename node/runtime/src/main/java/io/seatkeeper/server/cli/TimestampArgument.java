@@ -29,11 +29,11 @@ final class TimestampArgument {
   private TimestampArgument() {}
 
   /**
-   * Reads a moment.
+   * Parses a timestamp.
    *
-   * @param own the zone where the text names none
-   * @param now a time without a date is the last one before this
-   * @throws CommandException when it is none, or a change of the clocks makes it two or none
+   * @param own the default zone
+   * @param now a time without a date means its last occurrence before this instant
+   * @throws CommandException if it is invalid, or a clock change skips or repeats it
    */
   static Instant read(String text, ZoneId own, Instant now) {
     Matcher form = FORM.matcher(text.strip());
@@ -79,7 +79,7 @@ final class TimestampArgument {
     return new CommandException(ExitCode.USAGE, "'" + text + "' is not a valid time: " + why + ".");
   }
 
-  /** A moment in somebody's zone, and the same in UTC. */
+  /** Formats an instant in a zone, followed by UTC. */
   static String show(Instant moment, ZoneId own) {
     return SHOWN.format(moment.atZone(own)) + " (" + moment + ")";
   }

@@ -54,7 +54,6 @@ final class UpgradeCommand implements Callable<Integer> {
   @ArgGroup(multiplicity = "1")
   private @Nullable Where where;
 
-  /** Which cluster. */
   static final class Where {
     @Option(
         names = "--data",
@@ -67,7 +66,7 @@ final class UpgradeCommand implements Callable<Integer> {
     private @Nullable Elsewhere elsewhere;
   }
 
-  /** A cluster that something else keeps running. */
+  /** A cluster under an external supervisor. */
   static final class Elsewhere {
     @Option(
         names = "--config",
@@ -226,7 +225,7 @@ final class UpgradeCommand implements Callable<Integer> {
     };
   }
 
-  /** A build that was written over what runs leaves nothing to go back to. */
+  /** Overwriting the running build would leave nothing to roll back to. */
   private static void refuseWhatCannotGoBack(
       Map<String, URI> urls, ClusterUpgradeTarget.Fleet fleet, ProgramClasspath target) {
     boolean everyNode =
@@ -257,9 +256,9 @@ final class UpgradeCommand implements Callable<Integer> {
   }
 
   /**
-   * Switches the behaviour version, or says that one can.
+   * Switches the feature version if requested, or else suggests doing so.
    *
-   * @throws CommandException when it is to be switched and is not
+   * @throws CommandException if a requested switch fails
    */
   static void endWell(ClusterSetup operator, boolean finish) {
     try {

@@ -55,7 +55,6 @@ public final class YamlSection {
     }
   }
 
-  /** The section of a file with nothing in it. */
   static YamlSection empty() {
     return new YamlSection(Path.of(""), "", null);
   }
@@ -97,7 +96,6 @@ public final class YamlSection {
     return value(key) instanceof ScalarNode;
   }
 
-  /** A text, or {@code otherwise}. */
   String text(String key, String otherwise) {
     ScalarNode scalar = scalar(key);
     if (scalar == null) {
@@ -122,7 +120,6 @@ public final class YamlSection {
     }
   }
 
-  /** One of some words, or {@code otherwise}. */
   String word(String key, String otherwise, String... words) {
     String text = text(key, otherwise);
     for (String word : words) {
@@ -165,7 +162,6 @@ public final class YamlSection {
     return number;
   }
 
-  /** {@link #number} for values that fit an int. */
   public int number(String key, int otherwise, int least, int most) {
     return (int) number(key, (long) otherwise, least, most);
   }
@@ -190,7 +186,6 @@ public final class YamlSection {
     throw fault(scalar, "'" + qualified(key) + "' must be a number from 0 to 1");
   }
 
-  /** Yes or no, or {@code otherwise}. */
   boolean yes(String key, boolean otherwise) {
     ScalarNode scalar = scalar(key);
     if (scalar == null) {
@@ -221,17 +216,14 @@ public final class YamlSection {
     throw fault(value, "'" + qualified(key) + "' must be a list of strings");
   }
 
-  /** Whether anything is set here. */
   boolean isThere() {
     return !entries.isEmpty();
   }
 
-  /** A fault at a key's value. */
   CommandException wrong(String key, String sentence) {
     return fault(value(key), "'" + qualified(key) + "' " + sentence);
   }
 
-  /** Ends the reading: a key that nobody took is a fault. */
   void end() {
     for (Map.Entry<String, NodeTuple> entry : entries.entrySet()) {
       if (!known.contains(entry.getKey())) {

@@ -31,9 +31,9 @@ public final class SystemdNotifier implements AutoCloseable {
   }
 
   /**
-   * The service manager that a process's environment names.
+   * Reads systemd's environment variables.
    *
-   * @param pid the process's own id: a watchdog may be meant for another one
+   * @param pid this process's ID, because the watchdog may be meant for another process
    */
   public static SystemdNotifier of(Map<String, String> environment, long pid) {
     String socket = environment.getOrDefault("NOTIFY_SOCKET", "");
@@ -47,12 +47,7 @@ public final class SystemdNotifier implements AutoCloseable {
             : 0);
   }
 
-  /**
-   * The process takes requests. From now on the watchdog hears of it.
-   *
-   * @param live whether it does what it should
-   * @param status how it fares, in a line
-   */
+  /** Reports readiness and starts pinging the watchdog. */
   public void ready(BooleanSupplier live, Supplier<String> status) {
     tell("READY=1\n" + status(status.get()));
     if (!socket.isEmpty()) {
@@ -60,7 +55,6 @@ public final class SystemdNotifier implements AutoCloseable {
     }
   }
 
-  /** The process is about to end. */
   public void stopping(String why) {
     tell("STOPPING=1\n" + status(why));
   }
@@ -94,7 +88,6 @@ public final class SystemdNotifier implements AutoCloseable {
     }
   }
 
-  /** Tells nothing more. */
   @Override
   public void close() {
     closed.countDown();

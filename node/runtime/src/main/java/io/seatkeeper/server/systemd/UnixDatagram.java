@@ -55,17 +55,15 @@ final class UnixDatagram {
 
   private UnixDatagram() {}
 
-  /** Native access is what the launcher and the container allow this program. */
+  /** The launcher and the container enable native access. */
   @SuppressWarnings("restricted")
   private static MethodHandle function(String name, FunctionDescriptor descriptor) {
     return LINKER.downcallHandle(LINKER.defaultLookup().findOrThrow(name), descriptor, ERRNO);
   }
 
   /**
-   * Sends one message, without waiting for room.
-   *
-   * @param path where the socket is; one that begins with {@code @} is in the abstract namespace
-   * @throws IOException when it is not taken
+   * Sends one message without blocking. A path that begins with {@code @} is in the abstract
+   * namespace.
    */
   static void send(String path, String message) throws IOException {
     byte[] name = path.getBytes(UTF_8);

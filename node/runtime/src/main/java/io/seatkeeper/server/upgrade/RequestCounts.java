@@ -8,7 +8,7 @@ package io.seatkeeper.server.upgrade;
  * @param failed those of them that it failed on: answered with 500 and above
  */
 public record RequestCounts(double startSeconds, long answered, long failed) {
-  /** So few failures are no rate. */
+  /** Fewer failures are not significant. */
   private static final long FEW = 5;
 
   private static final double USUAL_TIMES = 2;
@@ -17,7 +17,7 @@ public record RequestCounts(double startSeconds, long answered, long failed) {
   private static final String STATUS = "status=\"";
   private static final String START = "process_start_time_seconds ";
 
-  /** The figures in what a node shows to Prometheus. */
+  /** Parses the response of {@code /metrics}. */
   public static RequestCounts parse(String metrics) {
     double start = 0;
     long answered = 0;
@@ -35,27 +35,23 @@ public record RequestCounts(double startSeconds, long answered, long failed) {
     return new RequestCounts(start, answered, failed);
   }
 
-  /** What came since an earlier look; all of it when the process is another one. */
+  /** The increase since an earlier sample, or the full counts if the process has restarted. */
   public RequestCounts since(RequestCounts earlier) {
     return startSeconds == earlier.startSeconds
         ? new RequestCounts(startSeconds, answered - earlier.answered, failed - earlier.failed)
         : this;
   }
 
-  /** Both nodes' together. */
   public RequestCounts plus(RequestCounts other) {
     return new RequestCounts(startSeconds, answered + other.answered, failed + other.failed);
   }
 
-  /** The share of the requests that it failed on; 0 when there were none. */
+  /** Returns 0 if there were no requests. */
   public double failedShare() {
     return answered == 0 ? 0 : (double) failed / answered;
   }
 
-  /**
-   * Whether a node fails more than it may: on some requests, and on clearly more of them than it
-   * did before and than the others did meanwhile.
-   */
+  /** Whether the error rate is significantly above both the node's baseline and its peers'. */
   boolean isWorseThan(RequestCounts before, RequestCounts others) {
     double usual = Math.max(before.failedShare(), others.failedShare());
     return failed >= FEW && failedShare() > USUAL_TIMES * usual + TOLERATED_SHARE;

@@ -34,15 +34,13 @@ public final class RollingUpgrade {
   private final long startMillis;
 
   /**
-   * How to upgrade.
+   * The target build and the timing of an upgrade.
    *
-   * @param build what the nodes are to run
-   * @param readyMillis how long a node may take from the order to stop to being ready again
-   * @param watchMillis how long a node is watched before and after
+   * @param readyMillis the maximum time from the stop request until a node is ready again
+   * @param watchMillis the monitoring period before and after a node's upgrade
    */
   public record Options(String build, long readyMillis, long watchMillis) {}
 
-  /** Why a node cannot keep, or be given, the build. */
   private static final class NodeFailedException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -58,11 +56,7 @@ public final class RollingUpgrade {
     this.startMillis = target.clockMillis();
   }
 
-  /**
-   * Upgrades, or rolls back.
-   *
-   * @param progress is told what is done, a line each
-   */
+  /** Upgrades or rolls back, reporting progress line by line. */
   public static UpgradeReport run(UpgradeTarget target, Options options, Consumer<String> progress)
       throws InterruptedException {
     return new RollingUpgrade(target, options, progress).run();
@@ -111,7 +105,7 @@ public final class RollingUpgrade {
         List.copyOf(done));
   }
 
-  /** Who does not run the build yet; who leads comes last. */
+  /** The nodes that still need the build, leaders last. */
   private List<String> order() throws InterruptedException {
     List<String> followers = new ArrayList<>();
     List<String> leaders = new ArrayList<>();
@@ -196,7 +190,7 @@ public final class RollingUpgrade {
     }
   }
 
-  /** Gives a node a build and waits until it is ready with it; how long that took. */
+  /** Installs a build, waits until the node is ready, and returns the elapsed milliseconds. */
   private long replace(String node, String build) throws NodeFailedException, InterruptedException {
     double startSeconds = target.figures(node).map(RequestCounts::startSeconds).orElse(0.0);
     long fromMillis = target.clockMillis();
@@ -231,7 +225,6 @@ public final class RollingUpgrade {
     return target.clockMillis() - fromMillis;
   }
 
-  /** Whether another process than before runs and is ready. */
   private boolean isUp(String node, double startSecondsBefore) throws InterruptedException {
     Optional<RequestCounts> figures = target.figures(node);
     return figures.isPresent()
@@ -255,7 +248,7 @@ public final class RollingUpgrade {
     }
   }
 
-  /** What each node answers in the time that nodes are watched; all must stay up meanwhile. */
+  /** Counts each node's responses for the monitoring period; fails if any node restarts. */
   private Map<String, RequestCounts> watch(List<String> nodes)
       throws NodeFailedException, InterruptedException {
     Map<String, RequestCounts> first = look(nodes);
@@ -296,7 +289,7 @@ public final class RollingUpgrade {
     return figures;
   }
 
-  /** Gives back what the nodes had, the last one first; false when one does not have it again. */
+  /** Rolls the nodes back in reverse order; false if one fails or the cluster stays unhealthy. */
   private boolean rollBack() throws InterruptedException {
     boolean whole = true;
     for (String node : List.copyOf(touched).reversed()) {
@@ -340,8 +333,8 @@ public final class RollingUpgrade {
   }
 
   /**
-   * Why a node that is ready must not be stopped; empty when it may be. What is wrong while all
-   * others are ready may be the node's own doing: going back is what cures it.
+   * The reason that a ready node must not be stopped; empty if there is none. If all other nodes
+   * are ready, this one may be causing the problem, so its rollback is allowed.
    */
   private String whyNotToSpare(String node) throws InterruptedException {
     String wrong = awaitWell();

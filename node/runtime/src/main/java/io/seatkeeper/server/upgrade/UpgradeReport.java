@@ -13,15 +13,14 @@ import java.util.List;
  */
 public record UpgradeReport(
     Result result, String reason, String build, double seconds, List<Node> nodes) {
-  /** How an upgrade ends. */
   public enum Result {
     /** Every node runs the build. */
     UPGRADED("upgraded"),
-    /** Something was wrong before it began: nothing was touched. */
+    /** A precondition failed, and nothing was changed. */
     REFUSED("refused"),
-    /** The build did not do: every node that was given it has again what it had. */
+    /** The upgrade failed, and every upgraded node runs its previous build again. */
     ROLLED_BACK("rolled back"),
-    /** A node did not become ready with what it had before, either, or could not be given it. */
+    /** The rollback failed too. */
     STUCK("stuck");
 
     private final String word;
@@ -30,18 +29,17 @@ public record UpgradeReport(
       this.word = word;
     }
 
-    /** As it is said. */
     public String word() {
       return word;
     }
   }
 
   /**
-   * One node's replacement.
+   * One node's upgrade.
    *
-   * @param awayMillis from the order to stop to ready again; below 0 when it did not become ready
-   * @param watched what it answered while it was watched afterwards
-   * @param others what the others answered meanwhile
+   * @param awayMillis time from the stop request until it was ready; negative if it never was
+   * @param watched its responses during the monitoring period that followed
+   * @param others the other nodes' responses during that period
    */
   public record Node(
       String node,

@@ -11,48 +11,36 @@ public interface UpgradeTarget {
   /** The nodes' names, in order. */
   List<String> nodes();
 
-  /** Which build a node was told to run last. */
+  /** The build last assigned to a node. */
   String build(String node);
 
-  /** What people call a build. */
   String words(String build);
 
-  /**
-   * Has a node's process ended in order and started with a build; does not wait for it.
-   *
-   * @throws IOException when that cannot be ordered
-   */
+  /** Requests a graceful restart with a build, without waiting for it. */
   void install(String node, String build) throws IOException, InterruptedException;
 
   /**
-   * Why the cluster cannot spare a node now, in a sentence that says what to do; empty when it can:
-   * every node answers and is ready, three voters or more live, each log has a leader, no group
-   * moves, no node is drained.
+   * The reason that no node can be stopped now, with advice. Empty if all nodes are ready and not
+   * drained, each log has a leader and at least three live voters, and no group is moving.
    */
   String whatIsWrong() throws InterruptedException;
 
   /** Whether a node leads a log, as far as is known. */
   boolean leads(String node) throws InterruptedException;
 
-  /**
-   * Has a node hand its leaderships over and take nothing new, or take work again.
-   *
-   * @throws IOException when it does not
-   */
+  /** Starts or ends a drain, in which a node transfers its leaderships and takes no new work. */
   void drain(String node, boolean draining) throws IOException, InterruptedException;
 
-  /** Whether a node says that it is ready: it has caught up, too. */
+  /** Readiness implies that the node has caught up. */
   boolean isReady(String node) throws InterruptedException;
 
-  /** A node's figures; empty when it does not answer. */
+  /** Returns empty if the node does not respond. */
   Optional<RequestCounts> figures(String node) throws InterruptedException;
 
-  /** What a node's process said when it ended last, or says now. */
   String lastWords(String node);
 
-  /** Lets time pass. */
   void pause(long millis) throws InterruptedException;
 
-  /** The time, in milliseconds since some moment. */
+  /** Monotonic time with an arbitrary origin. */
   long clockMillis();
 }
